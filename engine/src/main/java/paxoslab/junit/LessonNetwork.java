@@ -23,10 +23,14 @@ import paxoslab.trace.Header;
  * <p>Each action of a test, such as a partition, is a <em>step</em>. Steps take no virtual time;
  * only {@link #run}, {@link #runUpTo} and the await methods let time pass. Steps go through the
  * {@link ScriptPlayer}, so that a failing run can be shrunk by replaying it with some steps
- * omitted.
+ * omitted. The player defers calls of Paxos's {@code start} until the next step, so methods that
+ * bypass it run those calls first.
  */
 public abstract sealed class LessonNetwork permits Cluster, Service {
-  /** Matches a node name in the argument of {@link #partition}: a word that is not a number. */
+  /**
+   * Matches a node name in the argument of {@link #partition}, such as {@code p0} in {@code "p0 2 |
+   * 1"}: a word that is not a number.
+   */
   private static final Pattern NODE_NAME = Pattern.compile("[^\\s|]*[^\\s|\\d][^\\s|]*");
 
   /** The simulator. */
@@ -135,6 +139,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
   /** Adds a network fault, which applies before those of the channel. */
   public void rule(Rule rule) {
     player.step("rule", () -> world.rule(rule));
+    // The test's rule can observe the messages that a start sends, and so would notice a delay.
     player.stopDeferringStarts();
   }
 
@@ -208,7 +213,8 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
    */
   public void added(String name, Runnable steps) {
     player.runDeferredStarts();
-    if (world.choices().drawn("added/" + name, any -> 1) != 0) {
+    // A new run always draws 1, and a replay reads 0 for a choice that its trace lacks.
+    if (world.choices().drawn("added/" + name, uniform -> 1) != 0) {
       steps.run();
     }
   }

@@ -67,11 +67,11 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   /** The number of events when an operation last completed, or an expectation last held. */
   private int eventsAtLastSuccess;
 
-  Service(Cluster cluster, SearchSpace explored, Class<C> type) {
+  Service(Cluster cluster, SearchSpace searchSpace, Class<C> type) {
     this(
         cluster,
         LabRules.PROGRESS.id(),
-        explored,
+        searchSpace,
         node -> new ServiceClient<>(cluster, node, type));
   }
 
@@ -79,12 +79,12 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   Service(
       Cluster cluster,
       String progressRuleId,
-      @Nullable SearchSpace explored,
+      @Nullable SearchSpace searchSpace,
       IntFunction<ServiceClient<C>> clientFactory) {
     super(cluster);
     this.cluster = cluster;
     this.progressRuleId = progressRuleId;
-    this.searchSpace = explored;
+    this.searchSpace = searchSpace;
     this.disks = new DiskRecords(supervisor.events());
     this.resources = new ResourceChecks(world, supervisor, player);
     for (int node = world.peers(); node < world.nodes(); node++) {
@@ -361,7 +361,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   public void expectComplete(Duration waited) {
     ClientsIdleCondition allIdle = new ClientsIdleCondition(clients);
     if (!allIdle.getAsBoolean() && !player.isPartial()) {
-      supervisor.missed(progressRuleId, waited, allIdle, 0, false);
+      supervisor.missed(progressRuleId, waited, allIdle, /* began= */ 0, /* busy= */ false);
     }
   }
 
@@ -371,13 +371,14 @@ public sealed class Service<C> extends LessonNetwork permits Store {
       eventsAtLastSuccess = supervisor.events().size();
     }
     if (requests() > 0) {
+      // LESSON is the rule for a test's own expectations.
       cluster.expect(condition, Rules.LESSON.id(), failureMessage);
       return;
     }
     // A solution that has sent nothing is reported as unfinished, unless it has no stubs left.
     String silenceMessage = "no node has sent a message, so " + failureMessage;
     if (!condition && searchSpace != null && !searchSpace.hasStubs()) {
-      cluster.expect(false, Rules.LESSON.id(), silenceMessage);
+      cluster.expect(/* condition= */ false, Rules.LESSON.id(), silenceMessage);
     } else {
       cluster.expect(
           condition, HostRules.NOT_IMPLEMENTED.id(), "not implemented yet: " + silenceMessage);
@@ -393,6 +394,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
       expect(condition, failureMessage);
     } else if (!player.isPartial()) {
       Finding failure = supervisor.finding(Rules.LESSON.id(), failureMessage);
+      // Attach the question. It is also the key by which the report groups failures into bugs.
       supervisor.expectationFailed(
           failure.by(Rules.LESSON.asks(question)).with(failure.facts().withKey(question)));
     }

@@ -40,6 +40,11 @@ public sealed class ServiceClient<C> permits Client {
   /** A queued operation, which has no number yet, and the listener for its result. */
   private record QueuedOperation(Invoke invocation, Consumer<@Nullable Value> listener) {}
 
+  /**
+   * The placeholder for the number of a queued operation, which gets its real one when it starts.
+   */
+  static final int UNNUMBERED = 0;
+
   /** The number of distinct random arguments; small, so that operations conflict. */
   static final int DISTINCT_ARGUMENTS = 4;
 
@@ -119,7 +124,7 @@ public sealed class ServiceClient<C> permits Client {
     if (arguments.size() == 1 && arguments.get(0) instanceof Value.Text text) {
       arguments.set(0, new Value.Text(soleArgumentMapper.apply(text.text())));
     }
-    enqueue(Invoke.of(0, method.getName(), arguments), result -> {});
+    enqueue(Invoke.of(UNNUMBERED, method.getName(), arguments), result -> {});
   }
 
   /**
@@ -134,12 +139,13 @@ public sealed class ServiceClient<C> permits Client {
               ? new Value.Text(stringAtPosition.apply(arguments.size()))
               : randomArgument(parameterType, random));
     }
-    enqueue(Invoke.of(0, method.getName(), arguments), result -> {});
+    enqueue(Invoke.of(UNNUMBERED, method.getName(), arguments), result -> {});
   }
 
   /** Appends a number to a string, so that a result shows which operations came before it. */
   String makeUnique(String text) {
-    return text + (uniqueStringCount++ * DISTINCT_ARGUMENTS + node - world.peers());
+    int clientIndex = node - world.peers();
+    return text + (uniqueStringCount++ * DISTINCT_ARGUMENTS + clientIndex);
   }
 
   private static Value randomArgument(Class<?> parameterType, Random random) {
@@ -168,10 +174,10 @@ public sealed class ServiceClient<C> permits Client {
             type.getClassLoader(),
             new Class<?>[] {type},
             (proxy, method, arguments) -> {
-              Object[] given = arguments == null ? new Object[0] : arguments;
-              List<Value> encoded = Stream.of(given).map(Encoder::encode).toList();
+              Object[] actualArguments = arguments == null ? new Object[0] : arguments;
+              List<Value> encoded = Stream.of(actualArguments).map(Encoder::encode).toList();
               enqueue(
-                  Invoke.of(0, method.getName(), encoded),
+                  Invoke.of(UNNUMBERED, method.getName(), encoded),
                   result -> answer.complete(result, world.latestEvent()));
               return defaultValue(method.getReturnType());
             });
@@ -215,6 +221,7 @@ public sealed class ServiceClient<C> permits Client {
       return "nothing";
     }
     StringJoiner description = new StringJoiner(", ", operation.invocation().op() + "(", ")");
+    // An invocation stores a leading string argument as its key, apart from the other arguments.
     if (!operation.invocation().key().isEmpty()) {
       description.add(operation.invocation().key());
     }

@@ -59,7 +59,7 @@ public final class Storm {
   private final List<Integer> studentServers;
   private final Map<Integer, HonestServer> scriptedServers = new LinkedHashMap<>();
 
-  /** The scripted servers that a client could use instead of the student's. */
+  /** The <i>rivals</i>: scripted servers that a client could use instead of the student's. */
   private final Set<Integer> rivals = new HashSet<>();
 
   private final StormWorkload workload;
@@ -84,7 +84,7 @@ public final class Storm {
       if (!studentServers.contains(server)) {
         HonestServer scripted = scriptedServerFactory.apply(server);
         scriptedServers.put(server, scripted);
-        network.play(server, scripted::answer);
+        network.play(server, scripted::answer); // Replaces the student's code at that server.
       }
     }
     if (studentServers.isEmpty()
@@ -125,7 +125,7 @@ public final class Storm {
     int active = NOBODY;
     for (int round = 0; round < ROUNDS; round++) {
       if (!onceIn(3)) {
-        network.channel(randomChannel());
+        replaceNetworkFaults();
       }
       mayStartOperations();
       if (hasCrashes && onceIn(4)) {
@@ -202,7 +202,7 @@ public final class Storm {
     network.player.step(
         "crash/" + server,
         () -> {
-          network.world.crash(server, 0);
+          network.world.crash(server, /* kept= */ 0);
           network.world.restart(server);
         });
   }
@@ -231,14 +231,14 @@ public final class Storm {
    */
   private void crashAfterMessages() {
     int uninformed = pickScriptedServer();
-    Rule crash = Rule.crash(0.05, 20_000);
+    Rule crash = Rule.crash(/* probability= */ 0.05, /* withinMicros= */ 20_000);
     network.channel(
         channelWithDeafServer(uninformed)
             .with(
                 (m, choices) -> m.from() == targetServer ? crash.judge(m, choices) : Verdict.PASS));
     network.run(Duration.ofMillis(random.nextInt(2 * TAKEOVER_MILLIS)));
     act(uninformed, 1 + random.nextInt(6), MAX_ACTION_GAP_MILLIS);
-    network.channel(randomChannel());
+    replaceNetworkFaults();
   }
 
   /** A reliable channel, except that it drops all messages to this server. */
@@ -271,13 +271,21 @@ public final class Storm {
   }
 
   /**
-   * Picks the {@link #targetServer}, and returns a channel with random faults on some of its links.
-   * The channel may also duplicate requests and vary the latency.
+   * Picks a new {@link #targetServer}, and replaces the network's faults by random ones that aim at
+   * it.
    */
-  private Channel randomChannel() {
+  private void replaceNetworkFaults() {
     if (studentServers.size() > 1) {
       targetServer = pick(studentServers);
     }
+    network.channel(randomChannel());
+  }
+
+  /**
+   * Returns a channel with random faults on some of the target's links. It may also duplicate
+   * requests, keep clients from the rivals, and vary the latency.
+   */
+  private Channel randomChannel() {
     List<Integer> others = new ArrayList<>(servers());
     others.remove((Integer) targetServer);
     Collections.shuffle(others, random);
@@ -288,12 +296,14 @@ public final class Storm {
       rules.add(randomLinkFault(other));
     }
     if (onceIn(3)) {
-      rules.add(Rule.duplicate(0.2, /* withinMicros= */ 1_500_000));
+      rules.add(Rule.duplicate(/* probability= */ 0.2, /* withinMicros= */ 1_500_000));
     }
     if (onceIn(3)) {
       rules.add(this::dropClientMessagesToRivals);
     }
-    return new Channel(onceIn(4) ? Latency.uniform(500, 30_000) : Latency.FIXED, rules);
+    Latency latency =
+        onceIn(4) ? Latency.uniform(/* lowMicros= */ 500, /* highMicros= */ 30_000) : Latency.FIXED;
+    return new Channel(latency, rules);
   }
 
   /** Cuts or slows the link between the target and another server, or makes that server deaf. */
@@ -302,7 +312,12 @@ public final class Storm {
       case 0 -> Rule.cut(targetServer, other);
       case 1 -> Rule.cut(other, targetServer);
       case 2 -> (m, choices) -> m.to() == other ? Verdict.DROP : Verdict.PASS;
-      case 3 -> Rule.on(other, targetServer, Rule.delay(0.7, 1_000, 490_000));
+      case 3 ->
+          Rule.on(
+              other,
+              targetServer,
+              Rule.delay(
+                  /* probability= */ 0.7, /* lowMicros= */ 1_000, /* highMicros= */ 490_000));
       default -> (m, choices) -> isBetween(m, targetServer, other) ? Verdict.DROP : Verdict.PASS;
     };
   }

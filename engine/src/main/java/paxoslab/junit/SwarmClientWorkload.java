@@ -155,6 +155,7 @@ final class SwarmClientWorkload implements SwarmWorkload {
     service.player.part(Part.CLIENT, node, () -> service.player.part(Part.OPERATION, request));
   }
 
+  /** Queues a few operations on the same key at each of several clients. */
   @Override
   public void compete(SwarmRandom random) {
     int operationsPerClient = random.between(1, MAX_OPERATIONS_PER_COMPETITOR);
@@ -210,7 +211,11 @@ final class SwarmClientWorkload implements SwarmWorkload {
       for (Method method : allowedOperations) {
         if (List.of(method.getParameterTypes()).equals(List.of(int.class))) {
           queueSkippable(
-              node, () -> client.enqueue(Invoke.of(0, method.getName(), argument), any -> {}));
+              node,
+              () ->
+                  client.enqueue(
+                      Invoke.of(ServiceClient.UNNUMBERED, method.getName(), argument),
+                      result -> {}));
         }
       }
     }
@@ -254,6 +259,7 @@ final class SwarmClientWorkload implements SwarmWorkload {
     await(clients);
   }
 
+  /** Calls each write operation with each of the unusual strings, and waits for the results. */
   @Override
   public void writeEdgeValues(List<Integer> servers, SwarmRandom random) {
     int node = random.pick(clients);

@@ -153,6 +153,7 @@ final class SwarmProposalWorkload implements SwarmWorkload {
   /** Decides unusual values, such as NaN or an empty list, in new instances. */
   @Override
   public void writeEdgeValues(List<Integer> healed, SwarmRandom random) {
+    // The action runs in every new run, but not in the replay of a trace from before it was added.
     cluster.added("lower-instances", () -> usesHighestInstance = false);
     firstEdgeInstance = nextInstance;
     nextInstance += EdgeValues.PROPOSALS.size();
@@ -225,7 +226,7 @@ final class SwarmProposalWorkload implements SwarmWorkload {
 
   /** The number of peers outside the healed group that have learned the decision. */
   private int decidedOutsideCount(int seq, List<Integer> healed) {
-    cluster.catchUp();
+    cluster.catchUp(); // Calls of start are deferred, so execute them first.
     return (int)
         peers.stream()
             .filter(peer -> !healed.contains(peer))

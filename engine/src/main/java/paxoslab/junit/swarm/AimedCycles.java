@@ -24,6 +24,9 @@ import paxoslab.wire.Messages;
  * <p>Whether a cycle runs is a random choice, which the trace records under a key such as {@code
  * swarm/pause-2}. Each cycle has its own random generator, so leaving it out doesn't change the
  * random numbers of the others. All times are in microseconds.
+ *
+ * <p>The workload's {@code compete} starts conflicting operations without waiting for them. A
+ * {@link Part} marks steps that can be skipped together when a failing run is shrunk.
  */
 final class AimedCycles {
   /** The probability of each kind of cycle before each cycle of random faults. */
@@ -117,13 +120,26 @@ final class AimedCycles {
   private ExtraCycle cycleOf(SwarmExtra extra) {
     return switch (extra) {
       case LONG_OUTAGE ->
-          new ExtraCycle("long-outage", 32, 7, new LongOutageCycle(network, faults, workload)::run);
-      case EDGE_VALUES -> new ExtraCycle("edge-values", 8, 4, this::writeAndReadEdgeValues);
+          new ExtraCycle(
+              "long-outage",
+              /* period= */ 32,
+              /* turn= */ 7,
+              new LongOutageCycle(network, faults, workload)::run);
+      case EDGE_VALUES ->
+          new ExtraCycle(
+              "edge-values", /* period= */ 8, /* turn= */ 4, this::writeAndReadEdgeValues);
       case HELD_SLOT ->
-          new ExtraCycle("held-slot", 4, 1, new HeldSlotCycle(network, faults, workload)::run);
+          new ExtraCycle(
+              "held-slot",
+              /* period= */ 4,
+              /* turn= */ 1,
+              new HeldSlotCycle(network, faults, workload)::run);
       case STEADY_READS ->
           new ExtraCycle(
-              "steady-reads", 4, 2, new SteadyReadsCycle(network, faults, workload)::run);
+              "steady-reads",
+              /* period= */ 4,
+              /* turn= */ 2,
+              new SteadyReadsCycle(network, faults, workload)::run);
     };
   }
 
@@ -206,7 +222,7 @@ final class AimedCycles {
                   "crash-unsynced", m, repliesUnsynced(m, group) ? crashProbability : 0);
           return crash ? new Verdict.Crash(downtime) : Verdict.PASS;
         });
-    network.addRule(Rule.duplicate(0.5, maxSyncTime / 4));
+    network.addRule(Rule.duplicate(/* probability= */ 0.5, /* withinMicros= */ maxSyncTime / 4));
     workload.compete(random.fork());
     network.runUntil(workload::isIdle, random.between(20 * MILLI, SECOND));
     if (!random.onceIn(3)) {
@@ -277,7 +293,8 @@ final class AimedCycles {
    * after its restart.
    */
   private void delayPastRestarts(SwarmRandom random) {
-    Rule crash = Rule.crash(random.onceIn(3) ? 0 : 0.1, MILLI);
+    double crashProbability = random.onceIn(3) ? 0 : 0.1;
+    Rule crash = Rule.crash(crashProbability, /* withinMicros= */ MILLI);
     Rule crashServers =
         (m, choices) -> crashable.contains(m.from()) ? crash.judge(m, choices) : Verdict.PASS;
     Latency latency = Latency.logUniform(MILLI / 2, 200 * MILLI);
@@ -326,7 +343,8 @@ final class AimedCycles {
     // The disconnected servers miss these operations, and have to catch up later.
     List<Integer> healed = healMajorities(random.fork());
     if (random.onceIn(2)) {
-      network.addRule(Rule.duplicate(0.3, 10L * MILLI * count));
+      network.addRule(
+          Rule.duplicate(/* probability= */ 0.3, /* withinMicros= */ 10L * MILLI * count));
     }
     workload.compete(random.fork());
     workload.requireProgress(healed, faults.connectedClients(), random.fork());

@@ -27,7 +27,8 @@ import paxoslab.trace.TraceEvent;
  * Faults accumulate until {@link #healAll} or {@link #healMajorities} ends them. The test doesn't
  * know the protocol, so it treats the {@linkplain #busiest busiest} server as the leader.
  *
- * <p>Servers and clients are identified by their node numbers. Times are in microseconds.
+ * <p>Servers and clients are identified by their node numbers. Times are in microseconds. A {@link
+ * Rule} is a network fault that decides the fate of each message.
  */
 final class SwarmFaults {
   /** The kinds of fault, with the crashes last. */
@@ -130,7 +131,9 @@ final class SwarmFaults {
     this.background =
         switch (random.between(1, 6)) {
           case 1 -> Channel.swarm(world.choices());
-          case 2 -> new Channel(Latency.uniform(500, 30_000), List.of());
+          case 2 ->
+              new Channel(
+                  Latency.uniform(/* lowMicros= */ 500, /* highMicros= */ 30_000), List.of());
           default -> Channel.reliable();
         };
   }
@@ -158,7 +161,7 @@ final class SwarmFaults {
       case ISOLATE_BUSIEST -> isolate(busiest(group), group, random);
       case ISOLATE_ANY -> isolate(random.pick(group), group, random);
       case LOSE -> addRule(affected, lose);
-      case DELAY -> addRule(affected, Rule.delay(probability, 1_000, delay));
+      case DELAY -> addRule(affected, Rule.delay(probability, /* lowMicros= */ 1_000, delay));
       case DUPLICATE -> addRule(affected, Rule.duplicate(probability, delay));
       case DISCONNECT_CLIENT -> disconnect(random.pick(clients), workload, random);
       case CRASH_ONE -> crash(random.onceIn(2) ? busiest(group) : random.pick(group));
@@ -197,6 +200,7 @@ final class SwarmFaults {
           case 2 -> m -> Objects.hash(m.from(), m.to());
           default -> m -> Objects.hash(m.type(), m.from(), m.to());
         };
+    // Multiplying by the golden-ratio constant turns similar hashes into very different seeds.
     return m -> new SwarmRandom(salt ^ (key.applyAsInt(m) * 0x9E3779B97F4A7C15L)).onceIn(3);
   }
 
@@ -308,7 +312,7 @@ final class SwarmFaults {
   }
 
   void crash(int server) {
-    crash(server, 0);
+    crash(server, /* keptWrites= */ 0);
   }
 
   /** Crashes a server, whose disk keeps this many of its unsynced writes. */
@@ -337,6 +341,10 @@ final class SwarmFaults {
     }
   }
 
+  /**
+   * Drops the messages of disconnected clients. The first reply to a client in {@link
+   * #clientsToDisconnect} disconnects it.
+   */
   private Verdict dropIfDisconnected(Message m) {
     if (clientsToDisconnect.contains(m.to())) {
       disconnectedClients.add(m.to());
