@@ -51,6 +51,9 @@ public final class ExhaustiveSearch {
   /** The only instance in which peers propose. */
   private static final int SEQ = 0;
 
+  /** The tree determines each schedule, so all runs have the same seed. */
+  private static final long SEED = 0;
+
   private static final int MAX_EVENTS = 100_000;
 
   private static final int MAX_ARRIVALS = 1_000;
@@ -86,7 +89,7 @@ public final class ExhaustiveSearch {
   /** Replays a failing schedule in the way that its saved trace will be replayed. */
   private final ScheduleRunner replays;
 
-  /** Null except in tests of the search itself; see the constructor. */
+  /** Receives each peer's list of moves after a run; null except in tests of the search itself. */
   private final @Nullable Consumer<Map<Integer, List<Integer>>> orderListener;
 
   private final Set<Gap> gaps = EnumSet.of(Gap.SCHEDULES_LEFT, Gap.NO_DECISION);
@@ -108,7 +111,7 @@ public final class ExhaustiveSearch {
 
   /** Creates a search of this scope, which must limit the number of ballots. */
   public ExhaustiveSearch(Solution solution, CarrierPool pool, Scope scope) {
-    this(solution, pool, scope, null);
+    this(solution, pool, scope, /* orderListener= */ null);
   }
 
   /**
@@ -181,7 +184,7 @@ public final class ExhaustiveSearch {
     Map<String, Long> choices = new LinkedHashMap<>(found.trace().choiceValues());
     // Replays with any other strategy ignore the recorded latencies once the network has healed.
     choices.put(Strategy.KEY, (long) Strategy.PCTCP.ordinal());
-    RunResult replayed = replays.replay(0, choices, MAX_EVENTS);
+    RunResult replayed = replays.replay(SEED, choices, MAX_EVENTS);
     // A replay ends once all peers have decided, which may be before the violation.
     return replayed.failure().isPresent() ? replayed : found;
   }
@@ -205,14 +208,17 @@ public final class ExhaustiveSearch {
   private final class SingleRun implements Picker {
     private final Choices choices;
     private final CheckingRecorder recorder =
-        new CheckingRecorder(peers.header(0), rule -> true, MAX_EVENTS);
+        new CheckingRecorder(peers.header(SEED), rule -> true, MAX_EVENTS);
 
     private final MoveNumbering.RunMoves moves = numbering.newRun();
     private final Map<Integer, List<Integer>> movesByPeer = new HashMap<>();
     private final List<History> histories = new ArrayList<>();
     private final Rule ballotLimit = scope.ballotLimit();
 
-    /** The proposers that have not called {@code start} yet. */
+    /**
+     * The proposers that have not called {@code start} yet. Such a call's move has the number of
+     * its proposer.
+     */
     private final BitSet unstarted = new BitSet();
 
     private @Nullable World runningWorld;
@@ -228,7 +234,7 @@ public final class ExhaustiveSearch {
     }
 
     RunResult execute() {
-      peers.run(0, choices, recorder, this, this::runScenario);
+      peers.run(SEED, choices, recorder, /* picker= */ this, this::runScenario);
       if (recorder.isTooLong() || arrivedCount == MAX_ARRIVALS) {
         gaps.add(Gap.ABANDONED_RUNS);
       }
@@ -238,7 +244,7 @@ public final class ExhaustiveSearch {
     private void runScenario(World world) {
       world.channel(new Channel(Latency.recorded(), List.of()));
       runningWorld = world;
-      world.rule((m, any) -> dropOutOfScope(m, world.now() - lastMoveTime));
+      world.rule((m, any) -> admitOrDrop(m, world.now() - lastMoveTime));
       unstarted.set(0, scope.proposers());
       world.at(0, () -> takeNextMove(List.of(), world));
       world.runUntil(
@@ -256,7 +262,7 @@ public final class ExhaustiveSearch {
         world.runUntil(() -> sentCount > arrivedCount, MAX_TIMER_WAIT_MICROS);
       }
       if (!recorder.isOver()) {
-        recorder.end();
+        recorder.end(); // Runs the final checks, which may still fail the run.
       }
       if (!recorder.isOver()) {
         onRunPassed(world);
@@ -286,14 +292,17 @@ public final class ExhaustiveSearch {
     }
 
     /** Drops the messages that the search doesn't schedule, and counts the others. */
-    private Verdict dropOutOfScope(Message m, long sendDelayMicros) {
-      boolean inScope = m.ballot() >= 0 && !(ballotLimit.judge(m, choices) instanceof Verdict.Drop);
+    private Verdict admitOrDrop(Message m, long sendDelayMicros) {
+      boolean isPrepareOrAccept = m.ballot() >= 0; // Also true for their replies.
+      boolean inScope =
+          isPrepareOrAccept && !(ballotLimit.judge(m, choices) instanceof Verdict.Drop);
       // Handlers take no virtual time, so only a timer can send later than the last move.
       boolean sentByTimer = sendDelayMicros > 0;
       if (inScope && sentByTimer) {
         gaps.add(Gap.TIMERS);
       }
-      if (!inScope || (sentByTimer && m.occurrence() > 0)) {
+      boolean resentByTimer = sentByTimer && m.occurrence() > 0;
+      if (!inScope || resentByTimer) {
         choices.recordLatency(m, Latency.NEVER_MICROS);
         return Verdict.DROP;
       }

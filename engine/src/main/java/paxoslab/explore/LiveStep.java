@@ -216,7 +216,7 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
       case START -> world.start(peer, number, new Value.Text(value));
       case DONE -> world.done(peer, number);
       case KILL -> world.kill(peer);
-      case CRASH -> world.crash(peer, 0);
+      case CRASH -> world.crash(peer, /* kept= */ 0);
       case RESTART -> world.restart(peer);
       case CUT -> world.cut(peer, number);
       case CUTOFF, PARTITION -> world.partition(formatSides(world.peers()));

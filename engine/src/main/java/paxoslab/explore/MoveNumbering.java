@@ -9,10 +9,10 @@ import paxoslab.sim.Picker.MessageInFlight;
 import paxoslab.wire.Messages;
 
 /**
- * Numbers the <em>moves</em> of an {@link ExhaustiveSearch} search, so that {@link ScheduleTree}
- * can recognize a move in different runs. A move is a proposer's call of {@code start}, or the
- * arrival of a message. A start has its proposer's number. Messages get the numbers after those, in
- * the order in which the search first meets them.
+ * Numbers the <em>moves</em> of an {@link ExhaustiveSearch}, so that {@link ScheduleTree} can
+ * recognize a move in different runs. A move is a proposer's call of {@code start}, or the arrival
+ * of a message. A start has its proposer's number. Messages get the numbers after those, in the
+ * order in which the search first meets them.
  */
 final class MoveNumbering {
   /** The properties by which a message is recognized in another run. */

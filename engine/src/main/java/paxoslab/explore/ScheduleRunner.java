@@ -24,7 +24,9 @@ import paxoslab.wire.Value;
 
 /**
  * Runs a solution's Paxos peers under a random schedule, in which several of them propose in one
- * instance. The seed determines the {@link Strategy}, the latencies and the faults.
+ * instance. The seed determines the {@link Strategy}, the latencies and the faults. The {@link
+ * Scope} gives the numbers of peers and proposers, whether peers crash, and a limit on ballots (0
+ * for none).
  *
  * <p>A run has two phases. In the <em>safety phase</em> the network is faulty, and only the
  * invariants are checked. In the <em>liveness phase</em> the network has healed, and every peer
@@ -37,7 +39,9 @@ public final class ScheduleRunner {
   /** The prefix of the choice that holds a proposer's start time. Its number follows. */
   static final String START_AT = "start-at/";
 
+  /** The only instance in which peers propose. */
   private static final int SEQ = 0;
+
   private static final int MAX_EVENTS = 100_000;
 
   /** The number of further seeds that {@link #findShortest} tries. */
@@ -186,7 +190,10 @@ public final class ScheduleRunner {
     private final Strategy strategy;
     private final RunCoverage coverage;
 
-    /** Picks the order of arrivals; null if latencies determine it, as they do in every replay. */
+    /**
+     * Picks the order of arrivals by random priorities (the PCTCP algorithm); null if latencies
+     * determine it, as they do in every replay.
+     */
     private final @Nullable PctcpPicker picker;
 
     /** For each step taken so far, the key of the choice with which the shrinker can omit it. */
@@ -235,7 +242,8 @@ public final class ScheduleRunner {
         scheduleRetries(world);
       }
       boolean forgets =
-          scope.crashes() && choices.drawn("forgets", u -> u < FORGET_PROBABILITY ? 1 : 0) != 0;
+          scope.crashes()
+              && choices.drawn("forgets", uniform -> uniform < FORGET_PROBABILITY ? 1 : 0) != 0;
       if (forgets) {
         scheduleDone(world);
       }
@@ -352,7 +360,9 @@ public final class ScheduleRunner {
     }
 
     private void scheduleStart(World world, int peer) {
-      long micros = choices.drawn(START_AT + peer, u -> (long) (u * strategy.startWindowMicros()));
+      long micros =
+          choices.drawn(
+              START_AT + peer, uniform -> (long) (uniform * strategy.startWindowMicros()));
       step(
           "start/" + peer,
           () -> {
@@ -370,7 +380,8 @@ public final class ScheduleRunner {
     private void scheduleDone(World world) {
       for (int peer = 0; peer < scope.peers(); peer++) {
         int caller = peer;
-        long micros = choices.drawn("done-at/" + peer, u -> (long) (u * DONE_WITHIN_MICROS));
+        long micros =
+            choices.drawn("done-at/" + peer, uniform -> (long) (uniform * DONE_WITHIN_MICROS));
         step("done/" + peer, () -> world.at(micros, () -> world.done(caller, SEQ)));
       }
     }
@@ -389,7 +400,7 @@ public final class ScheduleRunner {
 
     /** Runs a step of the scenario, unless this is a replay that omits it. */
     private void step(String name, Runnable action) {
-      String key = name + "/0";
+      String key = name + "/0"; // The suffix counts earlier steps of that name, and there are none.
       if (!choices.omits(key)) {
         omissionKeys.add(Choices.OMIT + '/' + key);
         action.run();

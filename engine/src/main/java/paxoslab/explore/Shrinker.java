@@ -57,7 +57,10 @@ public final class Shrinker {
   private static final Set<String> EXPECTATION_RULES =
       Set.of(Rules.LESSON.id(), HostRules.TASK_LEAK.id(), HostRules.DETERMINISTIC.id());
 
-  /** Matches the start of the key of any step or random choice that makes a node or link fail. */
+  /**
+   * Matches the start of the key of any step or random choice that makes a node or link fail, such
+   * as {@code omit/crash/1/0}.
+   */
   private static final Pattern FAULT_KEY =
       Pattern.compile("(" + Choices.OMIT + "/)?(crash|kill|partition|cut|deaf|pause|slow-syncs)");
 
@@ -145,7 +148,10 @@ public final class Shrinker {
         .sum();
   }
 
-  /** True if the violation still proves a bug in a run that omits steps or messages. */
+  /**
+   * True if the violation still proves a bug in a run that omits steps or messages. That holds for
+   * a safety rule (HARD), but not for a missed limit (BOUND).
+   */
   public static boolean mayOmitSteps(Finding violation) {
     return violation.severity() == Severity.HARD && !EXPECTATION_RULES.contains(violation.rule());
   }
@@ -163,6 +169,10 @@ public final class Shrinker {
     }
   }
 
+  /**
+   * Tries to omit chunks of each kind of part, from the largest kind to the smallest, and then
+   * chunks of steps.
+   */
   private void removeParts(int chunkCount, Experiment runner) {
     for (int kind = 0; kind < best.parts().size(); kind++) {
       int kindIndex = kind;

@@ -52,10 +52,10 @@ class ExhaustiveSearchTest {
 
   @Test
   void searchThatRunsOutOfBudgetIsIncomplete() {
-    ExhaustiveSearch some = new ExhaustiveSearch(good, pool, new Scope(3, 2, 1));
-    assertThat(some.run(() -> some.completedSchedules() < 50, traces -> {})).isEmpty();
-    assertThat(some.isComplete()).isFalse();
-    assertThat(some.completedSchedules()).isEqualTo(50);
+    ExhaustiveSearch limited = new ExhaustiveSearch(good, pool, new Scope(3, 2, 1));
+    assertThat(limited.run(() -> limited.completedSchedules() < 50, traces -> {})).isEmpty();
+    assertThat(limited.isComplete()).isFalse();
+    assertThat(limited.completedSchedules()).isEqualTo(50);
   }
 
   @Test
@@ -101,9 +101,9 @@ class ExhaustiveSearchTest {
         new ExhaustiveSearch(flawed, pool, scope).run(() -> true, traces -> {}).orElseThrow();
 
     Trace shortest = new ScheduleRunner(flawed, pool, scope).shrink(failing).trace();
-    Trace again = ScheduleRunner.replay(flawed, pool, shortest);
-    assertThat(again.events()).isEqualTo(shortest.events());
-    assertThat(again.failure()).isEqualTo(shortest.failure());
+    Trace replayed = ScheduleRunner.replay(flawed, pool, shortest);
+    assertThat(replayed.events()).isEqualTo(shortest.events());
+    assertThat(replayed.failure()).isEqualTo(shortest.failure());
   }
 
   @ParameterizedTest

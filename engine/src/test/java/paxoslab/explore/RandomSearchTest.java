@@ -32,12 +32,12 @@ class RandomSearchTest {
 
   @Test
   void parallelSearchHasTheSameCoverageAsASequentialOne() {
-    RandomSearch one = search(GoodPeer.solution(), 1);
-    RandomSearch three = search(GoodPeer.solution(), 3);
-    for (RandomSearch search : List.of(one, three)) {
+    RandomSearch sequential = search(GoodPeer.solution(), 1);
+    RandomSearch parallel = search(GoodPeer.solution(), 3);
+    for (RandomSearch search : List.of(sequential, parallel)) {
       assertThat(search.run(5, 2, () -> search.coverage().runs() < 60, c -> {})).isEmpty();
     }
-    assertThat(three.coverage()).usingRecursiveComparison().isEqualTo(one.coverage());
+    assertThat(parallel.coverage()).usingRecursiveComparison().isEqualTo(sequential.coverage());
   }
 
   @Test

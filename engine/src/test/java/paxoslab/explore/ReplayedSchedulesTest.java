@@ -23,9 +23,9 @@ class ReplayedSchedulesTest {
     try (CarrierPool pool = new CarrierPool()) {
       ScheduleRunner schedules = new ScheduleRunner(solution, pool, new Scope(3, 2, 0));
       for (long seed = 1; seed <= SEEDS; seed++) {
-        Trace played = schedules.run(seed).trace();
-        Trace again = ScheduleRunner.replay(solution, pool, played);
-        assertThat(again.events()).as("seed " + seed).isEqualTo(played.events());
+        Trace original = schedules.run(seed).trace();
+        Trace replayed = ScheduleRunner.replay(solution, pool, original);
+        assertThat(replayed.events()).as("seed " + seed).isEqualTo(original.events());
       }
     }
   }

@@ -36,10 +36,10 @@ class ScheduleRunnerTest {
     assertThat(search.run(1, () -> search.coverage().runs() < 300, c -> {})).isEmpty();
     assertThat(search.coverage().runsBySituation())
         .allSatisfy(
-            (what, runs) ->
+            (goal, runs) ->
                 assertThat(runs > 0)
-                    .as(what.description())
-                    .isEqualTo(what != RequiredCoverage.CAME_BACK)); // No peer crashes here.
+                    .as(goal.description())
+                    .isEqualTo(goal != RequiredCoverage.CAME_BACK)); // No peer crashes here.
     assertThat(search.coverage().runsByStrategy())
         .hasSize(5)
         .allSatisfy((strategy, runs) -> assertThat(runs).as(strategy).isPositive());
@@ -69,8 +69,8 @@ class ScheduleRunnerTest {
     ScheduleRunner schedules = new ScheduleRunner(good, pool, DUEL);
     for (long seed = 1; seed <= 60; seed++) {
       RunResult first = schedules.run(seed);
-      RunResult again = schedules.replay(seed, first.trace().choiceValues(), Integer.MAX_VALUE);
-      assertThat(again.trace().events()).as("seed %d", seed).isEqualTo(first.trace().events());
+      RunResult replayed = schedules.replay(seed, first.trace().choiceValues(), Integer.MAX_VALUE);
+      assertThat(replayed.trace().events()).as("seed %d", seed).isEqualTo(first.trace().events());
     }
   }
 

@@ -46,7 +46,7 @@ class ShrinkerTest {
       }
       choices.forEach((key, value) -> made.add(new Choice(key, value)));
       List<TraceEvent> events = new ArrayList<>();
-      happens.forEach(what -> events.add(new TraceEvent.Note(events.size(), events.size(), what)));
+      happens.forEach(text -> events.add(new TraceEvent.Note(events.size(), events.size(), text)));
       String rule = breaks.apply(happens);
       List<Finding> findings = rule.isEmpty() ? List.of() : List.of(finding(rule));
       List<Choice> once = made.stream().distinct().toList();
@@ -66,7 +66,7 @@ class ShrinkerTest {
     return new RunResult(new Trace(HEADER, made, events, findings), List.of());
   }
 
-  private static RunResult everything(Experiment experiment) {
+  private static RunResult runWithAllChoices(Experiment experiment) {
     Map<String, Long> all = new java.util.LinkedHashMap<>();
     for (int i = 0; i < 30; i++) {
       all.put("a" + i, 1000L);
@@ -74,7 +74,7 @@ class ShrinkerTest {
     return experiment.run(all, Integer.MAX_VALUE);
   }
 
-  private static List<String> told(ShrinkResult shrunk) {
+  private static List<String> noteTexts(ShrinkResult shrunk) {
     return shrunk.trace().events().stream().map(e -> ((TraceEvent.Note) e).text()).toList();
   }
 
@@ -136,8 +136,8 @@ class ShrinkerTest {
   void onlyTheChoicesAndStepsThatTheViolationNeedsRemain() {
     List<String> needed = List.of("a3", "s4", "a17", "s29");
     Experiment experiment = scenario(happens -> happens.containsAll(needed) ? "promise-kept" : "");
-    ShrinkResult shrunk = Shrinker.shrink(experiment, everything(experiment));
-    assertThat(told(shrunk)).containsExactlyElementsOf(needed);
+    ShrinkResult shrunk = Shrinker.shrink(experiment, runWithAllChoices(experiment));
+    assertThat(noteTexts(shrunk)).containsExactlyElementsOf(needed);
     assertThat(shrunk.complete()).isTrue();
   }
 
@@ -150,7 +150,8 @@ class ShrinkerTest {
               return happens.contains("s9") && !disturbed ? "promise-kept" : "";
             });
 
-    assertThat(told(Shrinker.shrink(experiment, everything(experiment)))).containsExactly("s9");
+    assertThat(noteTexts(Shrinker.shrink(experiment, runWithAllChoices(experiment))))
+        .containsExactly("s9");
   }
 
   @Test
@@ -231,8 +232,8 @@ class ShrinkerTest {
   void shorterRunThatViolatesAnotherRuleIsDiscarded() {
     Experiment experiment =
         scenario(happens -> happens.contains("s7") ? "promise-kept" : "promise-rises");
-    ShrinkResult shrunk = Shrinker.shrink(experiment, everything(experiment));
-    assertThat(told(shrunk)).containsExactly("s7");
+    ShrinkResult shrunk = Shrinker.shrink(experiment, runWithAllChoices(experiment));
+    assertThat(noteTexts(shrunk)).containsExactly("s7");
     assertThat(shrunk.trace().findings().get(0).rule()).isEqualTo("promise-kept");
   }
 
@@ -253,8 +254,8 @@ class ShrinkerTest {
   @Test
   void noStepIsOmittedFromARunThatMissedALimit() {
     Experiment experiment = scenario(happens -> "rpc-budget");
-    ShrinkResult shrunk = Shrinker.shrink(experiment, everything(experiment));
-    assertThat(told(shrunk)).as("no fault is left, every step is").hasSize(30).contains("s0");
+    ShrinkResult shrunk = Shrinker.shrink(experiment, runWithAllChoices(experiment));
+    assertThat(noteTexts(shrunk)).as("no fault is left, every step is").hasSize(30).contains("s0");
   }
 
   @Test
@@ -266,7 +267,7 @@ class ShrinkerTest {
           return new RunResult(run.trace(), run.steps(), List.of(List.of("skip/cycle/0")), null);
         };
 
-    assertThat(told(Shrinker.shrink(withParts, everything(withParts)))).hasSize(30);
+    assertThat(noteTexts(Shrinker.shrink(withParts, runWithAllChoices(withParts)))).hasSize(30);
   }
 
   @Test
@@ -291,7 +292,7 @@ class ShrinkerTest {
   @Test
   void passingRunIsRejected() {
     Experiment experiment = scenario(happens -> "");
-    RunResult passed = everything(experiment);
+    RunResult passed = runWithAllChoices(experiment);
     assertThatThrownBy(() -> Shrinker.shrink(experiment, passed))
         .isInstanceOf(IllegalArgumentException.class);
   }
