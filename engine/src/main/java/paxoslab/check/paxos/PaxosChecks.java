@@ -36,14 +36,23 @@ import paxoslab.wire.Value;
  *
  * <p>The monitors are called individually, in the order of {@link Rules#ALL}, because a run has
  * many events and most monitors need few of them. A monitor's methods are named for what the peer
- * did, such as {@code promised}.
+ * did, such as {@code promised}. Some only keep records for later checks:
+ *
+ * <ul>
+ *   <li>{@code stable.told} notes a peer's latest input.
+ *   <li>{@code quietWhenDone.disturb} notes an event that may justify further messages.
+ *   <li>{@code maxLaw.knows} notes an instance that a peer's {@code max()} may include, and {@code
+ *       maxLaw.owes} one that it must include.
+ * </ul>
  *
  * <p>Besides prepares and accepts, peers send a {@link ChooseArgs} to announce a decision, and a
  * {@link SeqArgs} to announce which instances their application is done with. An instance that all
  * peers have forgotten has no record in the book, so most checks skip it.
  */
 public final class PaxosChecks {
+  /** The rules that are checked. Each monitor adds its own when it is constructed. */
   private final List<RuleEntry> rules = new ArrayList<>();
+
   private final BallotBook book;
 
   private final BallotFresh ballotFresh;

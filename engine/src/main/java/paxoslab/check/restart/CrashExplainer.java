@@ -33,8 +33,9 @@ import paxoslab.trace.TraceEvent.Send;
  *   <li>The write survived, so it was incomplete or the node didn't read it back.
  * </ol>
  *
- * <p>Event ids rise with time, so comparing two ids tells which event came first. The events are
- * read only after a violation, so passing runs don't pay for this class.
+ * <p>A message's {@code cause()} is the id of the event that triggered it, such as a request's
+ * arrival. Event ids rise with time, so comparing two ids tells which event came first. The events
+ * are read only after a violation, so passing runs don't pay for this class.
  */
 public final class CrashExplainer {
   private static final List<Cause> CAUSES =
@@ -76,7 +77,7 @@ public final class CrashExplainer {
 
   /** As {@link #explain(Finding, Header, List)}, for this run's events so far. */
   public Finding addCause(Finding finding) {
-    disks.catchUp();
+    disks.catchUp(); // Reads the events that were added since the last call.
     return new DeletedRecordExplainer(header, events, disks)
         .explain(finding)
         .orElseGet(() -> explainByCrash(finding));
@@ -154,6 +155,7 @@ public final class CrashExplainer {
     CrashWording wording = new CrashWording(header, disks, message, restart);
 
     // A handler writes just before its reply; a proposer may have written its ballot long before.
+    // NONE is below all ids, so it selects the writes since the run began.
     int searchFrom = message instanceof Reply ? message.cause() : TraceEvent.NONE;
     List<Disk> untilLastRestart =
         disks.writesBetween(message.peer(), searchFrom, disks.latestRestart(finding, restart));
@@ -165,6 +167,7 @@ public final class CrashExplainer {
 
     List<Disk> allWrites = disks.writesBetween(message.peer(), TraceEvent.NONE, restart);
     List<Disk> writesSinceCause = disks.writesBetween(message.peer(), message.cause(), restart);
+    // The writes of the sending task, or all since the cause if that task had written nothing.
     List<Disk> relevantWrites = disks.writesRelevantTo(message, writesSinceCause, allWrites);
     List<Disk> earlierWrites = before(message, relevantWrites);
     Disk lostWrite = firstLostWriteFor(message, relevantWrites);
@@ -177,6 +180,7 @@ public final class CrashExplainer {
     }
 
     if (earlierWrites.isEmpty()) {
+      // For example, an accept needs no write if the ballot of its prepare was saved.
       boolean neededNoWrite = disks.continuesSavedWork(message, allWrites);
       return neededNoWrite ? finding : blameReply(message, wording.describeMissingWrite(finding));
     }
@@ -231,9 +235,10 @@ public final class CrashExplainer {
   }
 
   /**
-   * Marks the reply's step in the violation as <em>blamed</em>, so that the report looks there for
-   * the faulty line. This needs a <em>clue</em> from the invariant: names that the line probably
-   * contains. If the message is not a reply, or has no clue, no step is blamed.
+   * Marks the reply's step in the violation (a captioned event of its diagram) as <em>blamed</em>,
+   * so that the report looks there for the faulty line. This needs a <em>clue</em> from the
+   * invariant: names that the line probably contains. If the message is not a reply, or has no
+   * clue, no step is blamed.
    */
   private static Finding blameReply(TraceEvent message, Finding finding) {
     Predicate<Step> isReplyWithClue =

@@ -17,7 +17,9 @@ import paxoslab.wire.Brief;
 
 /**
  * Adds to a violation the sentences, diagram steps and source line for a cause that {@link
- * CrashExplainer} has found. There is one method for each cause.
+ * CrashExplainer} has found. There is one method for each cause. A {@link Step} consists of an
+ * event's id, a caption, and optionally a short label; with an empty label, the diagram chooses
+ * one.
  *
  * @param message the event that the node contradicts after its restart: a reply, a request, or a
  *     result of {@code min()}
@@ -78,11 +80,13 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
     Step lost = new Step(crashId, nodeName() + " crashed, and its disk lost that change");
     // A lab's own invariant describes only the effect, so put the cause first. Do that only for a
     // reply, because a leader may correctly send entries before it has synced them.
-    if (finding.law() != null && message instanceof Reply && wroteBeforeMessage) {
+    boolean isLabInvariant = finding.law() != null;
+    if (isLabInvariant && message instanceof Reply && wroteBeforeMessage) {
       String cause = nodeName() + " replied before its disk had synced";
       String text =
           "%s, and a crash undid the %s \"%s\". %s"
               .formatted(cause, change, write.name(), finding.sentence().withFullStop());
+      // Replace the text, add both steps, and make the cause the headline.
       return finding.extended(text, unsynced, lost).headed(cause);
     }
     String omitted = wroteBeforeMessage ? "syncing its disk" : "making that change on its disk";
@@ -187,6 +191,7 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
   /**
    * Appends a sentence, steps and evidence to a violation.
    *
+   * @param sentence has no full stop; "" leaves the text as it is
    * @param sourceLine the student's line to report, or null to keep the violation's line
    */
   static Finding extend(
@@ -202,7 +207,7 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
     // The disk is the cause, so the step that an invariant has blamed no longer is.
     List<Step> unblamed = finding.steps().stream().map(step -> step.blamed(false)).toList();
     return finding
-        .saying(finding.text(), unblamed)
+        .saying(finding.text(), unblamed) // Keeps the text, and replaces the steps.
         .withSteps(steps.toArray(Step[]::new))
         .followedBy(sentence)
         .shownBy(sortedEvidence, sourceLine != null ? sourceLine : finding.where());

@@ -87,7 +87,7 @@ public final class StoreChecks extends ClientResultChecks {
   public void on(TraceEvent event) {
     log.on(event);
     earlyReplies.on(event);
-    ClientOperation finished = add(event);
+    ClientOperation finished = add(event); // Non-null if the event completes an operation.
     if (finished != null) {
       completed.add(finished);
       if (!reportedUnanswered
@@ -108,7 +108,9 @@ public final class StoreChecks extends ClientResultChecks {
     return store;
   }
 
-  /** An instance that chose an operation. The flag is true if a lower instance chose it too. */
+  /**
+   * An instance that chose an operation. {@code isRepeat} is true if a lower instance chose it too.
+   */
   public record LogEntry(int seq, String operation, boolean isRepeat, Value value) {}
 
   /** Returns the log entries of the operations that begin or end at these events, in log order. */
@@ -147,8 +149,9 @@ public final class StoreChecks extends ClientResultChecks {
   @Override
   protected Operation historyEntry(ClientOperation operation, int event) {
     boolean isPending = !operation.isCompleteBy(event);
+    int clientIndex = operation.call().peer() - servers;
     return KeyValueStore.operation(
-            operation.call().peer() - servers,
+            clientIndex,
             kindOf(operation),
             key(operation),
             isRead(operation) && isPending ? null : stringValue(operation),
@@ -234,19 +237,21 @@ public final class StoreChecks extends ClientResultChecks {
   }
 
   /**
-   * Returns a clause that lists the instances that chose an operation, if there are several. Adds
-   * their decisions to the evidence.
+   * Adds the decisions for an operation to {@code evidence}. Returns a clause such as "; it was
+   * chosen in instances 2 and 5", or "" if fewer than two instances chose it.
    */
   @Override
   protected String describeServerHandling(ClientOperation repeated, List<TraceEvent> evidence) {
-    List<Result> instances = index.decisionsOf(repeated);
-    evidence.addAll(instances);
-    List<String> numbers = instances.stream().map(i -> String.valueOf(i.seq())).toList();
+    List<Result> decisions = index.decisionsOf(repeated);
+    evidence.addAll(decisions);
+    if (decisions.size() < 2) {
+      return "";
+    }
+    List<String> numbers =
+        decisions.stream().map(decision -> String.valueOf(decision.seq())).toList();
     int last = numbers.size() - 1;
-    return last < 1
-        ? ""
-        : "; it was chosen in instances %s and %s"
-            .formatted(String.join(", ", numbers.subList(0, last)), numbers.get(last));
+    return "; it was chosen in instances %s and %s"
+        .formatted(String.join(", ", numbers.subList(0, last)), numbers.get(last));
   }
 
   /**
@@ -329,7 +334,10 @@ public final class StoreChecks extends ClientResultChecks {
     return suspects.stream().flatMap(suspect -> explain.apply(suspect).stream()).findFirst();
   }
 
-  /** Adds the last write that a get shows, so that the report says where the value came from. */
+  /**
+   * Adds to the evidence the last write that a get shows, so that the report says where the value
+   * came from.
+   */
   private Finding withLastWrite(Finding finding, ClientOperation get) {
     Optional<ClientOperation> lastWrite =
         writesVisibleTo(get)
@@ -401,6 +409,8 @@ public final class StoreChecks extends ClientResultChecks {
         "it is unknown whether the results for key %s are linearizable: %s"
             .formatted(unknown.key(), unknown.reason());
     ClientOperation last = completed.get(completed.size() - 1);
-    return createViolation(StoreRules.KV_LINEARIZABLE, last, null, text, List.of()).asAdvice();
+    return createViolation(
+            StoreRules.KV_LINEARIZABLE, last, /* blamedRequest= */ null, text, List.of())
+        .asAdvice();
   }
 }

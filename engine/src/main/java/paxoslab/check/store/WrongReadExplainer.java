@@ -26,6 +26,10 @@ import paxoslab.wire.Value;
  * put first, as in "s1 answered c0's get(k) #2, but instance 4 had chosen c1's get(k) #2. Then …",
  * or empty if the run doesn't show that bug. The parameter {@code others} holds the other
  * operations on the key that were called before the wrong get completed.
+ *
+ * <p>A {@link Finding} is immutable: {@code at} returns a copy with another event and blamed node,
+ * {@code shownBy} with other evidence and another source line, and {@code marking} with other
+ * highlighted events. An event's {@code at()} is its source line.
  */
 record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCallLog log) {
   /** Explains the violation if the client returned something other than the server's reply. */
@@ -66,11 +70,13 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
     // applied.
     Call start = log.lastStartBefore(reply, StoreOperationIndex.idFields(operation));
     Call done = log.doneAtReply(reply);
-    int seq = -1;
+    int seq;
     if (start != null) {
       seq = start.seq();
     } else if (done != null && !log.isImmediate(reply)) {
       seq = done.seq();
+    } else {
+      seq = TraceEvent.NONE;
     }
     Result decision = log.decision(seq, reply.t());
     if (decision == null) {
@@ -217,6 +223,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
     return !StoreChecks.isRead(operation) && !StoreChecks.isAppend(operation);
   }
 
+  /** True for a put that the get's result shows, and that several instances chose. */
   private boolean isRepeatedPut(ClientOperation other, Read read) {
     return isPut(other)
         && appearsIn(other, read.operation)
@@ -307,6 +314,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
       return null;
     }
     List<String> texts = new ArrayList<>();
+    // Visit each string in the proposal. The unchanged copy that this returns is not needed.
     proposal.withTexts(
         text -> {
           texts.add(text);
