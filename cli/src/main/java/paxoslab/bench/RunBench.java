@@ -40,6 +40,7 @@ import paxoslab.solution.Solution;
  */
 public record RunBench(Solution solution, Path folder, int operations) {
   static final int SERVERS = 3;
+  private static final int ANY_FREE_PORT = 0;
   private static final int ROUNDS = 4;
   private static final int[] CLIENT_COUNTS = {1, 8};
   private static final String VALUE = "x".repeat(100);
@@ -90,7 +91,13 @@ public record RunBench(Solution solution, Path folder, int operations) {
     Set<ProcessHandle> before = MeasuredStore.childProcesses();
     Stopwatch watch = new Stopwatch();
     try (ClusterLauncher launcher =
-        ClusterLauncher.start(folder.resolve("lab"), solution, true, SERVERS, 0, notice -> {})) {
+        ClusterLauncher.start(
+            folder.resolve("lab"),
+            solution,
+            /* isStore= */ true,
+            SERVERS,
+            ANY_FREE_PORT,
+            notice -> {})) {
       double wall = watch.wallSeconds();
       MeasuredStore ours = new MeasuredStore("the lab", new LabRequests(launcher), before);
       double cpu = ours.cpuSeconds();
@@ -204,7 +211,8 @@ public record RunBench(Solution solution, Path folder, int operations) {
 
     private EtcdNodes() throws IOException {
       for (int index = 0; index < 2 * SERVERS; index++) {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket free =
+            new ServerSocket(ANY_FREE_PORT, /* backlog= */ 1, InetAddress.getLoopbackAddress())) {
           ports.add(free.getLocalPort());
         }
       }
@@ -227,23 +235,27 @@ public record RunBench(Solution solution, Path folder, int operations) {
       return Optional.of(nodes);
     }
 
-    private String url(int index) {
-      return "http://127.0.0.1:" + ports.get(index);
+    private String clientUrl(int node) {
+      return "http://127.0.0.1:" + ports.get(node);
+    }
+
+    private String peerUrl(int node) {
+      return "http://127.0.0.1:" + ports.get(SERVERS + node);
     }
 
     private List<String> command(int node, Path folder) {
       String members =
           IntStream.range(0, SERVERS)
-              .mapToObj(other -> "n" + other + "=" + url(SERVERS + other))
+              .mapToObj(other -> "n" + other + "=" + peerUrl(other))
               .collect(Collectors.joining(","));
       return List.of(
           "etcd",
           "--name=n" + node,
           "--data-dir=" + folder.resolve("n" + node),
-          "--listen-client-urls=" + url(node),
-          "--advertise-client-urls=" + url(node),
-          "--listen-peer-urls=" + url(SERVERS + node),
-          "--initial-advertise-peer-urls=" + url(SERVERS + node),
+          "--listen-client-urls=" + clientUrl(node),
+          "--advertise-client-urls=" + clientUrl(node),
+          "--listen-peer-urls=" + peerUrl(node),
+          "--initial-advertise-peer-urls=" + peerUrl(node),
           "--initial-cluster=" + members);
     }
 
@@ -265,7 +277,7 @@ public record RunBench(Solution solution, Path folder, int operations) {
     }
 
     private HttpRequest post(int client, String path, String body) {
-      URI uri = URI.create(url(client % SERVERS) + path);
+      URI uri = URI.create(clientUrl(client % SERVERS) + path);
       return HttpRequest.newBuilder(uri).POST(BodyPublishers.ofString(body)).build();
     }
 

@@ -26,8 +26,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Adapts the commands' help to the labs of a student's course, using replacement texts from a
- * resource file. An option whose replacement is empty is hidden.
+ * Adapts the commands' help to the labs of a student's course.
+ *
+ * <p>The standard help is written for the Paxos assignment, whose parts count as labs: A is Paxos
+ * itself, B a key-value store on top of it, and D crash recovery. A course without part A gets
+ * replacement texts from a resource file; an option whose replacement is empty is hidden. Options,
+ * commands and examples that apply to none of the course's labs are hidden too.
  *
  * @param taught the course's labs; empty for staff and for a course that lists none, who get the
  *     standard help
@@ -43,12 +47,12 @@ record CourseHelp(Path root, List<LabContents> taught) {
    */
   private static final String ENTRY_PREFIX = "== ";
 
-  /** The labs in which no server restarts. */
-  private static final List<String> WITHOUT_DISK = List.of("A", "B", "counter", "backup");
+  private static final List<String> LABS_WITHOUT_RESTARTS = List.of("A", "B", "counter", "backup");
 
-  /** An example that is about one lab. */
+  /** Matches an example that names a lab (group 1), such as {@code ./lab test --lab counter}. */
   private static final Pattern LAB_EXAMPLE = Pattern.compile("\\./lab .*--(?:part|lab) (\\w+)");
 
+  /** Matches the path of a page in the manual, such as {@code docs/student/store.md}. */
   private static final Pattern PAGE = Pattern.compile("docs/[\\w/-]+\\.md");
 
   static CourseHelp ofProject(Path root) {
@@ -61,6 +65,10 @@ record CourseHelp(Path root, List<LabContents> taught) {
     }
   }
 
+  private boolean teachesPaxos() {
+    return teaches(Part.A);
+  }
+
   private boolean teaches(Part part) {
     return teaches(part.name());
   }
@@ -69,6 +77,7 @@ record CourseHelp(Path root, List<LabContents> taught) {
     return taught.stream().anyMatch(lab -> lab.name().equals(name));
   }
 
+  /** Modifies the help of the registered subcommands. */
   void adapt(CommandLine commandLine) {
     commandLine
         .getSubcommands()
@@ -82,9 +91,10 @@ record CourseHelp(Path root, List<LabContents> taught) {
         .map(commandLine.getSubcommands()::get)
         .filter(Objects::nonNull)
         .forEach(command -> describeBaseOption(command.getCommandSpec()));
-    if (taught.stream().allMatch(lab -> WITHOUT_DISK.contains(lab.name()))) {
+    if (taught.stream().allMatch(lab -> LABS_WITHOUT_RESTARTS.contains(lab.name()))) {
       hide(commandLine, "explore", "--crashes");
     }
+    // "./lab run" is for running the store of part B as real processes.
     CommandLine run = commandLine.getSubcommands().get("run");
     if (run != null && !teaches(Part.B)) {
       run.getCommandSpec().usageMessage().hidden(true);
@@ -99,7 +109,8 @@ record CourseHelp(Path root, List<LabContents> taught) {
     String[] names = key.split(" ");
     CommandLine command = commandLine.getSubcommands().get(names[0]);
     String option = names.length > 1 ? names[1] : null;
-    if (command == null || (teaches(Part.A) && !"--lab".equals(option))) {
+    boolean keepsStandardText = teachesPaxos() && !"--lab".equals(option);
+    if (command == null || keepsStandardText) {
       return;
     }
     if (option == null) {
@@ -153,6 +164,7 @@ record CourseHelp(Path root, List<LabContents> taught) {
     }
   }
 
+  /** Replaces an option's description, or hides the option if the text is blank. */
   private static void replaceDescription(CommandSpec command, String option, String text) {
     OptionSpec old = command.findOption(option);
     if (old != null) {
@@ -182,9 +194,9 @@ record CourseHelp(Path root, List<LabContents> taught) {
             .collect(Collectors.joining(", "));
     Map<String, String> replacements = new LinkedHashMap<>();
     for (String entry : resource.replace("{labs}", labs).split("(?m)^" + ENTRY_PREFIX)) {
-      int end = entry.indexOf('\n');
-      if (end > 0) {
-        replacements.put(entry.substring(0, end), entry.substring(end + 1));
+      int keyEnd = entry.indexOf('\n');
+      if (keyEnd > 0) {
+        replacements.put(entry.substring(0, keyEnd), entry.substring(keyEnd + 1));
       }
     }
     return replacements;
@@ -197,7 +209,7 @@ record CourseHelp(Path root, List<LabContents> taught) {
     }
     try {
       String examples =
-          teaches(Part.A)
+          teachesPaxos()
               ? footer
               : CourseExamples.of(CourseFile.ofProject(root).labs().get(0)).rewrite(footer);
       return examples.lines().filter(this::appliesToCourse).collect(Collectors.joining("\n"));

@@ -30,7 +30,7 @@ import paxoslab.solution.SolutionCompiler;
  * invisible.
  */
 public final class OwnTestsReport implements TestExecutionListener {
-  private static final int MAX_NAMED = 10;
+  private static final int MAX_LISTED_FAILURES = 10;
 
   /**
    * The number of failures that fit on the screen below the grade. Further ones are listed above
@@ -50,8 +50,13 @@ public final class OwnTestsReport implements TestExecutionListener {
   private final PrintStream out;
   private final boolean enabled;
   private final List<Failure> failures = new ArrayList<>();
+
+  /** The messages of errors that belong to none of the student's own tests. */
   private final Set<String> errors = new LinkedHashSet<>();
+
+  /** The number of the student's own tests that passed. */
   private int passed;
+
   private @Nullable TestPlan testPlan;
 
   public OwnTestsReport() {
@@ -79,12 +84,12 @@ public final class OwnTestsReport implements TestExecutionListener {
     if (source instanceof MethodSource method && isSimulated(method)) {
       recordSimulatedTest(method, failure, test.isTest());
     } else if (failure == null) {
-      passed += test.isTest() ? 1 : 0;
+      passed += test.isTest() ? 1 : 0; // JUnit also reports containers, such as classes.
     } else if (source instanceof MethodSource method) {
       String name = "." + method.getMethodName() + invocationName(test, method);
       failures.add(describeFailure(method.getJavaClass(), name, failure));
     } else if (source instanceof ClassSource type) {
-      failures.add(describeFailure(type.getJavaClass(), "", failure));
+      failures.add(describeFailure(type.getJavaClass(), /* nameSuffix= */ "", failure));
     } else {
       errors.add(message(failure));
     }
@@ -99,6 +104,10 @@ public final class OwnTestsReport implements TestExecutionListener {
     return testPlan.getParent(test).map(this::sourceOf).orElse(null);
   }
 
+  /**
+   * True for a test that runs in the simulator, as opposed to a plain JUnit test. {@link
+   * CourseLessons} presents the course's tests and the student's simulated ones to JUnit.
+   */
   private static boolean isSimulated(MethodSource method) {
     return method.getJavaClass() == CourseLessons.class
         || method.getJavaMethod().isAnnotationPresent(Lesson.class);
@@ -118,7 +127,9 @@ public final class OwnTestsReport implements TestExecutionListener {
       passed += isOwn ? 1 : 0;
     } else if (isOwn) {
       failures.add(
-          new Failure(FAIL + LineWrap.hangingIndent(FAIL.length(), firstLine(failure)), false));
+          new Failure(
+              FAIL + LineWrap.hangingIndent(FAIL.length(), firstLine(failure)),
+              /* solutionThrew= */ false));
     } else if (!(failure instanceof AssertionFailedError)) {
       errors.add(message(failure));
     }
@@ -134,17 +145,17 @@ public final class OwnTestsReport implements TestExecutionListener {
   }
 
   /** The test's name and line, the message's first line, and the solution's line if it threw. */
-  private static Failure describeFailure(Class<?> type, String method, Throwable failure) {
+  private static Failure describeFailure(Class<?> testClass, String nameSuffix, Throwable failure) {
     String line =
         Stream.of(failure.getStackTrace())
-            .filter(frame -> frame.getClassName().equals(type.getName()))
+            .filter(frame -> frame.getClassName().equals(testClass.getName()))
             .findFirst()
             .map(frame -> " (%s:%d)".formatted(frame.getFileName(), frame.getLineNumber()))
             .orElse("");
     String message = MARGIN + LineWrap.hangingIndent(FAIL.length(), firstLine(failure));
     String thrownAt =
         Stream.of(failure.getStackTrace())
-            .takeWhile(frame -> !frame.getClassName().startsWith(type.getName()))
+            .takeWhile(frame -> !frame.getClassName().startsWith(testClass.getName()))
             .filter(
                 frame -> frame.getClassName().startsWith(SolutionCompiler.STUDENT_PACKAGE + "."))
             .findFirst()
@@ -152,7 +163,7 @@ public final class OwnTestsReport implements TestExecutionListener {
                 frame ->
                     "\n%sat %s:%d".formatted(MARGIN, frame.getFileName(), frame.getLineNumber()))
             .orElse("");
-    String name = FAIL + type.getSimpleName() + method + line;
+    String name = FAIL + testClass.getSimpleName() + nameSuffix + line;
     return new Failure(name + "\n" + message + thrownAt, !thrownAt.isEmpty());
   }
 
@@ -176,7 +187,7 @@ public final class OwnTestsReport implements TestExecutionListener {
       MavenOutput.add(
           root,
           Section.OWN_TESTS,
-          more + listFailures(MAX_BELOW_GRADE, MAX_NAMED, "in target/surefire-reports"),
+          more + listFailures(MAX_BELOW_GRADE, MAX_LISTED_FAILURES, "in target/surefire-reports"),
           out);
     }
     if (!failures.isEmpty()) {

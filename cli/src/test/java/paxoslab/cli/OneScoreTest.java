@@ -217,7 +217,7 @@ class OneScoreTest {
     assertThat(lab.run("grade", "--in", "submissions", "--out", "results")).as(lab.err()).isZero();
     Path file =
         Folders.files(root.resolve("results")).stream()
-            .filter(one -> one.endsWith("result.json"))
+            .filter(path -> path.endsWith("result.json"))
             .findFirst()
             .orElseThrow();
     Map<String, Integer> points = new TreeMap<>();

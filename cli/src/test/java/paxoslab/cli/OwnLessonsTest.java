@@ -115,14 +115,14 @@ class OwnLessonsTest {
 
   @Test
   void anyThrowableFromATestIsReportedWithItsLine() throws IOException {
-    Map<String, String> told =
+    Map<String, String> messageByCode =
         Map.of(
             "if (true) throw new java.io.IOException(\"no disk\");", "IOException: no disk (",
             "lateProposer(cluster);", "StackOverflowError (",
             "cluster.peer(7).start(0, \"b\");", "Index 7 out of bounds for length 3 (",
             "cluster.expect(true, \"lesson\", \"\"); cluster.expect(false, \"lessn\", \"\");",
                 "no rule lessn; did you mean lesson? (");
-    for (Map.Entry<String, String> wrong : told.entrySet()) {
+    for (Map.Entry<String, String> wrong : messageByCode.entrySet()) {
       lessons(
           LESSONS
               .replaceFirst("Cluster cluster\\)", "Cluster cluster) throws Exception")

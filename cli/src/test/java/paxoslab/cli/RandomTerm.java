@@ -96,9 +96,9 @@ public record RandomTerm(
       if (random.nextBoolean()) {
         events.add(new Bonus(random.nextInt(lab + 1), random.nextInt(n), random.nextBoolean()));
       }
-      for (int again = random.nextInt(3); again > 0; again--) {
+      for (int repeatsLeft = random.nextInt(3); repeatsLeft > 0; repeatsLeft--) {
         if (random.nextInt(3) == 0) {
-          changes(random, n, events, lab + 3 * again);
+          changes(random, n, events, lab + 3 * repeatsLeft);
         }
         Table table = Table.values()[random.nextInt(Table.values().length)];
         events.add(

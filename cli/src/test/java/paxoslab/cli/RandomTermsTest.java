@@ -28,7 +28,7 @@ import paxoslab.trace.files.Folders;
 class RandomTermsTest {
   private static final int TERMS = Integer.getInteger("lab.terms", TestLevel.NIGHTLY ? 5 : 1);
   private static final int FIRST_SEED = Integer.getInteger("lab.terms.from", 1);
-  private static final int MOST_PEOPLE =
+  private static final int MAX_PEOPLE =
       Integer.getInteger("lab.terms.people", TestLevel.NIGHTLY ? 20 : 8);
 
   /** All terms share this project, so that each lab is compiled once. */
@@ -40,7 +40,7 @@ class RandomTermsTest {
       throws IOException {
     List<String> broken = new ArrayList<>();
     for (int seed = FIRST_SEED; seed < FIRST_SEED + TERMS; seed++) {
-      for (String wrong : play(RandomTerm.upTo(seed, platform, MOST_PEOPLE))) {
+      for (String wrong : play(RandomTerm.upTo(seed, platform, MAX_PEOPLE))) {
         broken.add("seed " + seed + ", " + wrong);
       }
     }
@@ -62,14 +62,14 @@ class RandomTermsTest {
     Folders.delete(root);
     TermWorld world = new TermWorld(term);
     TermGrading grading = new TermGrading(project, root, term);
-    List<String> told = new ArrayList<>();
+    List<String> commandsSoFar = new ArrayList<>();
     for (RandomTerm.Event event : term.events()) {
       Command command = world.next(event);
-      told.add(command == null ? event.toString() : command.inWords());
+      commandsSoFar.add(command == null ? event.toString() : command.inWords());
       List<String> wrong =
           command == null ? List.of() : wrong(term, world, grading, command, event);
       if (!wrong.isEmpty()) {
-        return List.of("after %s: %s%n%s".formatted(told, wrong.get(0), grading.said()));
+        return List.of("after %s: %s%n%s".formatted(commandsSoFar, wrong.get(0), grading.said()));
       }
     }
     return List.of();

@@ -54,12 +54,14 @@ record TermCheck(TermWorld world, TermGrading grading, TermPlatform platform, bo
     Sheet sheet = grading.sheets.get(lab);
     Map<String, String> uploaded = sheet == null ? Map.of() : uploaded(upload(lab));
     for (int who = 0; who < world.people(); who++) {
-      int one = who;
-      List<Row> own = rows.stream().filter(row -> isOf(one, row)).toList();
+      int person = who;
+      List<Row> personRows = rows.stream().filter(row -> isOf(person, row)).toList();
       Integer points = garbled.contains(who) ? null : world.expected(who).get(name);
       if (!world.mayBeAsked(who)
-          && own.stream().anyMatch(row -> !Objects.equals(row.points().get(name), points))) {
-        wrong.add("%s should have %s in %s: %s".formatted(world.names.get(who), points, name, own));
+          && personRows.stream().anyMatch(row -> !Objects.equals(row.points().get(name), points))) {
+        wrong.add(
+            "%s should have %s in %s: %s"
+                .formatted(world.names.get(who), points, name, personRows));
       } else if (garbled.contains(who) && uploaded.containsKey(platform.id(lab, who))) {
         wrong.add("the upload has a grade for " + world.names.get(who));
       }
@@ -71,29 +73,30 @@ record TermCheck(TermWorld world, TermGrading grading, TermPlatform platform, bo
   }
 
   private static int sum(Map<String, Integer> points) {
-    return points.values().stream().mapToInt(one -> one).sum();
+    return points.values().stream().mapToInt(labPoints -> labPoints).sum();
   }
 
   /** Checks that each person has one row, with their points and their total. */
   private void checkTable(List<Row> rows, List<String> wrong) {
     List<Row> left = new ArrayList<>(rows);
     for (int who = 0; who < world.people(); who++) {
-      int one = who;
+      int person = who;
       Map<String, Integer> expected = world.expected(who);
-      List<Row> own = left.stream().filter(row -> isOf(one, row)).toList();
-      boolean isOpen = own.stream().anyMatch(row -> row.total().equals("open"));
+      List<Row> personRows = left.stream().filter(row -> isOf(person, row)).toList();
+      boolean isOpen = personRows.stream().anyMatch(row -> row.total().equals("open"));
       String total = String.valueOf(sum(expected));
       List<Row> right =
-          own.stream()
+          personRows.stream()
               .filter(row -> row.points().equals(expected) && row.total().equals(total))
               .toList();
       if (isOpen && !(isAsking && world.mayBeAsked(who))) {
-        wrong.add("no total: " + own);
+        wrong.add("no total: " + personRows);
       } else if (!right.isEmpty()) {
         left.remove(right.get(0));
       } else if (!isOpen && !expected.isEmpty()) {
         wrong.add(
-            "%s should have a row with %s: %s".formatted(world.names.get(who), expected, own));
+            "%s should have a row with %s: %s"
+                .formatted(world.names.get(who), expected, personRows));
       }
     }
     left.stream()
@@ -114,7 +117,7 @@ record TermCheck(TermWorld world, TermGrading grading, TermPlatform platform, bo
     try (Stream<Path> all = Files.list(grading.file("html/students"))) {
       folders = all.toList();
     }
-    for (Row row : rows.stream().filter(one -> !one.points().isEmpty()).toList()) {
+    for (Row row : rows.stream().filter(candidate -> !candidate.points().isEmpty()).toList()) {
       boolean isFound = false;
       for (Path folder : folders) {
         boolean agrees =

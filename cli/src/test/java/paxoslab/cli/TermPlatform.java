@@ -24,19 +24,19 @@ public enum TermPlatform {
   /** Gives a student a different number in each lab. */
   MOODLE(Form.ALONE, Form.BESIDE_GROUPS, Form.TEAMS) {
     @Override
-    public String folder(Delivered one) {
-      Work work = one.work();
+    public String folder(Delivered submission) {
+      Work work = submission.work();
       if (work.isTeam()) {
         return work.group() + "_" + (700 + 50 * work.lab() + number(work.group()));
       }
-      Line line = one.members().get(0);
+      Line line = submission.members().get(0);
       String group = work.group().isEmpty() ? "" : work.group() + "-";
       return group + line.name() + "_" + moodles(work.lab(), line.who());
     }
 
     @Override
-    public String file(Delivered one, String name) {
-      return folder(one) + "_assignsubmission_file_/" + name;
+    public String file(Delivered submission, String name) {
+      return folder(submission) + "_assignsubmission_file_/" + name;
     }
 
     @Override
@@ -84,15 +84,15 @@ public enum TermPlatform {
   /** Has one number for each student; its table has no addresses. */
   CANVAS(Form.ALONE) {
     @Override
-    public String folder(Delivered one) {
-      Line line = one.members().get(0);
+    public String folder(Delivered submission) {
+      Line line = submission.members().get(0);
       String[] names = line.name().toLowerCase(Locale.ROOT).split(" ");
       return names[1] + names[0] + "_" + (5000 + line.who());
     }
 
     @Override
-    public String file(Delivered one, String name) {
-      return folder(one) + "_" + (80_000 + one.work().points()) + "_" + name;
+    public String file(Delivered submission, String name) {
+      return folder(submission) + "_" + (80_000 + submission.work().points()) + "_" + name;
     }
 
     @Override
@@ -112,15 +112,15 @@ public enum TermPlatform {
 
   BLACKBOARD(Form.ALONE) {
     @Override
-    public String folder(Delivered one) {
-      return "login" + one.members().get(0).who();
+    public String folder(Delivered submission) {
+      return "login" + submission.members().get(0).who();
     }
 
     @Override
-    public String file(Delivered one, String name) {
+    public String file(Delivered submission, String name) {
       return "Lab_"
-          + folder(one)
-          + time(one.work().time(), "'_attempt_'yyyy-MM-dd-HH-mm-ss_")
+          + folder(submission)
+          + time(submission.work().time(), "'_attempt_'yyyy-MM-dd-HH-mm-ss_")
           + name;
     }
 
@@ -138,22 +138,22 @@ public enum TermPlatform {
   /** Its files have a number that no table has. */
   BRIGHTSPACE(Form.ALONE) {
     @Override
-    public String folder(Delivered one) {
-      Line line = one.members().get(0);
+    public String folder(Delivered submission) {
+      Line line = submission.members().get(0);
       return line.name() + "_" + (90_000 + line.who());
     }
 
     @Override
-    public String file(Delivered one, String name) {
-      Line line = one.members().get(0);
+    public String file(Delivered submission, String name) {
+      Line line = submission.members().get(0);
       return "%d-%d - %s - %s/%s"
           .formatted(
               90_000 + line.who(),
-              300 + one.work().lab(),
+              300 + submission.work().lab(),
               line.name(),
               line.isGarbled()
                   ? GARBLED.replace(":", "")
-                  : time(one.work().time(), "MMM d, yyyy hmm a"),
+                  : time(submission.work().time(), "MMM d, yyyy hmm a"),
               name);
     }
 
@@ -172,25 +172,26 @@ public enum TermPlatform {
   /** Includes names, addresses and teams in the download, and exports no table. */
   GRADESCOPE(Form.ALONE, Form.TEAMS) {
     @Override
-    public String folder(Delivered one) {
-      return "submission_" + (1000 * one.work().lab() + one.work().points());
+    public String folder(Delivered submission) {
+      return "submission_" + (1000 * submission.work().lab() + submission.work().points());
     }
 
     @Override
-    public String file(Delivered one, String name) {
-      return folder(one) + "/" + name;
+    public String file(Delivered submission, String name) {
+      return folder(submission) + "/" + name;
     }
 
     @Override
     public void about(Path download, List<Delivered> all) throws IOException {
       StringBuilder text = new StringBuilder("---\n");
-      for (Delivered one : all) {
-        text.append(folder(one)).append(":\n  :submitters:\n");
-        for (Line line : one.members()) {
+      for (Delivered submission : all) {
+        text.append(folder(submission)).append(":\n  :submitters:\n");
+        for (Line line : submission.members()) {
           text.append("  - :name: %s\n    :email: %s\n".formatted(line.name(), line.mail()));
           text.append("    :sid: '47%d'\n".formatted(line.who()));
         }
-        text.append("  :created_at: %s\n".formatted(written(one, "yyyy-MM-dd HH:mm:ss xxx")));
+        text.append(
+            "  :created_at: %s\n".formatted(written(submission, "yyyy-MM-dd HH:mm:ss xxx")));
       }
       Files.writeString(download.resolve("submission_metadata.yml"), text);
     }
@@ -199,15 +200,15 @@ public enum TermPlatform {
   /** Has logins in its folders, and a table with names and times beside them. */
   SAKAI(Form.ALONE, Form.TEAMS) {
     @Override
-    public String folder(Delivered one) {
+    public String folder(Delivered submission) {
       // A group keeps its folder in all labs, whoever is in it.
-      return one.work().isTeam()
-          ? one.work().group() + " (" + groupId(one) + ")"
-          : member(one.members().get(0));
+      return submission.work().isTeam()
+          ? submission.work().group() + " (" + groupId(submission) + ")"
+          : member(submission.members().get(0));
     }
 
-    private String groupId(Delivered one) {
-      return new UUID(7, number(one.work().group())).toString();
+    private String groupId(Delivered submission) {
+      return new UUID(7, number(submission.work().group())).toString();
     }
 
     private String member(Line line) {
@@ -215,8 +216,8 @@ public enum TermPlatform {
     }
 
     @Override
-    public String file(Delivered one, String name) {
-      return folder(one) + "/Submission attachment(s)/" + name;
+    public String file(Delivered submission, String name) {
+      return folder(submission) + "/Submission attachment(s)/" + name;
     }
 
     @Override
@@ -224,21 +225,22 @@ public enum TermPlatform {
       String head =
           all.get(0).work().isTeam() ? "Group,ID,Members" : "Display ID,ID,Last Name,First Name";
       StringBuilder text = new StringBuilder("Lab,Points\n\n" + head + ",grade,Submission date\n");
-      for (Delivered one : all) {
-        Line line = one.members().get(0);
-        if (one.work().isTeam()) {
-          String names = one.members().stream().map(Line::name).collect(Collectors.joining("; "));
-          text.append(String.join(",", one.work().group(), groupId(one), names));
+      for (Delivered submission : all) {
+        Line line = submission.members().get(0);
+        if (submission.work().isTeam()) {
+          String names =
+              submission.members().stream().map(Line::name).collect(Collectors.joining("; "));
+          text.append(String.join(",", submission.work().group(), groupId(submission), names));
           Files.writeString(
-              download.resolve(folder(one)).resolve("members.txt"),
-              one.members().stream()
+              download.resolve(folder(submission)).resolve("members.txt"),
+              submission.members().stream()
                   .map(this::member)
                   .collect(Collectors.joining("; "))
                   .replace("\u00f6", "&#246;"));
         } else {
           text.append("login%d,login%1$d,%s,%s".formatted(line.who(), last(line), first(line)));
         }
-        text.append(",,%s\n".formatted(written(one, "yyyy-MM-dd'T'HH:mm:ssxxx")));
+        text.append(",,%s\n".formatted(written(submission, "yyyy-MM-dd'T'HH:mm:ssxxx")));
       }
       Files.writeString(download.resolve("grades.csv"), text);
     }
@@ -247,13 +249,13 @@ public enum TermPlatform {
   /** Repositories, named after their owners' logins. */
   FOLDERS(Form.ALONE) {
     @Override
-    public String folder(Delivered one) {
-      return "paxos-login" + one.members().get(0).who();
+    public String folder(Delivered submission) {
+      return "paxos-login" + submission.members().get(0).who();
     }
 
     @Override
-    public String file(Delivered one, String name) {
-      return folder(one) + "/" + name;
+    public String file(Delivered submission, String name) {
+      return folder(submission) + "/" + name;
     }
 
     @Override
@@ -270,13 +272,13 @@ public enum TermPlatform {
   /** Two sections that are graded one after the other, with ids such as u100 and g100. */
   SECTIONS(Form.ALONE) {
     @Override
-    public String folder(Delivered one) {
-      return FOLDERS.folder(one);
+    public String folder(Delivered submission) {
+      return FOLDERS.folder(submission);
     }
 
     @Override
-    public String file(Delivered one, String name) {
-      return FOLDERS.file(one, name);
+    public String file(Delivered submission, String name) {
+      return FOLDERS.file(submission, name);
     }
 
     @Override
@@ -309,10 +311,10 @@ public enum TermPlatform {
   }
 
   /** The name by which the grader knows a submission. */
-  public abstract String folder(Delivered one);
+  public abstract String folder(Delivered submission);
 
   /** The path of a file in the download. */
-  public abstract String file(Delivered one, String name);
+  public abstract String file(Delivered submission, String name);
 
   String head(Sheet sheet) {
     return "";
@@ -341,8 +343,10 @@ public enum TermPlatform {
     return Set.of(MOODLE, BRIGHTSPACE, GRADESCOPE, SAKAI).contains(this);
   }
 
-  private static String written(Delivered one, String pattern) {
-    return one.members().get(0).isGarbled() ? GARBLED : time(one.work().time(), pattern);
+  private static String written(Delivered submission, String pattern) {
+    return submission.members().get(0).isGarbled()
+        ? GARBLED
+        : time(submission.work().time(), pattern);
   }
 
   public static String time(LocalDateTime time, String pattern) {

@@ -106,8 +106,8 @@ public final class TermWorld {
     Set<Integer> late() {
       Set<Integer> late = new TreeSet<>();
       works.stream()
-          .filter(one -> one.work().isLate())
-          .forEach(one -> late.addAll(one.work().members()));
+          .filter(submission -> submission.work().isLate())
+          .forEach(submission -> late.addAll(submission.work().members()));
       return late;
     }
 
@@ -122,16 +122,18 @@ public final class TermWorld {
     }
 
     private Command with(UnaryOperator<List<Line>> change) {
-      List<Delivered> its =
+      List<Delivered> changedWorks =
           works.stream()
-              .map(one -> new Delivered(one.work(), change.apply(one.members())))
-              .filter(one -> !one.members().isEmpty())
+              .map(
+                  submission ->
+                      new Delivered(submission.work(), change.apply(submission.members())))
+              .filter(submission -> !submission.members().isEmpty())
               .toList();
       Sheet table =
           sheet == null
               ? null
               : new Sheet(sheet.lab(), sheet.hasGroups(), change.apply(sheet.lines()));
-      return new Command(its, table, changes, stopAfter, inWords);
+      return new Command(changedWorks, table, changes, stopAfter, inWords);
     }
   }
 
@@ -141,7 +143,7 @@ public final class TermWorld {
   private final List<String> mail = new ArrayList<>();
 
   /** The names and addresses that have appeared in any table. */
-  private final Set<Line> told = new HashSet<>();
+  private final Set<Line> listedLines = new HashSet<>();
 
   /** The pairs of students, one of each section, who begin with the same name. */
   private final Set<Integer> firstNamesakes = new HashSet<>();
@@ -165,14 +167,14 @@ public final class TermWorld {
 
   TermWorld(RandomTerm term) {
     platform = term.platform();
-    for (String one : term.people()) {
+    for (String personName : term.people()) {
       int who = name.size();
-      if (who % 2 == 1 && one.equals(name.get(who - 1))) {
+      if (who % 2 == 1 && personName.equals(name.get(who - 1))) {
         firstNamesakes.add(who / 2);
       }
-      name.add(one);
+      name.add(personName);
       mail.add("u" + who + "@uni.example");
-      names.add(new HashSet<>(Set.of(one)));
+      names.add(new HashSet<>(Set.of(personName)));
       mails.add(new HashSet<>(Set.of(mail.get(who))));
       if (!term.later().contains(who)) {
         here.add(who);
@@ -186,36 +188,39 @@ public final class TermWorld {
       here.add(join.who());
     } else if (event instanceof Leave leave && here.size() > 2) {
       here.remove(leave.who());
-    } else if (event instanceof Mail change && isTold(change.who(), true)) {
+    } else if (event instanceof Mail change && isRecognizable(change.who(), true)) {
       mail.set(change.who(), change.mail());
       mails.get(change.who()).add(change.mail());
-    } else if (event instanceof Name change && isTold(change.who(), false)) {
+    } else if (event instanceof Name change && isRecognizable(change.who(), false)) {
       name.set(change.who(), change.name());
       names.get(change.who()).add(change.name());
     } else if (event instanceof Bonus bonus) {
       work(bonus.lab(), bonus.who()).ifPresent(work -> give(bonus, work));
-    } else if (event instanceof Due its) {
-      return due(its);
-    } else if (event instanceof Again again && due.containsKey(again.lab())) {
-      return again(again);
+    } else if (event instanceof Due deadline) {
+      return due(deadline);
+    } else if (event instanceof Again regrade && due.containsKey(regrade.lab())) {
+      return gradeAgain(regrade);
     }
     return null;
   }
 
   private void give(Bonus bonus, Work work) {
-    Delivered one =
+    Delivered submission =
         downloads.getOrDefault(work.lab(), List.of()).stream()
-            .filter(its -> its.work().equals(work))
+            .filter(candidate -> candidate.work().equals(work))
             .findFirst()
             .orElseThrow();
     Line line =
-        one.members().stream().filter(its -> its.who() == bonus.who()).findFirst().orElseThrow();
+        submission.members().stream()
+            .filter(member -> member.who() == bonus.who())
+            .findFirst()
+            .orElseThrow();
     boolean byMail =
         !Set.of(TermPlatform.CANVAS, TermPlatform.BLACKBOARD, TermPlatform.SAKAI)
             .contains(platform);
     boolean isForAll = bonus.isForSubmission() || (hasNamesake(line.who()) && !byMail);
     String student = hasNamesake(line.who()) ? line.mail() : line.name();
-    changes.add(new Change(work.lab(), isForAll ? platform.folder(one) : student));
+    changes.add(new Change(work.lab(), isForAll ? platform.folder(submission) : student));
     for (int who : isForAll ? work.members() : Set.of(line.who())) {
       bonuses.merge(List.of(work.lab(), who), BONUS, Integer::sum);
     }
@@ -228,10 +233,10 @@ public final class TermWorld {
   }
 
   /** Nobody could follow a person whose name and address change between two tables. */
-  private boolean isTold(int who, boolean byName) {
+  private boolean isRecognizable(int who, boolean byName) {
     return here.contains(who)
-        && (told.stream().noneMatch(line -> line.who() == who)
-            || told.stream()
+        && (listedLines.stream().noneMatch(line -> line.who() == who)
+            || listedLines.stream()
                 .filter(line -> line.who() == who)
                 .anyMatch(
                     line ->
@@ -240,50 +245,56 @@ public final class TermWorld {
                             : line.mail().equals(mail.get(who))));
   }
 
-  private @Nullable Command due(Due its) {
+  private @Nullable Command due(Due deadline) {
     List<Work> handedIn = new ArrayList<>();
-    for (int team = 0; team < its.teams().size(); team++) {
-      Set<Integer> members = new TreeSet<>(its.teams().get(team));
+    for (int team = 0; team < deadline.teams().size(); team++) {
+      Set<Integer> members = new TreeSet<>(deadline.teams().get(team));
       members.retainAll(here);
-      String group = its.form() == Form.ALONE ? "" : "Group " + (team + 1);
-      boolean isTeam = its.form() == Form.TEAMS;
-      for (int one : members.stream().limit(isTeam ? 1 : members.size()).toList()) {
+      String group = deadline.form() == Form.ALONE ? "" : "Group " + (team + 1);
+      boolean isTeam = deadline.form() == Form.TEAMS;
+      for (int member : members.stream().limit(isTeam ? 1 : members.size()).toList()) {
         List<Work> earlier =
-            IntStream.range(0, its.isWhole() ? its.lab() : 0)
+            IntStream.range(0, deadline.isWhole() ? deadline.lab() : 0)
                 .boxed()
-                .flatMap(lab -> work(lab, one).stream())
+                .flatMap(lab -> work(lab, member).stream())
                 .toList();
-        int points = 2 + 4 * (its.lab() + handedIn.size());
+        int points = 2 + 4 * (deadline.lab() + handedIn.size());
         handedIn.add(
-            new Work(its.lab(), points, isTeam ? members : Set.of(one), group, isTeam, earlier));
+            new Work(
+                deadline.lab(), points, isTeam ? members : Set.of(member), group, isTeam, earlier));
       }
     }
     if (handedIn.isEmpty()) {
       return null;
     }
-    due.put(its.lab(), its);
-    works.put(its.lab(), handedIn);
-    downloads.put(its.lab(), download(its.lab()));
-    sheets.put(its.lab(), sheet(its.lab()));
-    return command(its.lab(), downloads.get(its.lab()), sheets.get(its.lab()), its.stopAfter(), "");
+    due.put(deadline.lab(), deadline);
+    works.put(deadline.lab(), handedIn);
+    downloads.put(deadline.lab(), download(deadline.lab()));
+    sheets.put(deadline.lab(), sheet(deadline.lab()));
+    return command(
+        deadline.lab(),
+        downloads.get(deadline.lab()),
+        sheets.get(deadline.lab()),
+        deadline.stopAfter(),
+        "");
   }
 
-  private @Nullable Command again(Again again) {
-    int lab = again.lab();
-    int other = due.containsKey(again.other()) ? again.other() : lab;
+  private @Nullable Command gradeAgain(Again regrade) {
+    int lab = regrade.lab();
+    int other = due.containsKey(regrade.other()) ? regrade.other() : lab;
     Sheet sheet =
-        switch (again.table()) {
+        switch (regrade.table()) {
           case SAME -> sheets.get(lab);
           case NEW -> sheet(lab);
           case OF_ANOTHER_LAB -> sheets.get(other);
           case OF_THE_TOTAL -> sheet(TOTAL);
           case NONE -> null;
         };
-    List<Delivered> download = again.isNewDownload() ? download(lab) : downloads.get(lab);
-    String how = " again, %s table".formatted(again.table()).toLowerCase(java.util.Locale.ROOT);
+    List<Delivered> download = regrade.isNewDownload() ? download(lab) : downloads.get(lab);
+    String how = " again, %s table".formatted(regrade.table()).toLowerCase(java.util.Locale.ROOT);
     return download == null || download.isEmpty()
         ? null
-        : command(lab, download, sheet, again.stopAfter(), how);
+        : command(lab, download, sheet, regrade.stopAfter(), how);
   }
 
   private Command command(
@@ -293,12 +304,12 @@ public final class TermWorld {
       int stopAfter,
       String how) {
     if (sheet != null) {
-      told.addAll(sheet.lines());
+      listedLines.addAll(sheet.lines());
     }
-    List<Delivered> its = download == null ? List.of() : download;
+    List<Delivered> submissions = download == null ? List.of() : download;
     List<Change> written = List.copyOf(changes);
     changes.clear();
-    return new Command(its, sheet, written, stopAfter, LABS.get(lab) + how);
+    return new Command(submissions, sheet, written, stopAfter, LABS.get(lab) + how);
   }
 
   private Line line(int who, int lab) {
@@ -327,8 +338,8 @@ public final class TermWorld {
   }
 
   private Sheet sheet(int lab) {
-    Due its = due.get(lab);
-    boolean hasGroups = its != null && its.form() != Form.ALONE;
+    Due deadline = due.get(lab);
+    boolean hasGroups = deadline != null && deadline.form() != Form.ALONE;
     return new Sheet(lab, hasGroups, here.stream().map(who -> line(who, lab)).toList());
   }
 

@@ -40,8 +40,10 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
   private static final Pattern UNQUALIFIED_MAVEN_COMMAND =
       Pattern.compile("mvn test\\b(?![^`\\n]*-D(?:test|lab\\.(?:only|part|grade)))");
 
+  /** Matches the position before a Markdown heading of level 2 or 3. */
   private static final Pattern SECTION_START = Pattern.compile("(?m)^(?=#{2,3} )");
 
+  /** Matches the start of a heading such as {@code ### 8.2 Title}; group 1 is its number. */
   private static final Pattern SECTION_NUMBER = Pattern.compile("#+ (\\d+(?:\\.\\d+)*)");
 
   private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```\\n");
@@ -94,8 +96,12 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
     // The list refers to the Paxos handout by its title, so the two titles must differ.
     boolean titlesClash = heading(paxosHandout).equals("# " + title);
     String overview = overview(titlesClash ? "The labs of this course" : title, dates);
-    boolean beginsWithPaxos = labs.get(0).part() != null;
+    boolean beginsWithPaxos = isPaxosPart(labs.get(0));
     return overview + (beginsWithPaxos ? paxosHandout : selectPartAInCommands(paxosHandout));
+  }
+
+  private static boolean isPaxosPart(Assignment lab) {
+    return lab.part() != null;
   }
 
   /**
@@ -104,7 +110,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
    */
   private String selectPartAInCommands(String handout) {
     // If Paxos is only an ungraded prerequisite, students test it but don't submit it.
-    boolean paxosIsSubmitted = labs.stream().anyMatch(lab -> lab.part() != null);
+    boolean paxosIsSubmitted = labs.stream().anyMatch(CoursePages::isPaxosPart);
     String withMavenOption =
         UNQUALIFIED_MAVEN_COMMAND.matcher(handout).replaceAll("$0 \"-Dlab.part=A\"");
     return UNQUALIFIED_COMMAND
@@ -159,12 +165,16 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
    */
   private String labList(String handoutReference) {
     StringBuilder list = new StringBuilder("Work through these labs in this order:\n\n");
-    for (Assignment lab : labs) {
-      String item = lab.lab() == null ? paxosPartItem(lab, handoutReference) : labItem(lab.lab());
-      list.append(labs.indexOf(lab) + 1)
+    for (Assignment assignment : labs) {
+      InstalledLab labWithFolder = assignment.lab();
+      String item =
+          labWithFolder == null
+              ? paxosPartItem(assignment, handoutReference)
+              : labItem(labWithFolder);
+      list.append(labs.indexOf(assignment) + 1)
           .append(". ")
           .append(item)
-          .append(referenceNote(lab))
+          .append(referenceNote(assignment))
           .append('\n');
     }
     return list + prerequisiteList();
@@ -209,6 +219,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
     List<String> classes =
         lab.kit().roles().stream().map(role -> '`' + role.simpleName() + '`').toList();
     boolean continuesEarlierLab = !lab.originFolder().equals(lab.folder());
+    String studentPackage = lab.kit().apiLab();
     return """
     **%s.** Read [its handout](%s/%s/handout.md), %s %s in
        `lab-skeleton/src/main/java/paxoslab/student/%s`, grade them with
@@ -220,7 +231,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
             lab.name(),
             continuesEarlierLab ? "extend" : "write",
             Names.joinWithAnd(classes),
-            lab.kit().apiLab(),
+            studentPackage,
             lab.name(),
             lab.name());
   }

@@ -181,8 +181,8 @@ public final class StudentsCourse {
    */
   private void addNotesOnBases() {
     for (Assignment lab : course.labs()) {
-      String page =
-          lab.lab() == null ? PART_B_PAGE : Labs.FOLDER + "/" + lab.name() + "/" + HANDOUT;
+      boolean isPaxosPart = lab.lab() == null;
+      String page = isPaxosPart ? PART_B_PAGE : Labs.FOLDER + "/" + lab.name() + "/" + HANDOUT;
       GradedBase.of(lab, course, root)
           .ifPresent(base -> insertBelowHeading(page, base.describe(lab)));
     }
@@ -231,8 +231,8 @@ public final class StudentsCourse {
   }
 
   /**
-   * Returns the course's title. If the file sets none, a course with Paxos gets the rubric's
-   * default, and any other the project's name.
+   * Returns the course's title, which the file sets with the key "assignment". Without that key, a
+   * course with Paxos gets the default title, and any other the project's name.
    */
   private String title() {
     return courseJson.has("assignment") || hasPaxos()

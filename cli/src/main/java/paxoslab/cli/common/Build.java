@@ -39,12 +39,17 @@ public final class Build {
   private static final List<String> MODULES =
       List.of("lab-skeleton", "engine", "tests", "course", "cli", "visualizer");
 
-  /** The sources of the command line. Solutions are compiled separately, at run time. */
+  /**
+   * The sources of the command line. Of the first module, only the API counts, because the rest is
+   * the student's solution, which is compiled at run time.
+   */
   private static final List<String> SOURCES =
       Stream.concat(
               Stream.of(
                   "pom.xml", "lab-skeleton/pom.xml", "lab-skeleton/src/main/java/paxoslab/api"),
-              MODULES.stream().skip(1).flatMap(m -> Stream.of(m + "/pom.xml", m + "/src/main")))
+              MODULES.stream()
+                  .skip(1)
+                  .flatMap(module -> Stream.of(module + "/pom.xml", module + "/src/main")))
           .toList();
 
   /**
@@ -67,9 +72,13 @@ public final class Build {
   private static final Pattern DISK_FULL =
       Pattern.compile("No space left on device|Disk quota exceeded|not enough space on the disk");
 
+  /**
+   * Matches {@code [ERROR] /src/Main.java:[12,5] message}, and captures the file, line and message.
+   */
   private static final Pattern COMPILER_ERROR =
       Pattern.compile("\\[ERROR] (.+\\.java):\\[(\\d+),\\d+] (.*)");
 
+  /** Matches Maven's empty error lines, and its advice on getting more help. */
   private static final Pattern MAVEN_BOILERPLATE =
       Pattern.compile("\\[ERROR] *|.*(?:Help 1|[Rr]e-run Maven).*");
 

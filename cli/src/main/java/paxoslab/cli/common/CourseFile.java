@@ -35,9 +35,11 @@ import paxoslab.store.Part;
  *
  * <p>A <i>lab</i> ({@link Assignment}) is either a part of the Paxos assignment (A, B or D) or a
  * folder in {@code labs}. A <i>rubric</i> holds the course's grading settings: the tests that it
- * leaves out, and the points, seeds and visibility of the others. A {@link LessonMethod} is a test.
- * An <i>own test</i> is one that an instructor or student wrote in {@code lessons/src}; it is
- * graded only if the file names it.
+ * leaves out, and the points, seeds and visibility of the others.
+ *
+ * <p>A {@link LessonMethod} is a test, and a lab's {@code lessons()} are its built-in tests. An
+ * <i>own test</i> is one that an instructor or student wrote in {@code lessons/src}; it is graded
+ * only if the file names it.
  *
  * @param rubric the rubric of the whole course, or of the lab that the file was read for; empty if
  *     there is no course file
@@ -84,6 +86,7 @@ public record CourseFile(
     CourseLabs declared = CourseLabs.read(file);
     List<Assignment> listedLabs = new ArrayList<>();
     Map<String, Integer> weights = new HashMap<>();
+    // This map has an entry for every listed lab, even if the file gives it no weight.
     declared
         .weights()
         .forEach(
@@ -95,8 +98,7 @@ public record CourseFile(
     List<Assignment> labs = listedLabs.isEmpty() ? PAXOS_PARTS : List.copyOf(listedLabs);
     List<LessonMethod> ownTests = loadOwnTests(declared.testIds(), labs, root, file);
 
-    // Reading a rubric requires the course's tests, which a course without rubrics can already
-    // list.
+    // Reading a rubric requires the course's tests, so list them with a preliminary instance.
     CourseFile withoutRubrics = new CourseFile(Optional.empty(), ownTests, labs, Map.of(), weights);
     List<LessonMethod> knownTests = withoutRubrics.allTests();
     Map<String, CourseRubric> rubrics = new HashMap<>();
@@ -107,6 +109,7 @@ public record CourseFile(
     }
     CourseRubric rubric;
     if (gradedLab == null) {
+      // The whole course's rubric applies to all known tests, and a lab's only to that lab's.
       rubric = CourseRubric.read(file, knownTests, knownTests, root);
     } else if (listedLabs.contains(gradedLab)) {
       rubric = Objects.requireNonNull(rubrics.get(gradedLab.name()));
@@ -243,6 +246,7 @@ public record CourseFile(
   public List<LessonMethod> ungradedOwnTests(@Nullable InstalledLab lab, Path root) {
     List<LessonMethod> tests = new ArrayList<>();
     for (LessonMethod test : OwnLessons.load(root)) {
+      // A test of Paxos has no lab folder, so its lab() is null.
       boolean belongs = lab == null ? test.lab() == null : labOf(test).equals(lab.name());
       if (belongs && !grades(test)) {
         tests.add(test);

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
  * colour codes, which take no space.
  */
 final class NarrowWriter extends Writer {
+  /** Matches an ANSI colour code, such as {@code ESC[1;31m}. */
   private static final String COLOUR = "(?:\033\\[[\\d;]*m)";
 
   /**
@@ -34,7 +35,10 @@ final class NarrowWriter extends Writer {
   /** Commands are left for the terminal to wrap, because the user copies them. */
   private static final Pattern COMMAND = Pattern.compile(".*(?:\\./lab|mvn|jdb) .*");
 
-  /** Matches an example in a help text. Group 1 is the command, and group 2 its description. */
+  /**
+   * Matches an example in a help text: an indented command such as {@code ./lab why 1} (group 1), a
+   * gap, and its description (group 2).
+   */
   private static final Pattern EXAMPLE =
       Pattern.compile("( {2}(?:\\./lab|mvn) .*?\\S) {2,}(\\S.*)");
 
@@ -125,7 +129,7 @@ final class NarrowWriter extends Writer {
     List<String> fitted = new ArrayList<>();
     boolean previousWasWrapped = false;
     for (int i = 0; i < block.size(); i++) {
-      String line = withoutColumns(block.get(i), padding);
+      String line = withoutSpacesAt(block.get(i), padding);
       // Refill a paragraph: append this line to the last piece of the previous one.
       boolean joinsPrevious =
           previousWasWrapped && continuesParagraph(block.get(i - 1), block.get(i));
@@ -174,7 +178,7 @@ final class NarrowWriter extends Writer {
     int textStart = occupied.nextSetBit(0);
     while (textStart >= 0 && removable.cardinality() < maxCount) {
       int gapStart = occupied.nextClearBit(textStart);
-      int gapEnd = occupied.nextSetBit(gapStart);
+      int gapEnd = occupied.nextSetBit(gapStart); // -1 after the last text, which ends both loops.
       for (int i = gapStart + MIN_GAP; i < gapEnd && removable.cardinality() < maxCount; i++) {
         removable.set(i);
       }
@@ -188,7 +192,7 @@ final class NarrowWriter extends Writer {
   }
 
   /** Removes the spaces at the given positions, but keeps their colour codes. */
-  private static String withoutColumns(String line, BitSet removed) {
+  private static String withoutSpacesAt(String line, BitSet removed) {
     List<String> cells = cells(line);
     return IntStream.range(0, cells.size())
         .mapToObj(i -> removed.get(i) ? cells.get(i).replace(" ", "") : cells.get(i))
@@ -209,7 +213,8 @@ final class NarrowWriter extends Writer {
     }
     for (MatchResult gap : gaps) {
       String tail = line.substring(gap.end());
-      if (gap.start() > maxWidth / 2 && width(tail) < maxWidth) {
+      boolean isInRightHalf = gap.start() > maxWidth / 2;
+      if (isInRightHalf && width(tail) < maxWidth) {
         // Right-align the text after this gap on its own line.
         List<String> lines =
             new ArrayList<>(wrapAtSpaces(line.substring(0, gap.start()), maxWidth));

@@ -53,6 +53,9 @@ import picocli.CommandLine.ParseResult;
  *
  * <p>A search stops at its first violation, or when its budget is used up. The failing run is then
  * shrunk to a shorter one, and saved as a trace.
+ *
+ * <p>The Paxos assignment has three parts: A is Paxos itself, B a store on top of it, and D Paxos
+ * with crash recovery. Help text in {@code [[double brackets]]} is shown only to staff.
  */
 @Command(
     name = "explore",
@@ -192,8 +195,9 @@ public final class ExploreCommand extends LabCommand {
     }
     Assignment assignment =
         lab == null ? defaultLab() : CourseFile.ofProject(root()).resolveLab(lab, root());
-    if (assignment.lab() != null) {
-      return searchLab(assignment, assignment.lab());
+    InstalledLab otherLab = assignment.lab(); // Null for a part of Paxos.
+    if (otherLab != null) {
+      return searchLab(assignment, otherLab);
     } else if (assignment.part() != Part.A) {
       throw new UserError(
           "only part A of Paxos can be searched, with --crashes as in part D; leave out --lab "
@@ -209,13 +213,13 @@ public final class ExploreCommand extends LabCommand {
     }
     Scope scope = scope();
     if (exhaustive) {
-      warnIfGiven("--exhaustive", "--seed", "--jobs");
+      warnOfIgnoredOptions("--exhaustive", "--seed", "--jobs");
     }
     if (json) {
-      warnIfGiven("--json", "--hints");
+      warnOfIgnoredOptions("--json", "--hints");
     }
-    // Part D is Paxos with crash recovery.
     Solution compiled = Assignment.of(crashes ? Part.D : Part.A).solution(solution, root());
+    // A "refusal" is a use of forbidden code.
     if (!compiled.refusals().isEmpty()) {
       throw new UserError(compiled.refusals().get(0) + "; \"./lab test\" lists all");
     }
@@ -240,12 +244,12 @@ public final class ExploreCommand extends LabCommand {
   /**
    * Warns about options that a mode ignores. They are not an error, because scripts may pass them.
    */
-  private void warnIfGiven(String mode, String... options) {
+  private void warnOfIgnoredOptions(String mode, String... options) {
     ParseResult parsed = spec.commandLine().getParseResult();
-    List<String> given = Stream.of(options).filter(parsed::hasMatchedOption).toList();
-    if (!given.isEmpty()) {
+    List<String> ignored = Stream.of(options).filter(parsed::hasMatchedOption).toList();
+    if (!ignored.isEmpty()) {
       printNotice(
-          "warning: ignoring %s, which %s doesn't use".formatted(String.join(", ", given), mode));
+          "warning: ignoring %s, which %s doesn't use".formatted(String.join(", ", ignored), mode));
     }
   }
 
@@ -281,10 +285,10 @@ public final class ExploreCommand extends LabCommand {
           "--exhaustive, --shard and --json are for Paxos; leave them out with --lab "
               + installed.name());
     }
-    warnIfGiven("lab " + installed.name(), "--peers", "--proposers", "--ballots");
+    warnOfIgnoredOptions("lab " + installed.name(), "--peers", "--proposers", "--ballots");
     Solution compiled = assignment.solution(solution, root());
     int jobCount = jobs.count();
-    Processors.pin(0);
+    Processors.pin(/* job= */ 0); // Keeps this thread on one processor, if pinning is enabled.
     try (CarrierPool pool = new CarrierPool();
         Progress progress = progress()) {
       LessonRunner runner = new LessonRunner(compiled, pool);
@@ -315,7 +319,7 @@ public final class ExploreCommand extends LabCommand {
   private void printLabFailure(Assignment assignment, Solution compiled, LessonResult failure)
       throws IOException {
     TraceFolder traces = new TraceFolder(TraceFolder.of(root()));
-    traces.put(failure, false);
+    traces.put(failure, /* all= */ false);
     CodeLines code = new CodeLines(assignment.sources(solution, root()).quoted());
     Report report =
         new Report(
@@ -337,9 +341,9 @@ public final class ExploreCommand extends LabCommand {
     if (shard != null || exhaustive) {
       throw new UserError("--merge runs nothing; leave --shard and --exhaustive out");
     }
-    warnIfGiven("--merge", SEARCH_OPTIONS);
+    warnOfIgnoredOptions("--merge", SEARCH_OPTIONS);
     if (json) {
-      warnIfGiven("--json", "--hints");
+      warnOfIgnoredOptions("--json", "--hints");
     }
     ExploreMerge merged = ExploreMerge.read(filesToMerge.stream().map(this::file).toList());
     print(

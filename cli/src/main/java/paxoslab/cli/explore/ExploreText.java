@@ -148,14 +148,17 @@ record ExploreText(
     };
   }
 
-  /** Tables of the number of runs that used each strategy, and that reached each coverage goal. */
+  /**
+   * Tables of the number of runs that used each scheduling strategy, and that reached each coverage
+   * goal. A goal is a situation that should occur "sometimes", such as a restart.
+   */
   static String coverageTables(ExploreResult result) {
     Map<String, Integer> runsByGoal = new LinkedHashMap<>();
     requireNonNull(result.sometimes())
         .forEach((goal, runs) -> runsByGoal.put(describeGoal(goal), runs));
-    // Only a search with crashes can reach the goal of a restart, so omit its row if the count is
-    // 0.
-    runsByGoal.remove(RequiredCoverage.CAME_BACK.description(), 0);
+    // Only a search with crashes can restart a server, so omit that goal if no run reached it.
+    String restartGoal = RequiredCoverage.CAME_BACK.description();
+    runsByGoal.remove(restartGoal, /* value= */ 0);
     return "\n"
         + table("schedules", requireNonNull(result.strategies()))
         + table("sometimes", runsByGoal);
@@ -187,12 +190,15 @@ record ExploreText(
 
   /** Returns text such as {@code 3 peers, 2 proposers}. */
   static String describe(Scope scope) {
-    String ballots =
-        scope.ballots() == 0 ? "" : ", " + counted(scope.ballots(), "ballot") + " each";
+    boolean limitsBallots = scope.ballots() != 0;
+    String ballots = limitsBallots ? ", " + counted(scope.ballots(), "ballot") + " each" : "";
     return counted(scope.peers(), "peer") + ", " + counted(scope.proposers(), "proposer") + ballots;
   }
 
-  /** Explains the shrunk version of a failing run, with the commands that view and debug it. */
+  /**
+   * Explains the shrunk version of a failing run: the violation, all events if they fit on a page,
+   * and the commands that view and debug it. The hint level limits how much is revealed.
+   */
   String explainFailure(FailingRun run, RunAgain rerunCommands, Hints hints) {
     Trace original = run.original().trace();
     Trace shrunk = run.shrunk().trace();
@@ -202,7 +208,8 @@ record ExploreText(
         exhaustive == null
             ? "seed " + original.header().seed()
             : String.format(Locale.ROOT, "schedule %,d", runNumber);
-    Heading heading = new Heading(Scope.SCENARIO, "A schedule of " + describe(scope), "", runLabel);
+    Heading heading =
+        new Heading(Scope.SCENARIO, "A schedule of " + describe(scope), /* points= */ "", runLabel);
     String length =
         Explanation.length(
             shrunk, original.length(), String.format(Locale.ROOT, "found in run %,d", runNumber));

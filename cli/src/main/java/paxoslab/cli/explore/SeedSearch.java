@@ -78,7 +78,7 @@ final class SeedSearch {
     @Override
     public Stream<Run> from(LessonMethod test, long seed) {
       return LongStream.range(seed - first, maxRuns)
-          .takeWhile(any -> hasTime.getAsBoolean())
+          .takeWhile(unused -> hasTime.getAsBoolean())
           .mapToObj(index -> new Run(test, first + index, false));
     }
 

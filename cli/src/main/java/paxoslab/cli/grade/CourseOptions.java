@@ -128,7 +128,7 @@ public final class CourseOptions {
     return copy;
   }
 
-  /** True if the user named a lab. */
+  /** True if a lab is set, by the user or as a default. */
   boolean hasLab() {
     return lab != null;
   }
@@ -173,8 +173,10 @@ public final class CourseOptions {
     Path file = !Files.isRegularFile(projectFile) && hasTrustedLocalFile ? localFile : projectFile;
     if (Files.isRegularFile(file) && defaultRubricTo(file)) {
       PrintWriter err = surroundings().err();
+      // named() shortens the path for display.
       err.println("using " + surroundings().named(file) + "; --rubric chooses another file");
-      if (hasTrustedLocalFile && Files.mismatch(file, localFile) >= 0) {
+      boolean ignoresDifferentFile = hasTrustedLocalFile && Files.mismatch(file, localFile) >= 0;
+      if (ignoresDifferentFile) {
         err.println(
             "warning: the course.json in this folder differs, and is ignored; --rubric course.json uses it");
       }
@@ -244,7 +246,7 @@ public final class CourseOptions {
 
   private CourseRubric defaultRubric() {
     Assignment graded = assignment();
-    if (graded.lab() != null) {
+    if (graded.lab() != null) { // A lab with its own folder, and not a part of Paxos.
       return CourseRubric.defaultFor(graded.lab().title());
     }
     if (graded.part() == Part.A) {
@@ -296,14 +298,15 @@ public final class CourseOptions {
     // Null if the base is given as a solution's path.
     Base baseKind = Base.named(baseName).orElse(null);
     if (baseKind == Base.OWN) {
-      return new GradingSettings(version, rubric, tests, secret, timeLimit, null);
+      return new GradingSettings(version, rubric, tests, secret, timeLimit, /* peers= */ null);
     }
     String solutionName = baseKind == null ? baseName : InstalledLab.REFERENCE;
     Solution baseSolution =
         Assignment.compilePeers(solutionName, assignment().lab(), surroundings().root());
     String versionWithBase = version + " on peers " + baseSolution.sha256();
+    boolean alsoOnOwnBase = baseKind == Base.BETTER;
     return new GradingSettings(
-        versionWithBase, rubric, tests, secret, timeLimit, baseSolution, baseKind == Base.BETTER);
+        versionWithBase, rubric, tests, secret, timeLimit, baseSolution, alsoOnOwnBase);
   }
 
   /**
@@ -317,7 +320,8 @@ public final class CourseOptions {
     }
     InstalledLab installed = assignment().lab();
     if (installed != null) {
-      // Include the base lab: its invariants are checked too, so changing it changes results.
+      // Include the lab that this one continues (its origin), and the lab of its base, whose
+      // invariants are checked too.
       Path baseFolder =
           installed.baseLab() == null ? installed.folder() : installed.baseLab().folder();
       for (Path folder :
@@ -337,7 +341,7 @@ public final class CourseOptions {
         .toString();
   }
 
-  /** The base that the user named, or null. */
+  /** The base that the user named in this command or an earlier one, or null. */
   public @Nullable String base() {
     return base;
   }

@@ -36,17 +36,18 @@ import paxoslab.store.Assignment;
  * @param options the command line's options, which this class modifies
  * @param secret the secret seed, or null to use only the visible seeds
  * @param results the folder that {@code --out} names
- * @param parts the folders that {@code --merge} names
+ * @param mergedFolders the folders that {@code --merge} names
  */
 record CourseResolver(
     RootCommand program,
     CourseOptions options,
     @Nullable String secret,
     ResultFolder results,
-    List<ResultFolder> parts) {
+    List<ResultFolder> mergedFolders) {
   private static final String SAVED_RUBRIC_NOTICE =
       "using the rubric of the last run; --rubric chooses another one";
 
+  /** Whether a results folder holds one lab's results directly, or has a subfolder for each lab. */
   private enum Layout {
     SINGLE_LAB,
     WHOLE_COURSE
@@ -93,7 +94,7 @@ record CourseResolver(
   private Course resolveWholeCourse() throws IOException {
     defaultToSavedRubric(options, allFolders().map(SavedGradingInputs::new).toList());
     CourseFile file = options.readCourseFile();
-    List<Assignment> chosen =
+    List<Assignment> selectedLabs =
         options.hasLab() ? file.restrictedTo(options.assignment()).labs() : file.labs();
     List<CourseLab> labs = new ArrayList<>();
     for (Assignment lab : file.labs()) {
@@ -102,7 +103,7 @@ record CourseResolver(
           statedWeight != null
               ? statedWeight
               : file.includedTests(lab).stream().mapToInt(LessonMethod::points).sum();
-      labs.add(resolveLab(options.copyForLab(lab), lab.name(), weight, chosen.contains(lab)));
+      labs.add(resolveLab(options.copyForLab(lab), lab.name(), weight, selectedLabs.contains(lab)));
     }
     return new Course(
         results,
@@ -113,10 +114,11 @@ record CourseResolver(
   }
 
   /**
-   * The results folder, followed by the parts. Their saved options take precedence in this order.
+   * The results folder, followed by those being merged. Their saved options take precedence in this
+   * order.
    */
   private Stream<ResultFolder> allFolders() {
-    return Stream.concat(Stream.of(results), parts.stream());
+    return Stream.concat(Stream.of(results), mergedFolders.stream());
   }
 
   /**
@@ -131,11 +133,19 @@ record CourseResolver(
     List<Assignment> listedLabs = options.readCourseFile().listedLabs();
     if (listedLabs.size() == 1) {
       options.defaultLabTo(listedLabs.get(0).name());
-    } else if (listedLabs.size() > 1 && !results.names().isEmpty()) {
+    } else if (listedLabs.size() > 1 && hasSingleLabResults()) {
       program.surroundings().tell("lab grade: " + singleLabFolderMessage());
       return Layout.SINGLE_LAB;
     }
     return listedLabs.size() > 1 ? Layout.WHOLE_COURSE : Layout.SINGLE_LAB;
+  }
+
+  /**
+   * True if results of submissions lie directly in the results folder, and not in a lab's
+   * subfolder.
+   */
+  private boolean hasSingleLabResults() throws IOException {
+    return !results.names().isEmpty();
   }
 
   private String singleLabFolderMessage() {
@@ -144,22 +154,23 @@ record CourseResolver(
   }
 
   /**
-   * Chooses the whole course if any part holds one. Otherwise all saved results must be for the
-   * same lab, which becomes the default.
+   * Chooses the whole course if any folder being merged holds one, or its {@link PartRecord} (a
+   * shard's description of its work) says so. Otherwise all saved results must be for the same lab,
+   * which becomes the default.
    */
   private Layout chooseLayoutForMerge() throws IOException {
-    for (ResultFolder part : parts) {
+    for (ResultFolder merged : mergedFolders) {
       boolean holdsCourse =
-          part.hasLabs()
-              || PartRecord.read(part).filter(record -> !record.isForSingleLab()).isPresent();
+          merged.hasLabs()
+              || PartRecord.read(merged).filter(record -> !record.isForSingleLab()).isPresent();
       if (holdsCourse) {
-        if (!results.names().isEmpty()) {
+        if (hasSingleLabResults()) {
           throw new UserError(singleLabFolderMessage());
         }
         return Layout.WHOLE_COURSE;
       }
     }
-    for (ResultFolder folder : parts.isEmpty() ? List.of(results) : parts) {
+    for (ResultFolder folder : mergedFolders.isEmpty() ? List.of(results) : mergedFolders) {
       Optional<String> lab = labOf(folder);
       lab.ifPresent(options::defaultLabTo);
       if (lab.isPresent() && !lab.get().equals(options.assignment().name())) {
@@ -172,11 +183,12 @@ record CourseResolver(
   }
 
   /**
-   * The lab that a folder's results name or, if a shard has no results yet, that its record names.
+   * The name of the lab that a folder was graded for, taken from its first readable result, or else
+   * from its {@link PartRecord}.
    */
   private static Optional<String> labOf(ResultFolder folder) throws IOException {
-    for (String name : folder.names()) {
-      Optional<String> lab = folder.read(name).map(GradeResult::graded).map(GradedPart::part);
+    for (String submission : folder.names()) {
+      Optional<String> lab = folder.read(submission).map(GradeResult::graded).map(GradedPart::part);
       if (lab.isPresent()) {
         return lab;
       }
@@ -196,7 +208,13 @@ record CourseResolver(
     saved.forEach(inputs -> inputs.rubric().ifPresent(target::defaultRubricTo));
   }
 
-  /** Completes one lab's options with its saved rubric, stage and base. */
+  /**
+   * Completes one lab's options with its saved rubric, stage and base.
+   *
+   * @param key the name of the lab's subfolder, or {@link CourseLab#SINGLE_LAB_KEY} if it has none
+   * @param weight the lab's points in the course's total
+   * @param isChosen false if {@code --lab} restricts the command to another lab
+   */
   private CourseLab resolveLab(CourseOptions labOptions, String key, int weight, boolean isChosen)
       throws IOException {
     String name = labOptions.assignment().name();
@@ -210,9 +228,11 @@ record CourseResolver(
     }
     CourseRubric rubric = labOptions.rubric();
     if (GradedBase.isNeeded(labOptions.assignment())) {
+      // A saved choice of base lasts until the rubric asks for a different one.
+      boolean rubricStatesBase = rubric.base() != null;
       for (SavedGradingInputs inputs : saved) {
         inputs
-            .base(labOptions.baseInRubric(rubric), rubric.base() != null)
+            .base(labOptions.baseInRubric(rubric), rubricStatesBase)
             .ifPresent(labOptions::defaultBaseTo);
       }
     }

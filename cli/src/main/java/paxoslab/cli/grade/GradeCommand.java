@@ -170,11 +170,11 @@ public final class GradeCommand extends LabCommand {
     Shard parsedShard = shard == null ? null : Shard.parse(shard);
     Path rosterFile = roster == null ? null : file(roster);
     ResultFolder results = new ResultFolder(file(out));
-    List<ResultFolder> parts = foldersToMerge(results);
+    List<ResultFolder> mergeSources = foldersToMerge(results);
     // Check this first, because resolving the course sets a default rubric.
     boolean isRubricNamed = options.hasRubric();
     Course course =
-        new CourseResolver(rootCommand(), options, secret(), results, parts)
+        new CourseResolver(rootCommand(), options, secret(), results, mergeSources)
             .resolve(submissionFolders(), hasSubmissions, !earlierStages.isEmpty());
     LoweredGrades lowered = new LoweredGrades(surroundings(), results);
     GradeConsole console =
@@ -194,12 +194,13 @@ public final class GradeCommand extends LabCommand {
           isFinished = submitted.grade(pipeline, jobs);
         }
       } else {
-        MergedFolders folders = new MergedFolders(course, parts, console);
+        MergedFolders folders = new MergedFolders(course, mergeSources, console);
         try (GradingPipeline pipeline = new GradingPipeline(course, export, console)) {
           new PartMerge(pipeline, folders).run(rosterFile);
         }
       }
       if (isRubricNamed) {
+        // Later commands then prefer this rubric to course.json.
         course.savedInputs().markRubricAsNamed();
       }
       return isFinished ? console.status() : ExitStatus.INTERRUPTED;

@@ -38,7 +38,8 @@ import paxoslab.pipeline.PipelineListener;
  * such as an unreadable submission or a missing shard.
  *
  * <p>Short messages are composed here, and longer sections by classes such as {@link GradeReport}.
- * A <i>part</i> is a results folder that is being merged, usually that of one shard of the class.
+ * A <i>part</i> is a results folder that is being merged, usually that of one shard of the class. A
+ * course {@linkplain Course#hasTotal has a total} if each lab has its own results subfolder.
  */
 final class GradeConsole implements PipelineListener {
   /** A table with at least this many unrecognized columns may be an edited Moodle worksheet. */
@@ -86,7 +87,8 @@ final class GradeConsole implements PipelineListener {
   void compareWith(ResultFolder old) throws IOException {
     // The folder may be one lab's backup of replaced results, or else a whole results folder.
     for (CourseLab lab : course.labs()) {
-      if (lab.results().earlier().contains(old)) {
+      boolean isBackupOfLab = lab.results().earlier().contains(old);
+      if (isBackupOfLab) {
         oldScoresByLab.put(lab.key(), ScoreComparison.Baseline.read(old.root()));
         return;
       }
@@ -94,6 +96,7 @@ final class GradeConsole implements PipelineListener {
     if (course.hasTotal() && !old.hasLabs()) {
       throw new UserError(old.root() + ": there are no results of a course to compare with");
     }
+    // In a whole course, skip the labs that have no old results.
     for (CourseLab lab : course.labs()) {
       if (!course.hasTotal() || !lab.folderIn(old).names().isEmpty()) {
         oldScoresByLab.put(lab.key(), ScoreComparison.Baseline.read(lab.folderIn(old).root()));
@@ -166,6 +169,10 @@ final class GradeConsole implements PipelineListener {
     return new GradeProgress(surroundings, jobs);
   }
 
+  /**
+   * Reports on a lab's exported grades; {@code delivered} has the submissions given to this
+   * command.
+   */
   @Override
   public void labWritten(LabGrades grades, Set<SubmissionId> delivered) throws IOException {
     printHeading(grades.lab());
@@ -184,7 +191,8 @@ final class GradeConsole implements PipelineListener {
   public void notGraded(List<InspectedSubmission> submissions) {
     List<String> stubsOnly = new ArrayList<>();
     for (InspectedSubmission submission : submissions) {
-      if (!submission.whyUnclear().isEmpty()) {
+      boolean needsReview = !submission.whyUnclear().isEmpty();
+      if (needsReview) {
         note("look at %s: %s".formatted(submission.name(), submission.whyUnclear()));
         status = ExitStatus.FAILED;
       } else if (!submission.hasSolution()) {

@@ -47,7 +47,7 @@ record GradeWarnings(
     warnAboutAnonymous(grades);
     // Skip students whose identity the staff must confirm first.
     List<Grade> confirmed =
-        grades.stream().filter(grade -> grade.student().doubt().isEmpty()).toList();
+        grades.stream().filter(grade -> isIdentityClear(grade.student())).toList();
     warnAboutMissingIds(confirmed);
     warnAboutMissingTimes(confirmed);
     for (Worksheet sheet : worksheets) {
@@ -60,18 +60,23 @@ record GradeWarnings(
     warnAboutHiddenResults(grades, closes);
   }
 
+  private static boolean isIdentityClear(Student student) {
+    return student.doubt().isEmpty();
+  }
+
   private void warn(String line, Object... values) {
     surroundings.tell("lab grade: " + line.formatted(values));
   }
 
   /** Warns about students in the roster who have no submission. */
   void warnAboutMissingSubmissions(LabOutcome outcome, List<Grade> grades) {
+    // There is one decision for each submitted version. person() is a student's unique number.
     Set<Integer> haveSubmitted = new HashSet<>();
-    outcome.decisions().forEach(version -> haveSubmitted.add(version.student.person()));
+    outcome.decisions().forEach(decision -> haveSubmitted.add(decision.student.person()));
     List<String> missing =
         outcome.roster().students().stream()
             .filter(
-                student -> !haveSubmitted.contains(student.person()) && student.doubt().isEmpty())
+                student -> !haveSubmitted.contains(student.person()) && isIdentityClear(student))
             .map(Student::name)
             .distinct()
             .toList();
@@ -103,6 +108,7 @@ record GradeWarnings(
    */
   private void warnAboutMaximum(Worksheet sheet, List<Grade> grades) {
     String platform = sheet.platform().title();
+    // A result's points() are those that could be earned.
     int labMax = grades.stream().mapToInt(grade -> grade.result().points()).max().orElse(0);
     String platformMax = sheet.maximum().stripTrailingZeros().toPlainString();
     List<String> aboveMax =
@@ -207,6 +213,7 @@ record GradeWarnings(
    * Warns if the late policy can't be applied because due dates or submission times are missing.
    */
   private void warnAboutMissingTimes(List<Grade> grades) {
+    // An unreadable time gets its own warning.
     List<Student> withoutTime =
         grades.stream()
             .map(Grade::student)
@@ -221,7 +228,7 @@ record GradeWarnings(
         .allMatch(grade -> grade.due() == null && grade.unreadableDates().isEmpty())) {
       warn("the rubric has a late policy but no due date, so nobody counts as late; add \"due\"");
     } else if (!withoutTime.isEmpty()) {
-      // Only Canvas's downloads have a prefix for feedback files.
+      // replyTo() is the prefix for feedback files, which only Canvas's downloads have.
       boolean isFromCanvas = !withoutTime.get(0).replyTo().isEmpty();
       warn(
           "%d of %d students have no submission time, so they count as on time (%s); give %s as --roster",
@@ -237,6 +244,7 @@ record GradeWarnings(
   /** Warns that the uploaded scores include test results that students can't see yet. */
   private void warnAboutHiddenResults(List<Grade> grades, @Nullable Instant closes) {
     boolean acceptsSubmissions = closes == null || !now.isAfter(closes);
+    // A result has a part for each test and kind of seeds (visible or secret).
     boolean hasHiddenResults =
         grades.stream()
             .flatMap(grade -> grade.result().parts().stream())

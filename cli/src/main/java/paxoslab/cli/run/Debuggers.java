@@ -35,9 +35,14 @@ import paxoslab.trace.Trace;
  *
  * <p>A trace may come from anybody. So code at a path that the trace names runs in the sandbox,
  * unless the user named it too.
+ *
+ * <p>A solution's <i>base</i> is the consensus implementation that its servers run on, which the
+ * engine calls its "peers". A null base means that the solution uses its own.
  */
 public final class Debuggers {
+  /** The name of the student's working copy. */
   private static final String SKELETON = "skeleton";
+
   private static final String REFERENCE = "reference";
 
   /** The solutions that belong to the project. Any other name is a path. */
@@ -80,7 +85,7 @@ public final class Debuggers {
       throw new DebugException(
           Kind.NO_CODE, "The trace doesn't name its code. Name it with --solution.");
     }
-    // A solution's name may also name its base: the consensus implementation that it runs on.
+    // A solution's name may also name its base. The precedence is --base, --solution, the trace.
     SolutionName recorded = SolutionName.parse(String.valueOf(header.solution()));
     SolutionName requested =
         options.solution == null ? recorded : SolutionName.parse(options.solution);
@@ -88,10 +93,11 @@ public final class Debuggers {
     String base = options.base != null ? options.base : defaultBase;
     boolean userNamedBase =
         options.base != null || (options.solution != null && requested.base() != null);
+    boolean usesOwnBase = base == null;
     try {
       Assignment assignment = Assignment.of(header, root);
       String solutionName =
-          options.solution == null && isSkeleton(header, assignment, base == null, root)
+          options.solution == null && isSkeleton(header, assignment, usesOwnBase, root)
               ? SKELETON
               : requested.servers();
       boolean untrustedSolution =
@@ -99,7 +105,7 @@ public final class Debuggers {
       boolean untrustedBase = base != null && !userNamedBase && !TRUSTED_SOLUTIONS.contains(base);
       boolean sandboxed = options.child || untrustedSolution || untrustedBase;
       Optional<LessonMethod> test = assignment.lesson(header.scenario(), root);
-      Sources sources = readSources(assignment, solutionName, base == null, root);
+      Sources sources = readSources(assignment, solutionName, usesOwnBase, root);
       Hints hints =
           options.hints != null
               ? options.hints
@@ -112,7 +118,7 @@ public final class Debuggers {
                 : servers.onPeersOf(Assignment.compilePeers(base, assignment.lab(), root));
           };
       String digest = header.solutionSha256();
-      boolean sourcesChanged = digest != null && !SolutionFinder.wereIn(sources, digest, root);
+      boolean sourcesChanged = digest != null && !matchesDigest(sources, digest, root);
       return new Debugger(
           new Debuggee(
               trace,
@@ -128,6 +134,10 @@ public final class Debuggers {
     }
   }
 
+  private static boolean matchesDigest(Sources sources, String recordedDigest, Path root) {
+    return SolutionFinder.wereIn(sources, recordedDigest, root);
+  }
+
   /**
    * True if the trace was recorded with the student's current code, the "skeleton". This compares
    * checksums, because a trace from the grader names a submitted file.
@@ -137,15 +147,17 @@ public final class Debuggers {
     String digest = header.solutionSha256();
     try {
       return digest != null
-          && SolutionFinder.wereIn(assignment.sources(SKELETON, includeBase, root), digest, root);
+          && matchesDigest(assignment.sources(SKELETON, includeBase, root), digest, root);
     } catch (SolutionException noSkeleton) {
       return false;
     }
   }
 
+  /** Reads a solution's sources, and throws if they are missing or private. */
   private static Sources readSources(
       Assignment assignment, String solution, boolean includeBase, Path root)
       throws DebugException {
+    // DURABLE is the reference solution with crash recovery.
     boolean isReference = solution.equals(REFERENCE) || solution.equals(SolutionFinder.DURABLE);
     DebugException privateCode =
         new DebugException(
@@ -178,7 +190,11 @@ public final class Debuggers {
     }
     Sources withoutBase =
         new Sources(
-            sources.name(), sources.packageName(), sources.files(), List.of(), sources.kit());
+            sources.name(),
+            sources.packageName(),
+            sources.files(),
+            /* leftOut= */ List.of(),
+            sources.kit());
     return sources.onPeers(sandbox.apply(withoutBase), peers -> compile(peers, sandbox, root));
   }
 
@@ -188,11 +204,13 @@ public final class Debuggers {
    */
   private static Debuggee.Scenario replayScenario(
       Trace trace, Optional<LessonMethod> test, boolean sandboxed) throws DebugException {
-    String id = trace.header().scenario();
+    String scenario = trace.header().scenario();
+    boolean isExploredSchedule = scenario.equals(Scope.SCENARIO);
+    boolean isDrivenByHand = scenario.equals(LiveRun.SCENARIO);
     if (test.isPresent()) {
       return (solution, pool, hosts, listener) ->
           new LessonRunner(solution, pool, hosts).replay(test.get(), trace, listener);
-    } else if (!id.equals(Scope.SCENARIO) && !id.equals(LiveRun.SCENARIO)) {
+    } else if (!isExploredSchedule && !isDrivenByHand) {
       throw new DebugException(
           Kind.NOT_REPLAYABLE,
           "No replay is possible, because " + VersionMismatch.missingTest(trace.header()) + ".");
@@ -203,7 +221,7 @@ public final class Debuggers {
     }
     return (solution, pool, hosts, listener) -> {
       try {
-        return id.equals(Scope.SCENARIO)
+        return isExploredSchedule
             ? ScheduleRunner.replay(solution, pool, trace, listener)
             : LiveRun.replay(solution, pool, trace, listener);
       } catch (IllegalArgumentException e) {

@@ -50,7 +50,10 @@ record HistoryText(History history, HistoryVerdict verdict) {
     return hasKeys() ? "  key " + OperationText.value(key.key()) : "";
   }
 
-  /** True for a store, whose keys are checked separately. */
+  /**
+   * True for a key-value store, whose keys are checked separately. Any other service is checked as
+   * a whole.
+   */
   private boolean hasKeys() {
     return history.model() == KeyValueStore.MODEL;
   }

@@ -50,6 +50,8 @@ import picocli.CommandLine.Parameters;
  * <p>Meanwhile, the user can inject faults from a second terminal with subcommands such as {@code
  * kill} and {@code cut}. They find the active run by its folder, and reach it through {@link
  * ControlSocket}.
+ *
+ * <p>Help text in {@code [[double brackets]]} is shown only to staff.
  */
 @Command(
     name = "run",
@@ -81,7 +83,7 @@ public final class RunCommand extends LabCommand {
   private static final String STORE_SERVER_FILE = "KvServer.java";
   private static final int MAX_SERVERS = 9;
   private static final int DEFAULT_FIRST_PORT = 8_000;
-  private static final int MAX_PORT = 65_536;
+  private static final int PORT_COUNT = 65_536;
 
   @Option(
       names = "--servers",
@@ -121,9 +123,9 @@ public final class RunCommand extends LabCommand {
       throw new UserError("--servers " + serverCount + ": this lab runs up to " + MAX_SERVERS);
     }
     int firstPort = port == null ? DEFAULT_FIRST_PORT : port;
-    if (firstPort < 0 || firstPort > MAX_PORT - serverCount) {
+    if (firstPort < 0 || firstPort > PORT_COUNT - serverCount) {
       throw new UserError(
-          "--port " + firstPort + ": choose one from 1024 to " + (MAX_PORT - serverCount));
+          "--port " + firstPort + ": choose one from 1024 to " + (PORT_COUNT - serverCount));
     }
     Part part = lab == null ? null : Assignment.of(lab, root()).part();
     if (lab != null && part == null) {
@@ -172,6 +174,7 @@ public final class RunCommand extends LabCommand {
     }
   }
 
+  /** Compiles a solution, and rejects it if it uses forbidden code. */
   private Solution compile(Sources sources) {
     Solution solution = SolutionFinder.compile(sources, root());
     if (!solution.refusals().isEmpty()) {
@@ -195,7 +198,11 @@ public final class RunCommand extends LabCommand {
             () -> Runtime.getRuntime().halt(ExitStatus.PASSED));
     printNotice(
         fault
-            .map(f -> f.where() == null ? f.text() : f.text() + " (" + f.where() + ")")
+            .map(
+                failure ->
+                    failure.where() == null
+                        ? failure.text()
+                        : failure.text() + " (" + failure.where() + ")")
             .map(text -> "the server has stopped: " + text)
             .orElse("Maelstrom sent nothing; it starts this command itself (handout, section 14)"));
     return ExitStatus.FAILED;
@@ -265,7 +272,7 @@ public final class RunCommand extends LabCommand {
   }
 
   private int printVerdict(Trace trace, Path traceFile) {
-    FindingsText verdict = new FindingsText(trace, trace.findings(), false);
+    FindingsText verdict = new FindingsText(trace, trace.findings(), /* truncated= */ false);
     Optional<TraceEvent> restartWithoutState =
         trace.events().stream()
             .filter(event -> event instanceof TraceEvent.Restart restart && !restart.memory())

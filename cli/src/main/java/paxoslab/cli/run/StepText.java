@@ -37,9 +37,9 @@ import paxoslab.wire.Place;
  *           * promised 3 → 5
  * }</pre>
  *
- * <p>A {@link Place} is a source line, and a {@link ExecutedLine} is one execution of it. If the
- * step resumes a task that was waiting, the listing begins with the lines that the task ran at
- * earlier events.
+ * <p>A {@link Place} is a source line, an {@link ExecutedLine} is one execution of it, and a
+ * <i>row</i> is an execution that the listing shows. If the step resumes a task that was waiting,
+ * the listing begins with the lines that the task ran at earlier events.
  *
  * <p>An abbreviated listing is shortened in two stages. It first hides repeated executions that
  * show nothing new. If it is still long, it keeps only its first rows and the rows around the
@@ -90,7 +90,7 @@ record StepText(
    */
   String lines(NodeStep step, @Nullable Place focus) {
     List<ExecutedLine> lines = relevantLines(step, focus);
-    List<Row> rows = hideRepeats(lines, local -> true);
+    List<Row> rows = hideRepeats(lines, /* isCompared= */ value -> true);
     if (isAbbreviated() && endIndex(rows, focus) > MAX_ROWS) {
       // A long loop has new values in every iteration, so compare only results and exceptions.
       rows = hideRepeats(lines, LineValue::isOutcome);
@@ -138,7 +138,7 @@ record StepText(
     Map<Place, Integer> executionsSoFar = new HashMap<>();
     Map<Place, Long> totalExecutions =
         lines.stream().collect(Collectors.groupingBy(ExecutedLine::place, Collectors.counting()));
-    Set<List<?>> seenValues = new HashSet<>();
+    Set<List<?>> seenValues = new HashSet<>(); // Pairs of a source line and its compared values.
     List<Row> rows = new ArrayList<>();
     List<ExecutedLine> hidden = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
@@ -181,7 +181,7 @@ record StepText(
   private static int endIndex(List<Row> rows, @Nullable Place focus) {
     int focusIndex = lastIndexOf(rows, focus);
     int end = Math.max(MIN_ROWS, focusIndex + 1 + CONTEXT_ROWS);
-    boolean cutSavesSpace = rows.size() - end > 1;
+    boolean cutSavesSpace = rows.size() - end > 1; // The note on omitted rows takes a line too.
     return focusIndex >= 0 && cutSavesSpace ? end : rows.size();
   }
 
@@ -189,6 +189,7 @@ record StepText(
     return rows.stream().map(row -> row.line.place()).toList().lastIndexOf(place);
   }
 
+  /** Lists the changes of fields that the recording couldn't attribute to a source line. */
   private String changesWithoutLine(NodeStep step) {
     List<String> changes =
         step.changes().stream()
@@ -216,7 +217,7 @@ record StepText(
     int end = endIndex(rows, focus);
     String trailer = end < rows.size() ? omissionNote(rows.size() - end) : "";
     int excess = end - MAX_ROWS;
-    if (excess <= 1) {
+    if (excess <= 1) { // Replacing one row by a note saves nothing.
       return formatRows(rows.subList(0, end), step) + trailer;
     }
     return formatRows(rows.subList(0, CONTEXT_ROWS), step)
@@ -284,8 +285,7 @@ record StepText(
     if (beginsSimulatorQuery) {
       return "  %s, when the simulator then calls status, min or max\n".formatted(file);
     }
-    // A passage may begin after omitted rows, so it names its event whenever that could be in
-    // doubt.
+    // A passage may begin after omitted rows, so it names its event if the listing has several.
     boolean hasOtherEvents = !step.earlierLines().isEmpty() || line.event() != step.event();
     boolean namesEvent = previous == null ? hasOtherEvents : previous.event() != line.event();
     if (namesEvent) {

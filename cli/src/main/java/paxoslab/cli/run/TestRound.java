@@ -116,6 +116,7 @@ final class TestRound {
             request.hints(),
             sourceLines,
             baseComparison::note);
+    // For each test that failed last time, the seeds with which it failed.
     Map<LessonMethod, List<Long>> failedSeeds =
         request.onlyFailed() || request.isWatched()
             ? FailedTests.in(surroundings.output()).failedSeeds(request.tests(), solution.name())
@@ -149,6 +150,10 @@ final class TestRound {
     return new CodeLines(textByFileName);
   }
 
+  /**
+   * Returns only the tests that failed last time if the user asked for that; otherwise all, with
+   * those first.
+   */
   private List<LessonMethod> chooseTests(List<LessonMethod> failedLastTime) {
     if (!request.onlyFailed()) {
       return Stream.concat(failedLastTime.stream(), request.tests().stream()).distinct().toList();
@@ -218,16 +223,23 @@ final class TestRound {
   }
 
   private void gradeAllLabs(Listener listener) {
-    Processors.pin(0);
+    Processors.pin(/* job= */ 0); // Keeps this thread on one processor, if pinning is enabled.
     List<TestedLab> labsToRun = testsToRun.stream().map(this::labOf).distinct().toList();
     // If some labs use forbidden code, grade only those, so that the round just reports that error.
     List<TestedLab> rejected =
-        labsToRun.stream().filter(lab -> !lab.solution.refusals().isEmpty()).toList();
+        labsToRun.stream().filter(lab -> usesForbiddenCode(lab.solution)).toList();
     for (TestedLab lab : rejected.isEmpty() ? labsToRun : rejected) {
       gradeLab(lab, listener);
     }
   }
 
+  private static boolean usesForbiddenCode(Solution solution) {
+    return !solution.refusals().isEmpty();
+  }
+
+  /**
+   * Runs a lab's tests: in a sandboxed child JVM with {@code --child}, and otherwise in this one.
+   */
   private void gradeLab(TestedLab lab, Listener listener) {
     List<LessonMethod> tests = testsToRun.stream().filter(lab::has).toList();
     if (request.child()) {
@@ -244,13 +256,14 @@ final class TestRound {
   /** Saves the results of a round in which every selected test ran, and returns its report. */
   private String saveAndFormat(Grading grading) {
     String json = new ResultsFile(surroundings.root(), files.traces()::traceOf).json(grading);
-    String lostPoints = request.isGraded() ? files.saveResults(grading, json, options) : "";
+    // A note on the points lost since the previous round, if any.
+    String lostPointsNote = request.isGraded() ? files.saveResults(grading, json, options) : "";
     if (request.isJson()) {
       return json;
     }
     String narration = narratedResult == null ? "" : report.story(narratedResult);
     if (!grading.allPassed()) {
-      return narration + report.text(grading, lostPoints + peerOutputSection().stripLeading());
+      return narration + report.text(grading, lostPointsNote + peerOutputSection().stripLeading());
     }
     String summary = report.text(grading);
     // Under --watch, only the end of a long output stays on the screen.
@@ -262,6 +275,7 @@ final class TestRound {
       return ""; // The section may need a rerun, and sandboxed code must not run in this process.
     }
     try (CarrierPool pool = new CarrierPool()) {
+      // The section gets a runner for that rerun, and the command that runs a single test.
       return peerOutput.text(
           () -> new LessonRunner(labOf(testsToRun.get(0)).solution, pool), report.again()::only);
     }
@@ -295,7 +309,10 @@ final class TestRound {
     surroundings.out().flush();
   }
 
-  /** Lists the submitted files that the grader ignores or has a note on, with the reasons. */
+  /**
+   * Lists the submitted files that the grader ignores, and those that it adjusted so that they
+   * count, with the reasons.
+   */
   private void printLeftOutFiles(List<LeftOut> leftOut) {
     PrintWriter out = request.isJson() ? surroundings.err() : surroundings.out();
     // Under --watch an editor is open, and its swap, lock and backup files are not worth listing.
@@ -320,6 +337,7 @@ final class TestRound {
         && (result.passed() || failedAssertion(result));
   }
 
+  /** True if one of the test's assertions failed, which is reported as the rule {@code LESSON}. */
   private static boolean failedAssertion(LessonResult result) {
     return result
         .firstFailure()
@@ -351,6 +369,7 @@ final class TestRound {
       rootCommand.resultListener().begins(test);
     }
 
+    /** Called on a parallel job's thread when it reaches a test ahead of {@link #begins}. */
     @Override
     public void reaches(LessonMethod test, int index, int total) {
       progress.begins(test, index, total);
@@ -376,7 +395,7 @@ final class TestRound {
     @Override
     public void decided(LessonResult result) {
       String id = result.lesson().id();
-      if (request.isWatched() && finishedTests == 0 && solution.refusals().isEmpty()) {
+      if (request.isWatched() && finishedTests == 0 && !usesForbiddenCode(solution)) {
         Palette palette = surroundings.palette();
         show(result.passed() ? palette.good(id + " passes.") : palette.bad(id + " fails."));
         show("\n\n");
@@ -393,15 +412,16 @@ final class TestRound {
     public void ended(LessonResult result) {
       files.saveTraces(result);
       baseComparison.add(result);
-      Optional<String> firstFailure = results.add(result);
+      // Present only for the round's first failure.
+      Optional<String> firstFailureText = results.add(result);
       peerOutput.add(result);
       narratedResult = shouldNarrate(result) ? result : null;
       anyTestFailed |= !result.passed();
       // JSON has no way to say that a test didn't run, so such a round always continues.
       tooManyStuckThreads = !request.isJson() && !result.passed() && reachedStuckThreadLimit();
       finishedTests++;
-      if (firstFailure.isPresent() && finishedTests < testsToRun.size() && !stops()) {
-        showEarly(firstFailure.get());
+      if (firstFailureText.isPresent() && finishedTests < testsToRun.size() && !stops()) {
+        showEarly(firstFailureText.get());
       }
       rootCommand.resultListener().ended(result, labOf(result.lesson()).solution, report);
     }

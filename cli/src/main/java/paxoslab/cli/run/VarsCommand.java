@@ -44,7 +44,8 @@ import picocli.CommandLine.Parameters;
  * </ul>
  *
  * <p>This class chooses the view and the {@link Position}, which is a node at an event. {@link
- * VarsReport} formats the sections.
+ * VarsReport} formats the sections. Help text in {@code [[double brackets]]} is shown only to
+ * staff.
  */
 @Command(
     name = "vars",
@@ -158,7 +159,7 @@ public final class VarsCommand extends LabCommand {
               .filter(recording::covers)
               .max()
               .orElse(lastEvent);
-      position = new Position(position.node(), lastRecorded, null);
+      position = new Position(position.node(), lastRecorded, /* line= */ null);
     }
     if (!recording.covers(position.event())) {
       if (failing != null) {
@@ -190,8 +191,8 @@ public final class VarsCommand extends LabCommand {
     if (line.isEmpty()) {
       return queries.fieldChanges(until, query);
     }
-    // The snapshot check after the run has the highest event id, so the default includes
-    // everything.
+    // TWIN_CHECK is the pseudo event of a check after the run. It has the highest id, so the
+    // default includes everything.
     int lastEvent = chosenEvent == null ? NodeStep.TWIN_CHECK : chosenEvent;
     return queries.lineExecutions(until.node(), lastEvent, line.get());
   }
@@ -203,8 +204,7 @@ public final class VarsCommand extends LabCommand {
   private String stepView(
       Trace trace, VarsReport report, Position position, @Nullable FailingStep failing)
       throws DebugException {
-    // The run failed, but there is no step to point to, for example because the hint level hides
-    // it.
+    // The run failed, but there is no step to point to, such as when the hint level hides it.
     boolean lacksFailingStep =
         failing == null && chosenEvent == null && trace.failure().isPresent();
     String lines = "";
@@ -218,6 +218,7 @@ public final class VarsCommand extends LabCommand {
     } else if (!lacksFailingStep) {
       lines = report.linesAt(position);
     }
+    // If the run got stuck, the cause may be a waiting task at any node.
     boolean showsAllWaits = failing != null && peer == null && report.madeNoProgress();
     String state =
         report.navigationOptions(position)
@@ -260,11 +261,12 @@ public final class VarsCommand extends LabCommand {
   private static Position defaultPosition(
       @Nullable FailingStep failing, OptionalInt chosenNode, int lastEvent) {
     if (failing == null) {
-      return new Position(chosenNode.orElse(0), lastEvent, null);
+      return new Position(chosenNode.orElse(0), lastEvent, /* line= */ null);
     } else if (chosenNode.isEmpty() || chosenNode.getAsInt() == failing.at().node()) {
       return failing.at();
     }
-    return new Position(chosenNode.getAsInt(), Math.min(lastEvent, failing.at().event()), null);
+    return new Position(
+        chosenNode.getAsInt(), Math.min(lastEvent, failing.at().event()), /* line= */ null);
   }
 
   private static int nodeIndex(Trace trace, String name) {

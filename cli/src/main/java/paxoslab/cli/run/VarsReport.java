@@ -72,17 +72,26 @@ final class VarsReport {
     return node >= 0 ? node : Math.max(0, trace.failure().map(Finding::peer).orElse(0));
   }
 
-  /** True if the run failed because something didn't happen in time. */
+  /**
+   * True if the run failed because something didn't happen in time, or within a configured limit.
+   */
   boolean madeNoProgress() {
     return trace
         .failure()
         .filter(
             failure ->
                 failure.kind() == Finding.Kind.PROGRESS
-                    || failure.facts().waited() > 0
+                    || missedDeadline(failure)
                     || failure.severity() == Severity.BOUND
                     || ENDLESS_WAIT_RULES.contains(failure.rule()))
         .isPresent();
+  }
+
+  /**
+   * True if the test gave up waiting for something. Only then does it record how long it waited.
+   */
+  private static boolean missedDeadline(Finding failure) {
+    return failure.facts().waited() > 0;
   }
 
   /**
@@ -98,12 +107,14 @@ final class VarsReport {
     Position position = step.at();
     Recording recording = debugger.record(position.node());
     if (!recording.covers(position.event())) {
-      throw new DebugException(recording.notices().get(0));
+      throw new DebugException(recording.notices().get(0)); // Says why the recording ends early.
     }
     // After a missed deadline, only the tasks that still wait at the end of the run are suspects.
-    boolean missedDeadline = failure.facts().waited() > 0;
-    int waitsEvent = missedDeadline ? lastEvent() : Math.max(failure.at(), position.event());
-    String waits = madeNoProgress() ? waits(new Position(position.node(), waitsEvent, null)) : "";
+    int violationEvent = failure.at();
+    int waitsEvent =
+        missedDeadline(failure) ? lastEvent() : Math.max(violationEvent, position.event());
+    String waits =
+        madeNoProgress() ? waits(new Position(position.node(), waitsEvent, /* line= */ null)) : "";
     if (step.arbitrary()) {
       return waits; // The step merely happens to be the last before the test gave up.
     }
@@ -143,6 +154,7 @@ final class VarsReport {
     if (isLabInvariant || failure.rule().equals(LabRules.SAVE_RESTORE.id())) {
       return false;
     }
+    // The remaining opt-in rules are about message counts, memory use and conflicting claims.
     return LabRules.isOptIn(failure.rule()) || failure.rule().equals(Rules.VALUES_RELEASED.id());
   }
 
@@ -280,7 +292,7 @@ final class VarsReport {
   String waitsOfAllNodes() throws DebugException {
     StringBuilder out = new StringBuilder();
     for (int node = 0; node < trace.header().nodes().size(); node++) {
-      out.append(waits(new Position(node, lastEvent(), null)));
+      out.append(waits(new Position(node, lastEvent(), /* line= */ null)));
     }
     return out.toString();
   }
@@ -293,12 +305,14 @@ final class VarsReport {
   String navigationOptions(Position position) throws DebugException {
     Recording recording = debugger.record(position.node());
     int trigger = recording.step(position.event()).map(NodeStep::event).orElse(position.event());
+    // Omit the pseudo events of the node's construction and of the twin check.
     List<Integer> stepEvents =
         recording.steps().stream().filter(event -> event >= 0 && event <= lastEvent()).toList();
     Optional<Integer> previous =
         stepEvents.stream().filter(event -> event < trigger).reduce((earlier, later) -> later);
     Optional<Integer> next = stepEvents.stream().filter(event -> event > trigger).findFirst();
-    // A message that the test scripted has no student's code behind it.
+    // If a message triggered the step, this is where it was sent. A message that the test
+    // scripted has the location PLAYED, and no student's code behind it.
     Optional<TraceEvent> send =
         index
             .event(trigger)

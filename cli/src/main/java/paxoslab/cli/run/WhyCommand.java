@@ -36,6 +36,8 @@ import picocli.CommandLine.Parameters;
  * The command {@code ./lab why}, which prints the detailed explanations that the last {@code ./lab
  * test} saved in a {@link WhyFile}. With {@code --code}, it also replays the failed run to list the
  * lines that ran at the failure.
+ *
+ * <p>Hints are revealed gradually: each request for the same problem shows one more.
  */
 @Command(
     name = "why",
@@ -57,6 +59,7 @@ public final class WhyCommand extends LabCommand {
    */
   private static final int MAX_REPLAYED_EVENTS = 30_000;
 
+  /** The problem to explain; empty for the whole report. */
   @Parameters(
       arity = "0..1",
       paramLabel = "PROBLEM",
@@ -75,6 +78,7 @@ public final class WhyCommand extends LabCommand {
   @Override
   public Integer call() throws IOException {
     WhyFile file = reportFile == null ? WhyFile.in(output()) : new WhyFile(reportFile);
+    // Which tests the report covers, and whether they are still running.
     WhyFile.Extent extent = file.extent().orElse(null);
     String fullReport =
         file.fullReport()
@@ -96,7 +100,7 @@ public final class WhyCommand extends LabCommand {
             : file.revealNextHint(
                     problem, showCode ? this::describeFailingStep : this::suggestCodeOption)
                 .orElseThrow(() -> noSuchProblem(hasProblems, extent));
-    String shown = palette().adapted(text);
+    String shown = palette().adapted(text); // Removes the saved colours if the output has none.
     print(
         incompleteNotice
             .map(reason -> reason + (problem.isEmpty() ? "\n\n" : " ") + shown.stripLeading())
@@ -146,7 +150,7 @@ public final class WhyCommand extends LabCommand {
         run.failure()
             .filter(failure -> failure.at() != TraceEvent.NONE)
             .map(failure -> failure.evidence().stream().reduce(failure.at(), Math::max))
-            .filter(last -> last < MAX_REPLAYED_EVENTS)
+            .filter(lastCitedEvent -> lastCitedEvent < MAX_REPLAYED_EVENTS)
             .isPresent();
     return violationIsEarly && run.length() > MAX_REPLAYED_EVENTS
         ? new Trace(
@@ -161,9 +165,12 @@ public final class WhyCommand extends LabCommand {
   private boolean hasChanged(WhyFile.TestedSolution tested) {
     SolutionName name = SolutionName.parse(tested.solution());
     try {
+      // The report saves the Paxos lab with an empty name.
       Assignment lab = Assignment.of(tested.lab().isEmpty() ? Part.A.name() : tested.lab(), root());
-      Sources currentSources = lab.sources(name.servers(), name.base() == null, root());
-      return !SolutionFinder.wereIn(currentSources, tested.sha256(), root());
+      boolean usedOwnConsensus = name.base() == null;
+      Sources currentSources = lab.sources(name.servers(), usedOwnConsensus, root());
+      boolean checksumMatches = SolutionFinder.wereIn(currentSources, tested.sha256(), root());
+      return !checksumMatches;
     } catch (SolutionException gone) {
       return true;
     }

@@ -31,8 +31,9 @@ class ExampleLessonTest {
     Files.createDirectories(file.getParent());
     Lab lab = new Lab(root);
     for (String name : Labs.names(PROJECT)) {
-      InstalledLab its = Labs.find(name, PROJECT);
-      Files.writeString(file, ExampleLesson.generate(its, LessonMethod.of(its)).orElseThrow());
+      InstalledLab installed = Labs.find(name, PROJECT);
+      Files.writeString(
+          file, ExampleLesson.generate(installed, LessonMethod.of(installed)).orElseThrow());
 
       assertThat(lab.run("test", "--only", "X01", "--solution", "reference"))
           .as(name + ": " + lab.err() + lab.out())

@@ -92,7 +92,7 @@ class CourseLabsTest {
         new LabPrerequisites(
             Stream.of(labs.split(" ")).map(lab -> Assignment.of(lab, PROJECT)).toList(),
             ConsensusProtocol.all(PROJECT).stream()
-                .filter(one -> one.name().equals(reference))
+                .filter(candidate -> candidate.name().equals(reference))
                 .toList(),
             PROJECT);
 

@@ -49,22 +49,23 @@ class RaftTermTest {
               (submission, out, slot) ->
                   EndedProcess.doing(secret -> work(surroundings, options, submission, out)));
 
-  private static void work(Surroundings here, List<String> options, Submission one, Path out) {
+  private static void work(
+      Surroundings surroundings, List<String> options, Submission submission, Path out) {
     try {
-      GradingSettings job = VerdictWorkers.job(here, options, out, one, null);
-      BetterBaseGrader.grade(job, out, (its, files) -> result(its, one));
+      GradingSettings job = VerdictWorkers.job(surroundings, options, out, submission, null);
+      BetterBaseGrader.grade(job, out, (settings, files) -> result(settings, submission));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static GradeResult result(GradingSettings job, Submission one) {
+  private static GradeResult result(GradingSettings job, Submission submission) {
     String name =
         job.gradedPart().part() + (job.gradedPart().isOnOtherPeers() ? "OnReference" : "");
     try {
-      return Verdicts.pointsIn(job, one, name);
+      return Verdicts.pointsIn(job, submission, name);
     } catch (SolutionException e) {
-      return Verdicts.of(job, one);
+      return Verdicts.of(job, submission);
     }
   }
 
@@ -157,15 +158,15 @@ class RaftTermTest {
   })
   void lateSubmissionCountsDespiteAnEarlierDraft(
       String first, String second, int draft, String before, String after) throws IOException {
-    String one = handIn("one", first, raft(90) + snapshots(draft), "");
-    grade(one, "--regrade", "ada-one");
+    String firstDownload = handIn("one", first, raft(90) + snapshots(draft), "");
+    grade(firstDownload, "--regrade", "ada-one");
     assertThat(points()).isEqualTo(before);
     assertThat(grade(handIn("two", second, raft(100) + snapshots(80), ""))).isZero();
     assertThat(points()).isEqualTo(after);
     grade("two");
     assertThat(points()).as("with the same download again").isEqualTo(after);
-    grade(one);
-    grade(one, "--regrade", "ada-one");
+    grade(firstDownload);
+    grade(firstDownload, "--regrade", "ada-one");
     assertThat(points()).as("with the first download again").isEqualTo(after);
   }
 
@@ -192,30 +193,30 @@ class RaftTermTest {
 
   @Test
   void orderOfTheDownloadsDoesNotMatter() throws IOException {
-    String one = handIn("one", "03-01", raft(90), "");
+    String firstDownload = handIn("one", "03-01", raft(90), "");
     grade(handIn("two", "05-01", raft(90), kv(60, 60)));
-    grade(one);
+    grade(firstDownload);
     assertThat(points()).isEqualTo("90,,60");
   }
 
   @Test
   void openGradeIsNotSettledByALaterLabsLateDays() throws IOException {
-    String one = handIn("one", "03-01", raft(90), "");
+    String firstDownload = handIn("one", "03-01", raft(90), "");
     Files.writeString(dir.resolve("one/ada-one/RaftServer.java"), "");
-    grade(one);
+    grade(firstDownload);
     grade(handIn("two", "05-01", raft(90), kv(60, 60)));
     assertThat(points()).isEqualTo("open,,60");
   }
 
   @Test
   void extensionCountsForOneLab() throws IOException {
-    String one = handIn("one", "", raft(70) + snapshots(10), "");
-    roster(one, "ada-one,Ada Lee,ada@x,%s,%s".formatted(time("03-06"), time("03-05")));
-    grade(one);
+    String firstDownload = handIn("one", "", raft(70) + snapshots(10), "");
+    roster(firstDownload, "ada-one,Ada Lee,ada@x,%s,%s".formatted(time("03-06"), time("03-05")));
+    grade(firstDownload);
     assertThat(points()).isEqualTo("63,10,");
-    String two = handIn("two", "", raft(100) + snapshots(80), "");
-    roster(two, "ada-two,Ada Lee,ada@x,%s,%s".formatted(time("04-04"), time("04-05")));
-    grade(two);
+    String secondDownload = handIn("two", "", raft(100) + snapshots(80), "");
+    roster(secondDownload, "ada-two,Ada Lee,ada@x,%s,%s".formatted(time("04-04"), time("04-05")));
+    grade(secondDownload);
     assertThat(points()).isEqualTo("63,80,");
   }
 
@@ -231,20 +232,20 @@ class RaftTermTest {
 
   @Test
   void worseVersionOnTimeCountsAndCanBeUndone() throws IOException {
-    String one = handIn("one", "02-20", raft(80), "");
-    grade(one);
+    String firstDownload = handIn("one", "02-20", raft(80), "");
+    grade(firstDownload);
     grade(handIn("two", "02-28", raft(30), ""));
     assertThat(points()).isEqualTo("30,,");
     assertThat(losses()).contains("Ada Lee, raft: 800 → 300", "--merge");
-    grade(one, "--lab", "raft");
+    grade(firstDownload, "--lab", "raft");
     assertThat(points()).isEqualTo("80,,");
     assertThat(losses()).isEmpty();
   }
 
   @Test
   void removedGradeAndLowerWeightAreListedOnce() throws IOException {
-    String one = handIn("one", "03-01", raft(80), "");
-    grade(one);
+    String firstDownload = handIn("one", "03-01", raft(80), "");
+    grade(firstDownload);
     String bobs = handIn("two", "", raft(50), "");
     roster(bobs, "ada-two,Bob Roe,bob@x,,");
     grade(bobs);
@@ -259,10 +260,10 @@ class RaftTermTest {
   @Test
   void submissionThatCountsForNoLabIsNamed() throws IOException {
     grade(handIn("one", "03-01", raft(80), ""));
-    String two = handIn("two", "05-01", raft(80), "");
+    String secondDownload = handIn("two", "05-01", raft(80), "");
     Files.writeString(
         dir.resolve("two/ada-two/StoreServer.java"), "package kv; class StoreServer {}");
-    assertThat(grade(two)).isEqualTo(ExitStatus.FAILED);
+    assertThat(grade(secondDownload)).isEqualTo(ExitStatus.FAILED);
     assertThat(lab.out()).contains("look at ada-two", "paxoslab.student.kv");
   }
 
@@ -289,15 +290,15 @@ class RaftTermTest {
 
   @Test
   void staffSwitchTheBaseInAFolderWithLateResults() throws IOException {
-    String one = handIn("one", "05-02", raft(0), kv(20, 90));
-    grade(one);
-    assertThat(grade(one, "--raft", "reference")).isZero();
-    grade(one);
+    String firstDownload = handIn("one", "05-02", raft(0), kv(20, 90));
+    grade(firstDownload);
+    assertThat(grade(firstDownload, "--raft", "reference")).isZero();
+    grade(firstDownload);
     assertThat(points()).as("the folder remembers").isEqualTo("0,,81");
-    grade(one, "--lab", "kv", "--raft", "own");
+    grade(firstDownload, "--lab", "kv", "--raft", "own");
     assertThat(losses()).contains("Ada Lee, kv: 810 → 180");
     course("\"base\": \"better\",");
-    grade(one);
+    grade(firstDownload);
     assertThat(points()).as("a new choice in the course's file counts").isEqualTo("0,,81");
   }
 
@@ -323,8 +324,9 @@ class RaftTermTest {
 
   @Test
   void courseFileInTheCurrentFolderCountsUnlessItWasHandedIn() throws IOException {
-    String one = handIn("one", "03-01", raft(80), "");
-    lab.runIn(dir, "grade", "--in", one, "--roster", one + ".csv", "--out", "r");
+    String firstDownload = handIn("one", "03-01", raft(80), "");
+    lab.runIn(
+        dir, "grade", "--in", firstDownload, "--roster", firstDownload + ".csv", "--out", "r");
     assertThat(points()).isEqualTo("80,,");
 
     Path submission = dir.resolve("one/ada-one");

@@ -118,29 +118,29 @@ public final class TermGrading implements WorkerCommands.Factory {
   private int type(Command command) throws IOException {
     String number = "c" + ++commands;
     Path download = Files.createDirectories(root.resolve(number));
-    for (Delivered one : command.works()) {
+    for (Delivered submission : command.works()) {
       // Parts B and D and the lab shards need a peer, if only a stub.
-      write(download, one, "paxoslab.student", "PaxosPeer", "");
-      for (Work work : one.work().earlier()) {
+      write(download, submission, "paxoslab.student", "PaxosPeer", "");
+      for (Work work : submission.work().earlier()) {
         // Some have improved their earlier labs, too late, and some have broken them.
         int points =
-            switch (one.work().points() % 3) {
+            switch (submission.work().points() % 3) {
               case 0 -> work.points() + 500;
               case 1 -> 0;
               default -> work.points();
             };
-        write(download, one, work.lab(), points);
+        write(download, submission, work.lab(), points);
       }
-      int next = one.work().lab() + 1;
+      int next = submission.work().lab() + 1;
       if (next < labs.size()
           && platform.hasTimes()
-          && !one.work().isLate()
-          && one.work().points() % 8 == 2) {
+          && !submission.work().isLate()
+          && submission.work().points() % 8 == 2) {
         // Some have begun the next lab, which earns nothing yet.
-        write(download, one, next, 0);
+        write(download, submission, next, 0);
       }
-      write(download, one, one.work().lab(), one.work().points());
-      keys.put(platform.folder(one), one.members().get(0).who());
+      write(download, submission, submission.work().lab(), submission.work().points());
+      keys.put(platform.folder(submission), submission.members().get(0).who());
     }
     platform.about(download, command.works());
     List<String> words = new ArrayList<>(List.of("grade", "--in", download.toString()));
@@ -162,13 +162,15 @@ public final class TermGrading implements WorkerCommands.Factory {
         keys.put("47" + line.who(), line.who());
       }
     }
-    for (Delivered one : command.works()) {
-      one.members().forEach(line -> keys.put(line.mail(), line.who()));
-      one.members().forEach(line -> keys.put("login" + line.who(), line.who()));
-      one.members().forEach(line -> keys.put("47" + line.who(), line.who()));
+    for (Delivered submission : command.works()) {
+      submission.members().forEach(line -> keys.put(line.mail(), line.who()));
+      submission.members().forEach(line -> keys.put("login" + line.who(), line.who()));
+      submission.members().forEach(line -> keys.put("47" + line.who(), line.who()));
     }
     if (isRegrading) {
-      command.works().forEach(one -> words.addAll(List.of("--regrade", platform.folder(one))));
+      command
+          .works()
+          .forEach(submission -> words.addAll(List.of("--regrade", platform.folder(submission))));
     } else if (command.stopAfter() >= 0) {
       left.set(command.stopAfter());
       lab.run(words.toArray(String[]::new));
@@ -183,21 +185,22 @@ public final class TermGrading implements WorkerCommands.Factory {
     return lab.run(words.toArray(String[]::new));
   }
 
-  private void write(Path download, Delivered one, int lab, int points) throws IOException {
+  private void write(Path download, Delivered submission, int lab, int points) throws IOException {
     String name = TermWorld.LABS.get(lab);
     String code = "int points_%s_%d = 1;".formatted(name, points);
     String inPackage = lab < 3 ? "paxoslab.student" : "paxoslab.student." + name;
     write(
         download,
-        one,
+        submission,
         inPackage,
         CLASSES.get(lab),
         name.equals("D") ? code + " void disk() {}" : code);
   }
 
-  private void write(Path download, Delivered one, String inPackage, String type, String code)
+  private void write(
+      Path download, Delivered submission, String inPackage, String type, String code)
       throws IOException {
-    Path file = download.resolve(platform.file(one, type + ".java"));
+    Path file = download.resolve(platform.file(submission, type + ".java"));
     Files.createDirectories(file.getParent());
     Files.writeString(
         file, "package %s;\nclass %s {%s} // Later: env.disk()\n".formatted(inPackage, type, code));

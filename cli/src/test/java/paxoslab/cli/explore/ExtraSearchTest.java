@@ -35,11 +35,11 @@ class ExtraSearchTest {
 
   private String played(Solution solution, LessonMethod lesson, int runs) throws IOException {
     TraceFolder traces = new TraceFolder(output);
-    RunAgain again = new RunAgain(ROOT, ROOT, "skeleton");
-    Report report = new Report(Palette.PLAIN, again, traces::traceOf);
+    RunAgain rerunCommands = new RunAgain(ROOT, ROOT, "skeleton");
+    Report report = new Report(Palette.PLAIN, rerunCommands, traces::traceOf);
     AtomicInteger played = new AtomicInteger();
     ExtraSearch further =
-        new ExtraSearch(solution, Palette.PLAIN, again, Hints.FULL, traces, output);
+        new ExtraSearch(solution, Palette.PLAIN, rerunCommands, Hints.FULL, traces, output);
     try (Progress nobody = new Progress(new PrintWriter(Writer.nullWriter()), false)) {
       return further.run(lesson, report, () -> played.getAndIncrement() < runs, nobody);
     }

@@ -35,7 +35,7 @@ class GradeCommandTest {
 
   private static final WorkerCommands.Factory WORKERS = new VerdictWorkers();
 
-  private static String told;
+  private static String firstOutput;
   private static int status;
 
   @TempDir private Path root;
@@ -50,7 +50,7 @@ class GradeCommandTest {
     Lab first = new Lab(course, WORKERS);
     status =
         grade(first, "--out", "hush", "--jobs", "2", "--secret-seed", "hush", "--format", FORMS);
-    told = first.out() + first.err();
+    firstOutput = first.out() + first.err();
     grade(first, "--out", "plain");
   }
 
@@ -97,7 +97,7 @@ class GradeCommandTest {
   @Test
   void courseIsGradedAndAllFormatsAreWritten() throws IOException {
     assertThat(status).isZero();
-    assertThat(told)
+    assertThat(firstOutput)
         .containsPattern("ada +15 / 15 ")
         .containsPattern("bob +5 / 15 ")
         .containsPattern("carl +0 / 15 .* refused: does not compile: PaxosPeer.java:1: ")
@@ -276,8 +276,10 @@ class GradeCommandTest {
 
     Files.writeString(root.resolve("roster.csv"), "submission,name,id\nbob,Bob,18\n");
     Files.writeString(root.resolve("r/canvas.csv"), "an earlier one");
-    String[] one = {"grade", "in/bob.zip", "--only", "A01,B05", "--regrade", "bob", "--out", "r"};
-    assertThat(lab.run(concat(one, "--roster", "roster.csv"))).isZero();
+    String[] regradeBob = {
+      "grade", "in/bob.zip", "--only", "A01,B05", "--regrade", "bob", "--out", "r"
+    };
+    assertThat(lab.run(concat(regradeBob, "--roster", "roster.csv"))).isZero();
 
     assertThat(lab.out())
         .contains("using the rubric of the last run")
@@ -476,15 +478,15 @@ class GradeCommandTest {
   void tableThatSomebodyChangedIsKept() throws IOException {
     copy("plain", "r");
     Path table = root.resolve("r/grades.csv");
-    String mine = Files.readString(table).replace("bob,bob,,graded,5", "bob,bob,,graded,9");
-    Files.writeString(table, mine);
+    String editedTable = Files.readString(table).replace("bob,bob,,graded,5", "bob,bob,,graded,9");
+    Files.writeString(table, editedTable);
 
     grade("--out", "r");
     grade("--out", "r");
 
     assertThat(lab.out()).doesNotContain("changed");
     assertThat(Files.readString(table)).contains("bob,bob,,graded,5");
-    assertThat(root.resolve("r/grades-changed.csv")).hasContent(mine);
+    assertThat(root.resolve("r/grades-changed.csv")).hasContent(editedTable);
     assertThat(root.resolve("r/grades-2-changed.csv")).doesNotExist();
   }
 

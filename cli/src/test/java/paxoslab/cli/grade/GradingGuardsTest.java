@@ -129,8 +129,10 @@ class GradingGuardsTest {
             root,
             (here, memory, options) -> {
               WorkerLauncher workers = new VerdictWorkers().make(here, memory, options);
-              return (one, out, slot) ->
-                  one.name().equals("bob") ? EndedProcess.stopped() : workers.start(one, out, slot);
+              return (submission, out, slot) ->
+                  submission.name().equals("bob")
+                      ? EndedProcess.stopped()
+                      : workers.start(submission, out, slot);
             });
     assertThat(stopsAtBob.run("grade", "--in", "in", "--roster", "two.csv", "--out", "r"))
         .isEqualTo(130);

@@ -47,7 +47,7 @@ class MergeTest {
   void stoppedShardIsNamed(String lab) throws IOException {
     folder.handIn("in", "ada");
     Lab stopping =
-        new Lab(root, (here, memory, options) -> (one, out, slot) -> EndedProcess.stopped());
+        new Lab(root, (here, memory, options) -> (submission, out, slot) -> EndedProcess.stopped());
     assertThat(stopping.run(("grade --in in --out p1 --shard 1/1" + lab).split(" ")))
         .isEqualTo(130);
 

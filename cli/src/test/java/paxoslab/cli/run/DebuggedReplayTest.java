@@ -47,11 +47,12 @@ class DebuggedReplayTest {
     CompletableFuture<Integer> status =
         CompletableFuture.supplyAsync(
             () -> lab.run("replay", "target/lab/A01-1.jsonl", "--peer", "p1", "--debug"));
-    Matcher told = instructions(lab, status);
+    Matcher portMatch = instructions(lab, status);
 
-    assertThat(told.group(1)).isEqualTo("p1");
+    assertThat(portMatch.group(1)).isEqualTo("p1");
     // p1 starts nothing in this lesson, so it is asked only.
-    assertThat(stops(attached(told.group(2)), "paxoslab.student.PaxosPeer", 0, "start", "accept"))
+    assertThat(
+            stops(attached(portMatch.group(2)), "paxoslab.student.PaxosPeer", 0, "start", "accept"))
         .containsOnly("accept");
     assertThat(status.get()).as("the run is the same").isZero();
   }
@@ -76,21 +77,21 @@ class DebuggedReplayTest {
 
     CompletableFuture<Integer> status =
         CompletableFuture.supplyAsync(() -> lab.run("replay", trace, "--debug"));
-    Matcher told = instructions(lab, status);
+    Matcher portMatch = instructions(lab, status);
 
-    assertThat(stops(attached(told.group(2)), Breakpoint.class.getName(), 2, "atEvent"))
+    assertThat(stops(attached(portMatch.group(2)), Breakpoint.class.getName(), 2, "atEvent"))
         .containsExactly("accept");
     assertThat(status.get()).as("the run is the same").isZero();
   }
 
   private static Matcher instructions(Lab lab, CompletableFuture<Integer> status) {
-    Matcher told = PORT.matcher(lab.err());
-    while (!told.find()) {
+    Matcher portMatch = PORT.matcher(lab.err());
+    while (!portMatch.find()) {
       assertThat(status).as(lab.err()).isNotDone();
       Thread.onSpinWait();
-      told = PORT.matcher(lab.err());
+      portMatch = PORT.matcher(lab.err());
     }
-    return told;
+    return portMatch;
   }
 
   /** The process may not listen yet. */

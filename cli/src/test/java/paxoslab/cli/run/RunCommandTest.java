@@ -126,9 +126,9 @@ class RunCommandTest {
 
       // Not the process itself, which would close its output.
       run.toHandle().destroy();
-      String told = out.lines().collect(Collectors.joining("\n"));
-      assertThat(told).startsWith("\nno rule is violated: ");
-      assertThat(told).endsWith("./lab view target/lab/run/1/run.jsonl");
+      String verdict = out.lines().collect(Collectors.joining("\n"));
+      assertThat(verdict).startsWith("\nno rule is violated: ");
+      assertThat(verdict).endsWith("./lab view target/lab/run/1/run.jsonl");
     }
 
     assertThat(lab.run("run", "heal")).isEqualTo(ExitStatus.CANNOT_RUN);
