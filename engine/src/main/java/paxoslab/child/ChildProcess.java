@@ -64,7 +64,7 @@ final class ChildProcess implements AutoCloseable {
   private final OutputStream out;
   private final ChildLimits limits;
   private final StringInterner interner = new StringInterner();
-  private final FrameWriter writer = new FrameWriter(Integer.MAX_VALUE - 64);
+  private final FrameWriter writer = new FrameWriter(/* maxBytes= */ Integer.MAX_VALUE - 64);
   private final SplittableRandom tokenSource = new SplittableRandom(new SecureRandom().nextLong());
   private final Thread watchdog;
 
@@ -111,6 +111,7 @@ final class ChildProcess implements AutoCloseable {
     }
     ChildProcess child = new ChildProcess(name, process, limits);
     try {
+      // The child greets without a request. Count that as an exchange, so that it has a deadline.
       child.pendingExchange = ++child.exchangeCount;
       child.receive(Frame.HELLO);
       return child;
@@ -156,7 +157,8 @@ final class ChildProcess implements AutoCloseable {
 
   /**
    * Ends the open run, if any, and returns how much the child computed in it, in the units of
-   * {@link WorkMeter}.
+   * {@link WorkMeter}. The result is at most {@link WorkMeter#LOST_RUN}, which is also charged if
+   * the child is lost.
    */
   long endRun() {
     if (!isRunOpen) {
@@ -178,8 +180,9 @@ final class ChildProcess implements AutoCloseable {
    *
    * @param requestKind one of the constants of {@link Frame}
    * @param body writes the request's body
-   * @param replyKind the expected kind of reply. A {@link Frame#STUCK} reply is also accepted and
-   *     decoded, but the child is lost afterwards.
+   * @param replyKind the expected kind of reply. {@link Frame#STUCK}, which reports a task that
+   *     neither progresses nor waits, is also accepted and decoded, but the child is lost
+   *     afterwards.
    * @param decoder decodes the reply's whole body
    */
   <T> T request(
@@ -330,7 +333,7 @@ final class ChildProcess implements AutoCloseable {
    */
   private List<ProcessHandle> kill() {
     List<ProcessHandle> processes = processTree().toList();
-    for (int i = processes.size() - 1; i >= 1; i--) {
+    for (int i = processes.size() - 1; i >= 1; i--) { // Index 0 is the started process itself.
       processes.get(i).destroyForcibly();
     }
     if (processes.size() > 1) {

@@ -61,6 +61,10 @@ public final class HostCodecs {
   private static final int MAX_MESSAGE_LENGTH = 100_000;
   private static final int MAX_STACK_DEPTH = 100;
 
+  /**
+   * A boxed primitive. Methods such as {@code u8} and {@code i32} handle an unsigned or signed
+   * integer of that many bits.
+   */
   private static final Codec<Object> BOXED =
       anyOf(
           "scalar",
@@ -237,6 +241,7 @@ public final class HostCodecs {
   private static final Codec<SolutionRole> ROLE =
       record(SolutionRole.class, TEXT, TEXT, TEXT, TEXT, INT, INT);
 
+  /** A lab's API, and the classes (roles) that its students must write. */
   private static final Codec<LabKit> KIT =
       record(LabKit.class, TEXT, list(ROLE), list(ROLE), CLASSES, list(ROLE));
 
@@ -248,7 +253,13 @@ public final class HostCodecs {
             map(TEXT).write(out.text(sources.name()).text(sources.packageName()), sources.files());
             KIT.write(out, sources.kit());
           },
-          in -> new Sources(in.text(), in.text(), map(TEXT).read(in), List.of(), KIT.read(in)));
+          in ->
+              new Sources(
+                  in.text(),
+                  in.text(),
+                  map(TEXT).read(in),
+                  /* leftOut= */ List.of(),
+                  KIT.read(in)));
 
   /** The classes of a solution. The sender must have scanned them for forbidden code. */
   public static final Codec<Solution> SOLUTION =
@@ -257,6 +268,7 @@ public final class HostCodecs {
           (out, solution) -> {
             CLASSES.write(
                 out.text(solution.peerClass()).text(solution.serverClass()), solution.classes());
+            // The types of request whose handlers never wait.
             list(TEXT).write(out, List.copyOf(solution.withoutWait()));
             KIT.write(out, solution.kit());
           },

@@ -33,7 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Jail {
   /** No sandbox, for trusted code. */
-  public static final Jail NONE = new Jail(null, null, null, "no sandbox was asked for");
+  public static final Jail NONE =
+      new Jail(
+          /* bwrap= */ null, /* prlimit= */ null, /* setpriv= */ null, "no sandbox was asked for");
 
   /** The conventional id of the user and group "nobody", which own no files. */
   static final int NOBODY = 65_534;
@@ -59,7 +61,7 @@ public final class Jail {
           + " sudo cp /usr/share/apparmor/extra-profiles/bwrap-userns-restrict /etc/apparmor.d/ &&"
           + " sudo apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict)";
 
-  /** The directories where Linux keeps shared libraries. */
+  /** The directories where Linux keeps shared libraries, and the linker's index of them. */
   private static final List<String> LIBRARIES =
       List.of("/usr", "/lib", "/lib64", "/lib32", "/etc/ld.so.cache");
 
@@ -88,10 +90,11 @@ public final class Jail {
   }
 
   /**
-   * The strictest sandbox in which a child JVM starts on this machine. Tries up to five, which
-   * takes a third of a second each.
+   * Returns the strictest sandbox in which a child JVM starts on this machine. It tries {@code
+   * bwrap}, then {@code setpriv}, then neither, each with and without {@code prlimit}. Each of
+   * these up to six trials takes about a third of a second.
    *
-   * @throws ChildStartException if none starts even without a jail
+   * @throws ChildStartException if the child doesn't start even without a sandbox
    */
   public static Jail best() {
     return best(Jail::probe);
@@ -271,7 +274,7 @@ public final class Jail {
 
   /** Some distributions keep Java's settings elsewhere, and link to them from its directory. */
   private static List<Path> externalLinkTargets(Path home) {
-    try (Stream<Path> files = Files.walk(home, 4)) {
+    try (Stream<Path> files = Files.walk(home, /* maxDepth= */ 4)) {
       return files
           .filter(Files::isSymbolicLink)
           .flatMap(link -> realPath(link).stream())

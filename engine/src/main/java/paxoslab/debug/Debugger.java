@@ -117,8 +117,8 @@ public final class Debugger {
   }
 
   /**
-   * The event that the failure report blames. Empty if the run passed, the trace lacks the event,
-   * or the course's hints setting withholds it.
+   * The event that the failure report blames, or the run's last event if it blames none. Empty if
+   * the run passed, the trace lacks the event, or the course's hints setting withholds it.
    */
   public OptionalInt failingEvent() {
     Finding failure = trace.failure().orElse(null);
@@ -129,8 +129,9 @@ public final class Debugger {
     }
     RunIndex run = new RunIndex(trace.events());
     int eventOfLine = run.eventOfBlamedLine(failure);
-    // If the blamed line returned a result of max(), that result may have been correct at the time,
-    // and only become outdated later. Then show the event of the violation instead.
+    // Paxos's max() must return the highest instance known. If the blamed line returned its result,
+    // and no replay proved the line wrong, the result may only have become outdated later. Then
+    // show the event of the violation instead.
     boolean outdated =
         failure.rule().equals(Rules.MAX_LAW.id())
             && !failure.origin().proved()
@@ -158,7 +159,7 @@ public final class Debugger {
   public Optional<Place> failingLine() {
     return trace
         .failure()
-        .filter(any -> debuggee.hints() != Hints.NONE && !debuggee.changed())
+        .filter(failure -> debuggee.hints() != Hints.NONE && !debuggee.changed())
         .flatMap(failure -> Place.parse(failure.line()))
         .filter(place -> sources.containsKey(place.file()));
   }
@@ -212,6 +213,7 @@ public final class Debugger {
     return Optional.empty();
   }
 
+  /** The trace numbers the servers ("peers") first, and then the clients. */
   private boolean isClient(int node) {
     return node >= trace.header().peers();
   }
@@ -266,6 +268,10 @@ public final class Debugger {
     return new ReplayedRun(new ReplayedStimuli(trace, replayedTrace, stimuli), traced, code, jail);
   }
 
+  /**
+   * Records a node. The recording ends early, with a notice, if a replay diverges, the tape is
+   * full, or the test takes over the node.
+   */
   private Recording createRecording(int node, ReplayedRun run) throws DebugException {
     List<ReplayedStimuli.Received> allStimuli = run.replay.receivedBy(node);
     // A test may take over a node and script its messages. The student's code stops running then.
@@ -276,7 +282,7 @@ public final class Debugger {
     List<DebugNotice> notices = new ArrayList<>();
     int firstUncoveredEvent = run.replay.divergence.orElse(Integer.MAX_VALUE);
     String name = nodes().name(node);
-    int recordedCount = tape.turns.size();
+    int recordedCount = tape.turns.size(); // The tape has one turn for each stimulus.
     if (recordedCount < studentStimuli.size()) {
       firstUncoveredEvent =
           Math.min(firstUncoveredEvent, studentStimuli.get(recordedCount).event());
@@ -287,6 +293,7 @@ public final class Debugger {
     } else if (studentStimuli.size() < allStimuli.size()) {
       firstUncoveredEvent =
           Math.min(firstUncoveredEvent, allStimuli.get(studentStimuli.size()).event());
+      // A negative event is the start of the run.
       boolean scriptedFromStart = studentStimuli.isEmpty() || firstUncoveredEvent < 0;
       notices.add(
           scriptedFromStart ? scriptedNotice(name) : takeoverNotice(name, firstUncoveredEvent));
@@ -326,8 +333,8 @@ public final class Debugger {
 
   /**
    * True if the node failed the <i>twin check</i>, which follows the run and compares its state
-   * machine with a copy restored from a snapshot. A failure with the cause {@code MACHINE_UNFIT}
-   * doesn't count, because it occurs during the run.
+   * machine with a copy restored from a snapshot. The same rule can also be violated during the
+   * run, with the cause {@code MACHINE_UNFIT}; that doesn't count.
    */
   boolean failedTwinCheck(int node) {
     return trace

@@ -20,9 +20,16 @@ import paxoslab.wire.Place;
  * starts at the event that the report blames, and moves on if that event shows nothing useful: from
  * a timeout to the last relevant event, from a client's wrong result to the server that produced
  * it, and from a node that the test scripts to the student's node that sent it a message.
+ *
+ * <p>The violation ({@link Finding}) is detected {@code at()} one event, and cites others as its
+ * {@code evidence()}. The {@code peer()} of a violation or event is its node, and negative if it
+ * has none. An event's {@code at()} is its source line.
  */
 final class FailingStepSearch {
+  /** The most fields to report as read by the failing line. */
   private static final int MAX_FIELDS = 4;
+
+  /** The rules that a run violates by exceeding a limit. */
   private static final Set<String> LIMIT_RULES =
       Set.of(HostRules.RUN_LIMITS.id(), HostRules.TASK_LEAK.id());
 
@@ -40,6 +47,8 @@ final class FailingStepSearch {
 
   FailingStep searchFrom(int event) throws DebugException {
     Position blamed = new Position(blamedNode(event), event, /* line= */ null);
+    // The twin check follows the run. It compares a state machine with a copy restored from a
+    // snapshot, and is recorded as an extra step.
     if (debugger.failedTwinCheck(failure.peer())
         && debugger.record(failure.peer()).hasTwinCheck()) {
       Position twinCheck =
@@ -58,26 +67,32 @@ final class FailingStepSearch {
                 .fieldsRead(position.event(), line)
                 .limit(MAX_FIELDS)
                 .toList();
-    return new FailingStep(position, fields, lastRestore(position), found.isEmpty());
+    return new FailingStep(
+        position, fields, lastRestore(position), /* arbitrary= */ found.isEmpty());
   }
 
   /**
-   * The node that the violation names, unless it blames a particular event at a node. Falls back to
-   * the event's node, and then to node 0.
+   * Returns the event's node if the violation blames a particular event, and otherwise the
+   * violation's node. If that node is absent, it returns the other one, or else node 0.
    */
   private int blamedNode(int event) {
     int eventNode = run.event(event).map(TraceEvent::peer).orElse(TraceEvent.NONE);
-    if (failure.peer() >= 0 && (failure.blamed().isEmpty() || eventNode < 0)) {
+    if (failure.peer() >= 0 && (!blamesParticularEvent() || eventNode < 0)) {
       return failure.peer();
     }
     return Math.max(0, eventNode);
   }
 
+  private boolean blamesParticularEvent() {
+    return failure.blamed().isPresent();
+  }
+
   /** True if the event only happens to be the last one before a deadline or a limit. */
   private boolean isTimeUp(int event) {
-    return (failure.facts().waited() > 0 || LIMIT_RULES.contains(failure.rule()))
+    boolean missedDeadline = failure.facts().waited() > 0;
+    return (missedDeadline || LIMIT_RULES.contains(failure.rule()))
         && event == failure.at()
-        && failure.blamed().isEmpty()
+        && !blamesParticularEvent()
         && !failure.evidence().contains(event);
   }
 
@@ -98,7 +113,7 @@ final class FailingStepSearch {
         : debugger.record(node).executions(place).stream()
             .filter(line -> line.event() >= 0)
             .reduce((earlier, later) -> later)
-            .map(line -> new Position(node, line.event(), null));
+            .map(line -> new Position(node, line.event(), /* line= */ null));
   }
 
   /**
@@ -110,21 +125,22 @@ final class FailingStepSearch {
     TraceEvent event = run.event(blamed.event()).orElse(null);
     boolean isResult = event instanceof TraceEvent.Result && isClient(event.peer());
     boolean isReplyToClient = event instanceof TraceEvent.Reply reply && isClient(reply.to());
-    if (event == null
-        || !(isResult || isReplyToClient)
-        || Cause.MADE_UP.id().equals(failure.cause())) {
+    boolean clientInventedResult = Cause.MADE_UP.id().equals(failure.cause());
+    if (event == null || !(isResult || isReplyToClient) || clientInventedResult) {
       return blamed;
     }
+    // The reply that carried the result, if the student's server sent one.
     TraceEvent.Reply serverReply =
         run.event(isResult ? event.cause() : event.id())
             .flatMap(run::reply)
-            .filter(reply -> !TraceEvent.PLAYED.equals(reply.at()))
+            .filter(reply -> !isScripted(reply))
             .orElse(null);
-    if (blamed.node() != event.peer()
-        && (serverReply == null || blamed.node() != serverReply.from())) {
-      return blamed;
+    boolean blamesReplyingServer = serverReply != null && blamed.node() == serverReply.from();
+    if (blamed.node() != event.peer() && !blamesReplyingServer) {
+      return blamed; // The violation names a third node, so stay there.
     }
     Optional<AppliedOperation> applied = debugger.findAppliedOperation(event.id());
+    // If that execution can't have produced the reply, search just before the reply instead.
     if (serverReply != null
         && applied.filter(application -> leadsTo(application, serverReply)).isEmpty()) {
       applied = debugger.findAppliedOperation(serverReply.id());
@@ -149,6 +165,12 @@ final class FailingStepSearch {
                 restart -> applied.event() < restart.id() && restart.id() < serverReply.id());
   }
 
+  /** True if the test sent the message in a node's name, so that no student's code ran. */
+  private static boolean isScripted(TraceEvent sent) {
+    return TraceEvent.PLAYED.equals(sent.at());
+  }
+
+  /** The trace numbers the servers first, and then the clients. */
   private boolean isClient(int node) {
     return node >= trace.header().peers();
   }
@@ -159,14 +181,17 @@ final class FailingStepSearch {
    */
   private Position moveToStudentCode(Position position) throws DebugException {
     Recording recording = debugger.record(position.node());
-    if (recording.covers(position.event())
-        || recording.notices().get(0).kind() != DebugNotice.Kind.NO_CODE) {
+    // A recording that ends early gives the reason in its first notice.
+    boolean nodeIsScripted =
+        !recording.covers(position.event())
+            && recording.notices().get(0).kind() == DebugNotice.Kind.NO_CODE;
+    if (!nodeIsScripted) {
       return position;
     }
     return trace.events().stream()
         .filter(event -> event.id() <= position.event() && event.peer() == position.node())
         .flatMap(event -> run.event(event.send()).stream())
-        .filter(sent -> !TraceEvent.PLAYED.equals(sent.at()))
+        .filter(sent -> !isScripted(sent))
         .reduce((earlier, later) -> later)
         .map(FailingStepSearch::positionOf)
         .orElse(position);
@@ -193,16 +218,19 @@ final class FailingStepSearch {
    */
   private @Nullable Position lastRestore(Position position) throws DebugException {
     if (failure.rule().equals(LabRules.CLAIMS_AGREE.id())) {
-      return null; // Two claims can be far apart, so a restart between them proves nothing.
+      // Two conflicting calls of env.claim can be far apart, so a restart between proves nothing.
+      return null;
     }
     int firstEvidence = failure.evidence().stream().min(Integer::compare).orElse(Integer.MAX_VALUE);
     Position last = null;
+    // A turn is the recorded form of a step.
     for (Turn turn : debugger.record(position.node()).turns()) {
       if (firstEvidence <= turn.event && turn.event <= failure.at()) {
         List<RecordedLine> restores =
             turn.lines.stream().filter(RecordedLine::beginsRestore).toList();
-        if ((turn.constructsNode || !restores.isEmpty())
-            && !turn.events.contains(position.event())) {
+        boolean restartsOrRestores = turn.constructsNode || !restores.isEmpty();
+        boolean isFailingStep = turn.events.contains(position.event());
+        if (restartsOrRestores && !isFailingStep) {
           last =
               new Position(
                   position.node(), turn.event, restores.isEmpty() ? null : restores.get(0).place());
@@ -213,6 +241,6 @@ final class FailingStepSearch {
   }
 
   private static Position positionOf(TraceEvent event) {
-    return new Position(event.peer(), event.id(), null);
+    return new Position(event.peer(), event.id(), /* line= */ null);
   }
 }

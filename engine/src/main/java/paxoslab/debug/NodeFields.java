@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A row also has its previous text if it was part of the node's <i>latest change</i>, which is
  * the last step in which the node wrote any field. Objects that the debugger may not read are left
  * out.
+ *
+ * <p>A {@link Turn} is one recorded step, and a value's <i>slots</i> are its fields or items.
  */
 public final class NodeFields {
   private static final int MAX_DEPTH = 4;
@@ -88,11 +90,12 @@ public final class NodeFields {
     Comparator<Variable> order =
         Comparator.comparing((Variable field) -> !changed.contains(field.path()))
             .thenComparing(field -> field.value().holdsMutableObjects())
+            // lastWriter is the index of the latest turn that wrote the field.
             .thenComparing(field -> -writes.lastWriter(field.path(), current));
     List<Field> rows = new ArrayList<>();
     variables.stream()
         .sorted(order)
-        .forEach(field -> addRows(field, 0, expandedPaths, earlier, rows));
+        .forEach(field -> addRows(field, /* level= */ 0, expandedPaths, earlier, rows));
     return rows;
   }
 
@@ -148,6 +151,7 @@ public final class NodeFields {
       List<EarlierState> earlier,
       List<Field> rows) {
     String path = variable.path();
+    // A collection of mutable objects isn't expanded, because their fields have their own rows.
     boolean hasParts =
         variable.value().slots().length > 0 && !variable.value().holdsMutableObjects();
     String name = level == 0 ? path : variable.name();
@@ -166,7 +170,7 @@ public final class NodeFields {
   /** The variables that get a row, with those that are likely to change first. */
   private List<Variable> flatVariables(Turn turn) {
     List<Variable> flat = new ArrayList<>();
-    flatten(recording.fields(turn), 0, new HashSet<>(), flat);
+    flatten(recording.fields(turn), /* depth= */ 0, /* seen= */ new HashSet<>(), flat);
     flat.sort(Comparator.comparing(variable -> !isLikelyToChange(variable)));
     return flat;
   }
@@ -175,8 +179,9 @@ public final class NodeFields {
    * True if the run writes the variable, or if it is a plain or empty field outside any collection.
    */
   private boolean isLikelyToChange(Variable variable) {
-    boolean plain = variable.value().slots().length == 0;
-    return writes.isEverWritten(variable.path()) || (plain && !variable.path().contains("["));
+    boolean isPlainOrEmpty = variable.value().slots().length == 0;
+    boolean isInCollection = variable.path().contains("[");
+    return writes.isEverWritten(variable.path()) || (isPlainOrEmpty && !isInCollection);
   }
 
   /**
@@ -189,7 +194,8 @@ public final class NodeFields {
     List<Variable> unseen = new ArrayList<>();
     for (Variable variable : variables) {
       HeapValue value = variable.value();
-      if (!isOpaque(value) && (!variable.isMutableObject() || seen.add(value.value()))) {
+      int objectId = value.value();
+      if (!isOpaque(value) && (!variable.isMutableObject() || seen.add(objectId))) {
         unseen.add(variable);
       }
     }

@@ -35,6 +35,8 @@ final class OperationSearch {
   private final List<TraceEvent.Send> requests;
 
   private final TraceEvent.Send lastRequest;
+
+  /** The simple name of the request's class. */
   private final String requestType;
 
   /** The plain values in the request, formatted as the debugger records them. */
@@ -54,6 +56,7 @@ final class OperationSearch {
    */
   static Optional<OperationSearch> forClientEvent(Trace trace, TraceEvent event) {
     List<TraceEvent.Send> sent = new ArrayList<>();
+    // Each Call begins an operation. Keep the sends between the Calls that surround the event.
     for (TraceEvent candidate : trace.events()) {
       if (candidate.peer() == event.peer() && candidate instanceof TraceEvent.Call) {
         if (candidate.id() > event.id()) {
@@ -89,8 +92,8 @@ final class OperationSearch {
     return server.turns().stream()
         .filter(turn -> arrivalEvent <= turn.event && turn.event <= reply.id())
         .flatMap(turn -> turn.lines.stream())
-        .filter(line -> line.isMethodEntry() && line.method().applies())
-        .filter(line -> recordArguments(line).anyMatch(this::hasRequestValues))
+        .filter(line -> line.isMethodEntry() && isInApply(line))
+        .filter(line -> argumentsThatAreRecords(line).anyMatch(this::hasRequestValues))
         .reduce((earlier, later) -> later)
         .map(
             line ->
@@ -98,13 +101,22 @@ final class OperationSearch {
                     server.node(),
                     line.turn().event,
                     line.place(),
-                    recordArguments(line).anyMatch(this::isRequest)));
+                    /* exact= */ argumentsThatAreRecords(line).anyMatch(this::isRequest)));
+  }
+
+  /** True if the line belongs to an implementation of {@code StateMachine.apply}. */
+  private static boolean isInApply(RecordedLine line) {
+    return line.method().applies();
   }
 
   private static Value.Struct body(Request<?> request) {
     return request instanceof LabRequest lab ? lab.body() : (Value.Struct) Encoder.encode(request);
   }
 
+  /**
+   * The plain values in a record and its nested records. Lists are omitted, and so are strings too
+   * long to be recorded in full.
+   */
   private static Stream<String> leaves(Value value) {
     if (value instanceof Value.Struct struct) {
       return struct.fields().stream().flatMap(field -> leaves(field.value()));
@@ -138,15 +150,16 @@ final class OperationSearch {
     AppliedOperation lastBeforeReply = null;
     for (Turn turn : server.turns()) {
       if (turn.event <= requests.get(0).id()) {
-        continue;
+        continue; // The client had not sent the request yet.
       }
       for (int i = 0; i < turn.lines.size(); i++) {
         RecordedLine line = turn.lines.get(i);
-        if (!line.isMethodEntry() || recordArguments(line).noneMatch(this::hasRequestValues)) {
+        if (!line.isMethodEntry()
+            || argumentsThatAreRecords(line).noneMatch(this::hasRequestValues)) {
           continue;
         }
-        boolean isApply = line.method().applies();
-        boolean exact = isApply && recordArguments(line).anyMatch(this::isRequest);
+        boolean isApply = isInApply(line);
+        boolean exact = isApply && argumentsThatAreRecords(line).anyMatch(this::isRequest);
         AppliedOperation match =
             new AppliedOperation(server.node(), turn.event, line.place(), exact);
         if (exact) {
@@ -182,7 +195,7 @@ final class OperationSearch {
         .orElse(NO_REPLY);
   }
 
-  private static Stream<HeapValue> recordArguments(RecordedLine line) {
+  private static Stream<HeapValue> argumentsThatAreRecords(RecordedLine line) {
     return line.arguments().filter(value -> value.hasShape(Shape.RECORD));
   }
 
@@ -199,6 +212,7 @@ final class OperationSearch {
         && argumentValues.size() == requestValues.size()) {
       return argumentValues.equals(requestValues);
     }
+    // Removing each match ensures that a repeated value occurs often enough.
     return !requestValues.isEmpty() && requestValues.stream().allMatch(argumentValues::remove);
   }
 
@@ -207,7 +221,9 @@ final class OperationSearch {
     int depth = lines.get(entry).depth();
     for (int i = entry; i < lines.size(); i++) {
       RecordedLine line = lines.get(i);
-      if (i > entry && (line.depth() < depth || (line.depth() == depth && line.isMethodEntry()))) {
+      boolean callHasReturned =
+          i > entry && (line.depth() < depth || (line.depth() == depth && line.isMethodEntry()));
+      if (callHasReturned) {
         return false;
       } else if (!line.writes().isEmpty()) {
         return true;

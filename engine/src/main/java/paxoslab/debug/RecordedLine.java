@@ -55,7 +55,8 @@ record RecordedLine(
   ExecutedLine toExecutedLine() {
     Map<String, List<NamedValue>> byName = new LinkedHashMap<>();
     values.forEach(
-        recorded -> byName.computeIfAbsent(recorded.name, any -> new ArrayList<>()).add(recorded));
+        recorded ->
+            byName.computeIfAbsent(recorded.name, unused -> new ArrayList<>()).add(recorded));
     List<LineValue> locals = new ArrayList<>();
     byName.forEach(
         (name, occurrences) -> {

@@ -44,7 +44,13 @@ public final class Recording {
 
   private final List<TapeReader.WaitInterval> waits;
   private final List<DebugNotice> notices;
+
+  /**
+   * The id of the event at which the recording ends; {@link Integer#MAX_VALUE} if it is complete.
+   */
   private final int firstUncoveredEvent;
+
+  /** Maps the id of each event that a turn contains to that turn. */
   private final Map<Integer, Turn> turnsByEvent = new HashMap<>();
 
   /** Leaves out the turns that have no event and change nothing, such as mere polls. */
@@ -121,9 +127,8 @@ public final class Recording {
   private NodeStep step(Turn turn, @Nullable TraceEvent selectedEvent) {
     Stream<RecordedLine> lines = turn.lines.stream();
     if (failedPoll != null && turn.events.contains(failedPoll.event)) {
-      // The failed poll caused no event, so it is dated to the preceding one and shown in that
-      // step.
-      // It replaces the step's own polls, because it repeats them.
+      // The failed poll caused no event, so it is dated to the preceding event, and shown in that
+      // event's step. It replaces the step's own polls, because it repeats them.
       lines =
           Stream.concat(
               lines.filter(line -> !line.inPoll()),
@@ -236,6 +241,10 @@ public final class Recording {
     return samples;
   }
 
+  /**
+   * The value at a dotted path after a turn, or null. A top-level object's label is the prefix of
+   * all paths in it.
+   */
   private @Nullable HeapValue valueAfter(Turn turn, String path) {
     return turn.roots.stream()
         .filter(root -> HeapValue.containsPath(root.label(), path))
@@ -252,6 +261,7 @@ public final class Recording {
   public List<String> changedPaths() {
     return turns.stream()
         .flatMap(turn -> turn.writes.stream())
+        // Take the shortest path to the variable, without its leading dot.
         .map(write -> write.paths().get(0).substring(1))
         .distinct()
         .toList();

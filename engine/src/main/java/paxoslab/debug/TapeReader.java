@@ -90,16 +90,19 @@ final class TapeReader {
   /** The stimulus of each turn. */
   private final List<ReplayedStimuli.Received> stimuli;
 
+  // The tape refers to types, tasks and executed lines by their index in these lists.
   private final List<Heap.Type> types = new ArrayList<>();
   private final List<Task> tasks = new ArrayList<>();
   private final List<RecordedLine> lines = new ArrayList<>();
+
+  /** Caches the source line of each site. */
   private final Map<Integer, Place> places = new HashMap<>();
 
   /** The objects from which the node's state is reachable, such as its server and state machine. */
   private List<Turn.Root> roots = List.of();
 
   private @Nullable Turn currentTurn;
-  private Task currentTask = new Task(Tape.NONE, null);
+  private Task currentTask = new Task(Tape.NONE, /* request= */ null);
 
   /** True while reading the simulator's own calls of status, min and max, which end a turn. */
   private boolean inPoll;
@@ -167,6 +170,7 @@ final class TapeReader {
     }
   }
 
+  /** Reads a length, followed by that many ints. */
   private int[] readList() {
     int[] list = new int[Objects.checkIndex(words.get(), words.remaining() + 1)];
     words.get(list);
@@ -188,6 +192,7 @@ final class TapeReader {
     inPoll = false;
     Stimulus stimulus = received.turn().stimulus();
     if (stimulus instanceof Stimulus.Crash || stimulus instanceof Stimulus.Kill) {
+      // The node's death ends all its waits.
       waits.forEach(waiting -> waiting.until = Math.min(waiting.until, turns.size()));
     }
   }
@@ -302,6 +307,10 @@ final class TapeReader {
     addValue(line, LineValue.THROWS, exceptionName, Tape.Role.RESULT, Tape.NONE);
   }
 
+  /**
+   * Attaches a value to a line. {@code owner} is the object whose field it is, or {@link
+   * Tape#NONE}.
+   */
   private void addValue(RecordedLine line, String name, int value, Tape.Role role, int owner) {
     heap.checkValue(value);
     if (owner != Tape.NONE) {
@@ -321,11 +330,13 @@ final class TapeReader {
   }
 
   /**
-   * Adds a version of an object. Unless it is the first, its differences become the turn's writes.
+   * Adds a version of an object. The tape has only the changed range of its slots (fields or
+   * items), and the numbers of slots kept before and after that. Unless the version is the first,
+   * its differences become the turn's writes.
    */
   private void readObjectContent() {
     int id = words.get();
-    int line = words.get();
+    int lineIndex = words.get();
     int size = words.get();
     int keptPrefix = words.get();
     int keptSuffix = words.get();
@@ -339,7 +350,7 @@ final class TapeReader {
     int maxSlots = updated.hasFields() ? updated.type().fields().size() : 2 * Tape.MAX_ITEMS;
     Objects.checkIndex(updated.slots().length, maxSlots + 1);
     if (isChange) {
-      RecordedLine writingLine = line == Tape.NONE ? null : lines.get(line);
+      RecordedLine writingLine = lineIndex == Tape.NONE ? null : lines.get(lineIndex);
       List<Write> writes =
           WriteFinder.writes(requireTurn(), writingLine, old, updated, keptPrefix, keptSuffix);
       requireTurn().writes.addAll(writes);
@@ -362,6 +373,7 @@ final class TapeReader {
 
   /**
    * The prefix of a new root's paths, such as {@code .Store}, or {@code .Store#2} for a second one.
+   * The main class has no prefix.
    */
   private String rootLabel(String typeName) {
     long sameTypeCount =
@@ -378,6 +390,6 @@ final class TapeReader {
 
   private Place place(int site) {
     return places.computeIfAbsent(
-        site, any -> new Place(method(site).file(), site & ((1 << Tracer.LINE_BITS) - 1)));
+        site, unused -> new Place(method(site).file(), site & ((1 << Tracer.LINE_BITS) - 1)));
   }
 }

@@ -61,11 +61,11 @@ final class WriteFinder {
       HeapValue old, HeapValue updated, int keptPrefix, int keptSuffix) {
     int[] before = old.slots();
     int[] after = updated.slots();
-    List<ChangedPart> whole = List.of(new ChangedPart("", old, updated));
+    List<ChangedPart> wholeObjectChange = List.of(new ChangedPart("", old, updated));
     boolean shifted =
         updated.hasShape(Shape.LIST) && keptSuffix > 0 && before.length != after.length;
     if (shifted || updated.hasShape(Shape.SET) || updated.hasShape(Shape.BOX)) {
-      return whole;
+      return wholeObjectChange;
     }
     int from = keptPrefix - keptPrefix % updated.slotsPerPart();
     int alignedSuffix = keptSuffix - keptSuffix % updated.slotsPerPart();
@@ -86,7 +86,7 @@ final class WriteFinder {
         (label, oldValue) -> changedParts.add(new ChangedPart(label, oldValue, null)));
     boolean changedBeyondRecordedItems = changedParts.isEmpty() && old.size() != updated.size();
     return changedBeyondRecordedItems || (changedParts.size() > MAX_PARTS && !updated.hasFields())
-        ? whole
+        ? wholeObjectChange
         : changedParts;
   }
 

@@ -133,8 +133,9 @@ public final class ClusterLauncher implements AutoCloseable {
     ClusterLauncher launcher = new ClusterLauncher(folder, solution, isStore, notices);
     Files.createDirectories(folder);
     Files.write(RunFolder.solution(folder), HostCodecs.SOLUTION.encode(solution));
-    NodeList nodes = isStore ? NodeList.store(serverCount, 1) : NodeList.peers(serverCount);
-    for (String name : nodes.names()) {
+    NodeList nodes =
+        isStore ? NodeList.store(serverCount, /* clients= */ 1) : NodeList.peers(serverCount);
+    for (String name : nodes.names()) { // These are only the servers' names.
       int node = launcher.servers.size();
       int httpPort = firstPort == ANY_FREE_PORT ? ANY_FREE_PORT : firstPort + node;
       launcher.servers.add(new Server(node, name, httpPort));
@@ -151,7 +152,7 @@ public final class ClusterLauncher implements AutoCloseable {
 
   private static void requireFree(int port) throws IOException {
     try {
-      new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+      new ServerSocket(port, /* backlog= */ 1, InetAddress.getLoopbackAddress()).close();
     } catch (BindException e) {
       throw new IOException(
           "port %d is taken; choose others with --port, such as --port 9000".formatted(port), e);
@@ -236,6 +237,9 @@ public final class ClusterLauncher implements AutoCloseable {
     }
   }
 
+  /**
+   * Notes a fault for the trace. The merge later calls {@code event} with the event's id and time.
+   */
   private void recordFault(Journal.Making<?> event) {
     faultEvents.add(new TraceMerger.TimedFault(elapsedMicros(), event));
   }
@@ -298,7 +302,7 @@ public final class ClusterLauncher implements AutoCloseable {
     updateLinks();
     String description =
         sides.stream().map(ClusterLauncher::joinNames).collect(Collectors.joining(" | "));
-    // A trace lists the servers by index, as in "0 | 1 2".
+    // A trace lists the servers by index, so "s0 | s1 s2" or "p0 | p1 p2" becomes "0 | 1 2".
     recordFault((id, t) -> new TraceEvent.Partition(id, t, description.replaceAll("[sp]", "")));
     boolean hasMajority = sides.stream().anyMatch(side -> 2 * side.size() > servers.size());
     return hasMajority ? description : description + "; none of these groups is a majority";
@@ -357,7 +361,7 @@ public final class ClusterLauncher implements AutoCloseable {
     boolean keepsMemory = memory == Memory.KEEP && disk.isEmpty();
     recordFault((id, t) -> new TraceEvent.Restart(id, t, server.node, keepsMemory));
     if (disk.isPresent()) {
-      createIncarnation(server, new Stimulus.Restart(disk.get(), List.of()));
+      createIncarnation(server, new Stimulus.Restart(disk.get(), /* watched= */ List.of()));
     } else if (!keepsMemory) {
       createIncarnation(server, new Stimulus.Created());
     }
@@ -388,7 +392,7 @@ public final class ClusterLauncher implements AutoCloseable {
                 Header.PROCESSES,
                 "A run of real processes",
                 /* seed= */ 0,
-                Map.of(),
+                /* params= */ Map.of(),
                 nodes,
                 solution.name(),
                 solution.sha256(),

@@ -52,7 +52,10 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
   private static final int READ_TIMEOUT_MILLIS = 10_000;
   private static final int MAX_THREADS = 4 * Reactor.MAX_CLIENTS;
   private static final Pattern INSTANCE_PATH = Pattern.compile("/paxos/(\\d{1,9})");
+
+  /** Matches a percent sign without two hex digits, such as {@code %zz}. */
   private static final Pattern INVALID_ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2}).{0,2}");
+
   private static final Pattern LOOPBACK_HOST =
       Pattern.compile("(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
 
@@ -66,7 +69,8 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
   @SuppressWarnings("resource") // open until the process ends
   static int open(Reactor reactor, boolean isStore, int port, long timeoutMillis)
       throws IOException {
-    ServerSocket listener = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
+    ServerSocket listener =
+        new ServerSocket(port, /* backlog= */ 0, InetAddress.getLoopbackAddress());
     HttpApi api = new HttpApi(reactor, isStore, listener.getLocalPort(), timeoutMillis);
     ExecutorService threads =
         Executors.newFixedThreadPool(
@@ -125,6 +129,7 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
     } catch (CharacterCodingException e) {
       return lineResponse(400, "a value is text in UTF-8; this one is not");
     }
+    // HTTP allows a whole URL as the target; reduce "http://localhost:8000/key" to "/key".
     String target = request.target().replaceFirst("^https?://[^/]*", "");
     if (target.contains("?")) {
       return lineResponse(400, "a key has no query; if the question mark belongs to it, write %3F");
@@ -187,7 +192,7 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
           execute(
               Stimulus.Op.GET,
               key,
-              null,
+              /* value= */ null,
               stored ->
                   stored.isEmpty() ? lineResponse(404, "no value") : new Response(200, stored));
       case "PUT" -> execute(Stimulus.Op.PUT, key, value, unused -> lineResponse(200, "ok"));

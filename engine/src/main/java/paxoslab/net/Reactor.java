@@ -65,7 +65,10 @@ final class Reactor implements Conductor {
 
   private final Stage stage = new Stage(poolThatShowsOutput());
   private final Solution solution;
+
+  /** Identifies the server and its current life, which lasts until it loses its memory. */
   private final Incarnation incarnation;
+
   private final TurnFile.Sink log;
   private final LongSupplier clock;
   private final Transport transport;
@@ -78,9 +81,12 @@ final class Reactor implements Conductor {
       new PriorityQueue<>(
           Comparator.comparingLong(Scheduled::time).thenComparingLong(Scheduled::order));
 
+  /** Numbers the scheduled actions, so that those due at the same time keep their order. */
   private long scheduledCount;
 
+  /** The server and the clients, by host number. */
   private final Map<Integer, HostState> hostStates = new HashMap<>();
+
   private final HostState server;
   private int nextClient = Incarnation.SERVER_HOST + 1;
   private final ArrayDeque<HostState> idleClients = new ArrayDeque<>();
@@ -112,9 +118,14 @@ final class Reactor implements Conductor {
   private static final class HostState {
     private final int number;
     private final Host host;
+
+    // The numbers of the RPCs that await a reply, and of the timers that haven't fired.
     private final Set<Integer> pendingCalls = new HashSet<>();
     private final Set<Integer> pendingTimers = new HashSet<>();
+
+    /** The requests that the host has yet to reply to, by the number of their delivery. */
     private final Map<Integer, CallId> unansweredRequests = new HashMap<>();
+
     private int nextDelivery;
     private int operationCount;
 
@@ -269,6 +280,7 @@ final class Reactor implements Conductor {
     } else if (input.stimulus instanceof Stimulus.TimerFired fired) {
       to.pendingTimers.remove(fired.timer());
     } else if (input.call != null) {
+      // The stimulus is an RPC's reply or timeout.
       to.pendingCalls.remove(input.call.number());
     }
     return new Cue(to.host, now, input.stimulus);
@@ -296,12 +308,12 @@ final class Reactor implements Conductor {
     }
   }
 
-  private void schedule(long micros, Action action) {
-    agenda.add(new Scheduled(now + micros, scheduledCount++, action));
+  private void schedule(long delayMicros, Action action) {
+    agenda.add(new Scheduled(now + delayMicros, scheduledCount++, action));
   }
 
   private Input toServer(Stimulus stimulus) {
-    return new Input(server, stimulus, null);
+    return new Input(server, stimulus, /* call= */ null);
   }
 
   private HostState createHost(int number) {
@@ -330,10 +342,11 @@ final class Reactor implements Conductor {
       HostState newClient = createHost(nextClient++);
       idleClients.add(newClient);
       schedule(0, () -> assignToClient(op, key, value, result));
-      return new Input(newClient, new Stimulus.Created(), null);
+      return new Input(newClient, new Stimulus.Created(), /* call= */ null);
     }
     client.result = result;
-    return new Input(client, Stimulus.Invoke.of(client.operationCount++, op, key, value), null);
+    return new Input(
+        client, Stimulus.Invoke.of(client.operationCount++, op, key, value), /* call= */ null);
   }
 
   /**
@@ -380,6 +393,7 @@ final class Reactor implements Conductor {
     }
   }
 
+  /** Returns the threads for the student's code, set up not to suppress what it prints. */
   private static CarrierPool poolThatShowsOutput() {
     CarrierPool pool = new CarrierPool();
     pool.quiet(false);
@@ -427,7 +441,7 @@ final class Reactor implements Conductor {
 
   private void setTimer(HostState owner, int timer, long micros) {
     owner.pendingTimers.add(timer);
-    Input fired = new Input(owner, new Stimulus.TimerFired(timer), null);
+    Input fired = new Input(owner, new Stimulus.TimerFired(timer), /* call= */ null);
     schedule(micros, () -> owner.pendingTimers.contains(timer) ? fired : null);
   }
 }

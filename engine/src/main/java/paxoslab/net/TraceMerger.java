@@ -43,7 +43,10 @@ final class TraceMerger {
   private final List<Node> nodes = new ArrayList<>();
   private final List<TraceEvent> events = new ArrayList<>();
 
-  /** Appends to {@link #events}, and gives each event its id and its time. */
+  /**
+   * Appends to {@link #events}. Its {@code write} takes a function that builds an event from its id
+   * and its time {@code t}; {@code next()} is the id that the next event will get.
+   */
   private final Journal journal = new Journal(events::add);
 
   private final List<Finding> violations = new ArrayList<>();
@@ -116,7 +119,8 @@ final class TraceMerger {
     }
     merger.addServerNodes();
     merger.mergeAll();
-    return new Trace(header.apply(merger.nodes), List.of(), merger.events, merger.violations);
+    return new Trace(
+        header.apply(merger.nodes), /* choices= */ List.of(), merger.events, merger.violations);
   }
 
   private void addServerNodes() {
@@ -258,7 +262,15 @@ final class TraceMerger {
       if (syncEvent != null) {
         return journal.write(
             (id, t) ->
-                new TraceEvent.Disk(id, t, node, DiskOp.SYNCED, null, null, syncEvent, null));
+                new TraceEvent.Disk(
+                    id,
+                    t,
+                    node,
+                    DiskOp.SYNCED,
+                    /* name= */ null,
+                    /* value= */ null,
+                    syncEvent,
+                    /* at= */ null));
       }
       int setBy = Objects.requireNonNull(host.timerCauses.remove(fired.timer()));
       return journal.write((id, t) -> new TraceEvent.Timer(id, t, node, setBy));
@@ -276,7 +288,7 @@ final class TraceMerger {
                   invoke.call(),
                   invoke.value(),
                   invoke.key(),
-                  TraceEvent.NONE));
+                  /* cause= */ TraceEvent.NONE));
     }
     return null;
   }
@@ -321,6 +333,7 @@ final class TraceMerger {
               TraceEvent.Result.ofStore(
                   id, t, node, operation.op(), operation.call(), completed.value(), cause));
     } else if (effect instanceof Effect.Fault failure) {
+      // This is a failure of the student's code, and not an injected fault.
       int lastEvent = journal.next() - 1;
       violations.add(
           new Finding(
@@ -329,13 +342,14 @@ final class TraceMerger {
                   lastEvent,
                   node,
                   failure.text(),
-                  List.of(),
+                  /* evidence= */ List.of(),
                   failure.where())
               .because(failure.cause()));
     } else {
       if (effect instanceof Effect.DiskSync sync) {
         host.syncEvents.put(sync.timer(), journal.next());
       }
+      // The journal translates the remaining effects itself, and ignores those without an event.
       journal.write(node, effect, cause);
     }
   }

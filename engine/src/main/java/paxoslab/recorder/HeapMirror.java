@@ -37,7 +37,11 @@ final class HeapMirror {
     private static final long serialVersionUID = 1L;
 
     StudentMethodReached() {
-      super(null, null, false, false);
+      super(
+          /* message= */ null,
+          /* cause= */ null,
+          /* enableSuppression= */ false,
+          /* writableStackTrace= */ false);
     }
   }
 
@@ -119,10 +123,17 @@ final class HeapMirror {
   boolean isWorthReading(@Nullable Object object) {
     if (object == null) {
       return true;
-    } else if (reader.layout(object).shape() == null) {
+    } else if (isShownAsText(object)) {
       return ObjectReader.isPlain(object);
     }
     return find(object) != null || !ObjectReader.isCollection(object);
+  }
+
+  /**
+   * True for an object that has no slots to record: a plain value, or one whose content is hidden.
+   */
+  private boolean isShownAsText(Object object) {
+    return reader.layout(object).shape() == null;
   }
 
   /** A counter that increases whenever the object's own slots change. */
@@ -167,7 +178,7 @@ final class HeapMirror {
 
   /** Returns the tape's value. A new object gets an id, but its content is only queued. */
   private int encode(@Nullable Object object) {
-    if (object == null || reader.layout(object).shape() == null) {
+    if (object == null || isShownAsText(object)) {
       return ~tape.textIndex(reader.text(object));
     }
     Mirror known = find(object);
@@ -177,7 +188,7 @@ final class HeapMirror {
   private Mirror add(Object object) {
     removeCollected();
     Layout layout = reader.layout(object);
-    int type = typeId(layout);
+    int type = recordType(layout);
     tape.op(Op.OBJECT).add(type);
     Mirror mirror = new Mirror(object, objectCount++, layout, collected);
     mirror.nextWithSameHash = mirrors.put(mirror.hash, mirror);
@@ -185,7 +196,8 @@ final class HeapMirror {
     return mirror;
   }
 
-  private int typeId(Layout layout) {
+  /** Returns a type's id, and first writes the type to the tape if it is new. */
+  private int recordType(Layout layout) {
     Integer known = typeIds.get(layout);
     if (known != null) {
       return known;
@@ -225,6 +237,7 @@ final class HeapMirror {
       readNewObjects();
     }
     int mismatch = Arrays.mismatch(oldValues, newValues);
+    // A long collection is read only in part, so its size can change while its slots don't.
     if (mismatch < 0 && content.size() == mirror.size) {
       return;
     }

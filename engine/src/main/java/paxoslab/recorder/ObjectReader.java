@@ -95,7 +95,7 @@ final class ObjectReader {
     Layout cached = layouts.get(object.getClass());
     return cached != null
         ? cached
-        : layouts.computeIfAbsent(object.getClass(), any -> newLayout(object));
+        : layouts.computeIfAbsent(object.getClass(), unused -> newLayout(object));
   }
 
   private Layout newLayout(Object object) {
@@ -104,7 +104,7 @@ final class ObjectReader {
         type.isAnonymousClass() ? type.getName().replaceFirst(".*\\.", "") : type.getSimpleName();
     if (object instanceof Enum || type.isHidden()) {
       // A hidden class is a lambda. An enum is shown by its constant, so this name is unused.
-      return new Layout(null, "lambda", List.of());
+      return new Layout(/* shape= */ null, "lambda", List.of());
     } else if (type.isArray()) {
       return new Layout(Shape.LIST, "array", List.of());
     } else if (type.getName().startsWith("java.")) {
@@ -116,7 +116,7 @@ final class ObjectReader {
               .map(Class::getSimpleName)
               .findFirst()
               .orElse("object");
-      return new Layout(null, apiName, List.of());
+      return new Layout(/* shape= */ null, apiName, List.of());
     } else if (isCollection(object) && extendsJdkCollection(type)) {
       return new Layout(jdkShape(object), name, List.of());
     }
@@ -205,7 +205,7 @@ final class ObjectReader {
       BigDecimal millis =
           BigDecimal.valueOf(duration.getSeconds())
               .movePointRight(3)
-              .add(BigDecimal.valueOf(duration.getNano(), 6));
+              .add(BigDecimal.valueOf(duration.getNano(), /* scale= */ 6));
       return millis.stripTrailingZeros().toPlainString() + " ms";
     }
     return "<" + layout(value).name() + ">";
@@ -252,6 +252,7 @@ final class ObjectReader {
     } else if (object instanceof AtomicReference<?> box) {
       slots.add(box.get());
     } else {
+      // Any other mutable box, such as a StringBuilder or an AtomicInteger.
       slots.add(
           object instanceof CharSequence ? object.toString() : new UnquotedText(object.toString()));
     }

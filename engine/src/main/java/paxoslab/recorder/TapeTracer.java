@@ -26,11 +26,11 @@ import paxoslab.recorder.Tape.Role;
  * the tape's number for one execution of a site.
  */
 final class TapeTracer implements TaskTracer {
-  /** Bounds an endless loop. A <i>step</i> is a recorded line, value or write. */
-  private static final int MAX_STEPS_PER_TURN = 100_000;
+  /** Bounds an endless loop. An <i>action</i> is a recorded line, value or write. */
+  private static final int MAX_ACTIONS_PER_TURN = 100_000;
 
-  /** Scanning this many slots (fields or elements) counts as one step. */
-  private static final int SLOTS_PER_STEP = 10;
+  /** Scanning this many slots (fields or elements) counts as one action. */
+  private static final int SLOTS_PER_ACTION = 10;
 
   /** The average number of slots per turn that may be scanned for unreported writes. */
   private static final int SCAN_BUDGET_PER_TURN = 500;
@@ -73,19 +73,27 @@ final class TapeTracer implements TaskTracer {
   private @Nullable String request;
 
   private int lineCount;
-  private long stepsInTurn;
+  private long actionsInTurn;
   private int firstLineOfTurn;
 
-  /** Whether to record the simulator's calls of status, min and max at the end of this turn. */
+  /**
+   * Whether to record the <i>polls</i> that end this turn: the simulator's calls of a Paxos peer's
+   * status, min and max.
+   */
   private boolean recordsPolls;
 
   /** True during the twin check, which compares a state machine with restored copies of it. */
   private boolean isTwinCheck;
 
+  /** False after the turn was truncated, and during polls that are not to be recorded. */
   private boolean recordingLines;
+
   private boolean truncated;
 
-  /** The slots that may still be scanned for unreported writes. */
+  /**
+   * The slots that may still be scanned for writes that the instrumentation missed. It starts with
+   * the budget of 1,000 turns.
+   */
   private long scanBudget = 1_000L * SCAN_BUDGET_PER_TURN;
 
   /** Volatile, because a stuck task's thread may still call after its turn was abandoned. */
@@ -102,7 +110,7 @@ final class TapeTracer implements TaskTracer {
       roots.clear();
     }
     firstLineOfTurn = lineCount;
-    stepsInTurn = 0;
+    actionsInTurn = 0;
     recordsPolls = turn.recordsPolls();
     isTwinCheck = turn.stimulus() instanceof Stimulus.CompareTwins;
     recordingLines = true;
@@ -131,7 +139,7 @@ final class TapeTracer implements TaskTracer {
   /** Ends a turn whose task is stuck, without reading any object. */
   void abandonTurn() {
     inTurn = false;
-    tape.op(Op.END).list(new int[0]);
+    tape.op(Op.END).list(new int[0]); // No receivers.
   }
 
   private void truncateTurn() {
@@ -186,12 +194,13 @@ final class TapeTracer implements TaskTracer {
   }
 
   private void writeThrow(String exception) {
-    if (!stack.isEmpty() && admitStep()) {
-      int line = currentLine();
+    if (!stack.isEmpty() && admitAction()) {
+      int line = ensureLineOnTape();
       tape.op(Op.THROWS).add(line).add(tape.textIndex(exception));
     }
   }
 
+  /** Numbers the running task and writes it to the tape, unless that has been done. */
   private void introduceTask() {
     if (task == Tape.NONE) {
       task = taskCount++;
@@ -217,26 +226,26 @@ final class TapeTracer implements TaskTracer {
     if (isTwinCheck && self instanceof StateMachine) {
       switchRootTo(self);
     }
-    if (admitStep()) {
+    if (admitAction()) {
       // Put the receiver and the calling line on the tape, unless they are there already.
       heap.recordValue(self);
       if (!stack.isEmpty()) {
-        currentLine();
+        ensureLineOnTape();
       }
     }
     stack.add(new Frame(site));
-    if (admitStep()) {
+    if (admitAction()) {
       writeLine(/* isMethodEntry= */ true);
     }
   }
 
   /**
    * Makes the running state machine the only root, because the twin check calls many copies. Each
-   * call from the check gets a fresh limit on steps.
+   * call from the check gets a fresh limit on actions.
    */
   private void switchRootTo(Object machine) {
     if (stack.isEmpty()) {
-      stepsInTurn = 0;
+      actionsInTurn = 0;
     }
     if (inTurn && (roots.size() != 1 || roots.get(0) != machine)) {
       roots.clear();
@@ -257,7 +266,7 @@ final class TapeTracer implements TaskTracer {
     if (frame.site != site) {
       frame.site = site;
       frame.recordedValues.clear();
-      if (admitStep()) {
+      if (admitAction()) {
         writeLine(/* isMethodEntry= */ false);
       }
     }
@@ -280,11 +289,11 @@ final class TapeTracer implements TaskTracer {
   }
 
   /**
-   * Counts a step, truncates the turn if a limit is reached, and returns whether to record the
-   * step.
+   * Counts an action, truncates the turn if a limit is reached, and returns whether to record the
+   * action.
    */
-  private boolean admitStep() {
-    if (recordingLines && inTurn && (++stepsInTurn > MAX_STEPS_PER_TURN || tape.isFull())) {
+  private boolean admitAction() {
+    if (recordingLines && inTurn && (++actionsInTurn > MAX_ACTIONS_PER_TURN || tape.isFull())) {
       truncateTurn();
     }
     return recordingLines && inTurn;
@@ -301,7 +310,7 @@ final class TapeTracer implements TaskTracer {
   /**
    * Returns the running line. If it began in an earlier turn and waited, it is written again first.
    */
-  private int currentLine() {
+  private int ensureLineOnTape() {
     if (top().line < firstLineOfTurn) {
       writeLine(/* isMethodEntry= */ false);
     }
@@ -312,7 +321,7 @@ final class TapeTracer implements TaskTracer {
 
   @Override
   public void local(@Nullable Object value, int nameIndex) {
-    if (admitStep()) {
+    if (admitAction()) {
       writeValue(value, nameIndex, top().entering ? Role.ARGUMENT : Role.RESULT, /* owner= */ null);
     }
   }
@@ -320,7 +329,7 @@ final class TapeTracer implements TaskTracer {
   @Override
   public void read(
       @Nullable Object value, @Nullable Object owner, int nameIndex, boolean passedOn) {
-    if (admitStep() && heap.isWorthReading(value)) {
+    if (admitAction() && heap.isWorthReading(value)) {
       writeValue(value, nameIndex, passedOn ? Role.PASSED_ON : Role.READ, owner);
     }
   }
@@ -329,25 +338,27 @@ final class TapeTracer implements TaskTracer {
   private void writeValue(
       @Nullable Object value, int nameIndex, Role role, @Nullable Object owner) {
     if (value != null && RecentViews.isView(value)) {
+      // A view is an object such as a key set or a sublist.
       // The view's collection may have changed since the view was last read.
       heap.update(value, Tape.NONE);
     }
-    int number = heap.recordValue(value);
-    VersionedValue current = new VersionedValue(number, heap.version(value));
+    int tapeValue = heap.recordValue(value);
+    VersionedValue current = new VersionedValue(tapeValue, heap.version(value));
     VersionedValue previous = top().recordedValues.put(nameIndex, current);
     if (!current.equals(previous)) {
-      int line = currentLine();
-      tape.op(Op.LOCAL).add(line).add(nameIndex).add(number).add(role.ordinal());
+      int line = ensureLineOnTape();
+      tape.op(Op.LOCAL).add(line).add(nameIndex).add(tapeValue).add(role.ordinal());
       tape.add(owner == null ? Tape.NONE : heap.idOf(owner));
     }
   }
 
+  /** Records the change of an object; {@code target} is null if it is unknown which one changed. */
   @Override
   public void wrote(@Nullable Object target) {
     if (!inTurn || truncated) {
       return;
     }
-    int line = admitStep() ? currentLine() : Tape.NONE;
+    int line = admitAction() ? ensureLineOnTape() : Tape.NONE;
     // A write through a view also changes the collection behind it, which may be a view too.
     Object changed = target;
     for (int i = 0; changed != null && i < RecentViews.CAPACITY; i++) {
@@ -361,28 +372,30 @@ final class TapeTracer implements TaskTracer {
       changed = views.backingCollection(changed);
     }
     // It is unknown which object changed, so scan them all.
-    stepsInTurn += heap.updateAll(roots, line) / SLOTS_PER_STEP;
+    actionsInTurn += heap.updateAll(roots, line) / SLOTS_PER_ACTION;
   }
 
   /** Records the new content for the running line's variables that hold a changed object. */
   private void rewriteVariablesHolding(Object changed) {
-    int number = heap.idOf(changed);
-    if (number != Tape.NONE) {
+    int objectId = heap.idOf(changed);
+    if (objectId != Tape.NONE) {
       new TreeMap<>(top().recordedValues)
           .forEach(
               (nameIndex, recorded) -> {
-                if (recorded.value() == number) {
+                if (recorded.value() == objectId) {
                   writeValue(changed, nameIndex, Role.READ, /* owner= */ null);
                 }
               });
     }
   }
 
+  /** Notes that a collection returned a view or an iterator, through which it can be changed. */
   @Override
   public void derived(@Nullable Object view, Object collection) {
     views.add(view, collection);
   }
 
+  /** Makes a new peer, server, client or state machine a root. */
   @Override
   public void constructing(Object root) {
     if (inTurn && !isTwinCheck && roots.stream().noneMatch(known -> known == root)) {
@@ -392,9 +405,9 @@ final class TapeTracer implements TaskTracer {
 
   private void addRoot(Object root) {
     roots.add(root);
-    int number = heap.recordValue(root);
-    if (number >= 0) {
-      tape.op(Op.ROOT).add(number);
+    int objectId = heap.recordValue(root);
+    if (objectId >= 0) { // A negative value stands for a text, which has no fields to show.
+      tape.op(Op.ROOT).add(objectId);
     }
   }
 }

@@ -39,7 +39,7 @@ import paxoslab.wire.Value;
 
 /** Valid frames survive a round trip, and malformed ones are rejected. */
 class FramesTest {
-  private static final int MOST = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
   private static final Value VALUE =
       new Value.Struct(
@@ -209,12 +209,13 @@ class FramesTest {
   void longStringReceivedTwiceIsInterned() throws Exception {
     String text = "é".repeat(StringInterner.MIN_LENGTH);
     StringInterner read = new StringInterner();
-    FrameWriter writer = new FrameWriter(MOST);
+    FrameWriter writer = new FrameWriter(MAX_BYTES);
     List<String> twice = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
       writer.begin(Frame.EFFECTS, 42).text(text).writeTo(out);
-      twice.add(FrameReader.read(new ByteArrayInputStream(out.toByteArray()), MOST, read).text());
+      twice.add(
+          FrameReader.read(new ByteArrayInputStream(out.toByteArray()), MAX_BYTES, read).text());
     }
     assertThat(twice).containsExactly(text, text);
     assertThat(twice.get(1)).isSameAs(twice.get(0));
@@ -226,8 +227,9 @@ class FramesTest {
     StringInterner texts = new StringInterner();
     for (String text : List.of(same + "a", same + "b", same + "\u2019", same + "a")) {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
-      new FrameWriter(MOST).begin(Frame.EFFECTS, 42).text(text).writeTo(out);
-      FrameReader read = FrameReader.read(new ByteArrayInputStream(out.toByteArray()), MOST, texts);
+      new FrameWriter(MAX_BYTES).begin(Frame.EFFECTS, 42).text(text).writeTo(out);
+      FrameReader read =
+          FrameReader.read(new ByteArrayInputStream(out.toByteArray()), MAX_BYTES, texts);
       assertThat(read.text()).isEqualTo(text);
     }
   }
@@ -272,7 +274,7 @@ class FramesTest {
   }
 
   private static byte[] frame(Consumer<FrameWriter> body) throws IOException {
-    FrameWriter writer = new FrameWriter(MOST).begin(Frame.EFFECTS, 42);
+    FrameWriter writer = new FrameWriter(MAX_BYTES).begin(Frame.EFFECTS, 42);
     body.accept(writer);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     writer.writeTo(out);
@@ -280,6 +282,6 @@ class FramesTest {
   }
 
   private static FrameReader read(byte[] bytes) throws IOException, BrokenFrameException {
-    return FrameReader.read(new ByteArrayInputStream(bytes), MOST, null);
+    return FrameReader.read(new ByteArrayInputStream(bytes), MAX_BYTES, null);
   }
 }

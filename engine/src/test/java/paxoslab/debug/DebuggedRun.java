@@ -29,7 +29,7 @@ record DebuggedRun(LessonMethod lesson, Sources sources, Solution solution, Trac
     InstalledLab lab = Labs.find(name, ROOT);
     LessonMethod lesson =
         LessonMethod.of(lab).stream()
-            .filter(one -> one.id().equals(test))
+            .filter(candidate -> candidate.id().equals(test))
             .findFirst()
             .orElseThrow();
     Sources sources = edited(lab.referenceInStudentPackage(ROOT), edits);
@@ -92,6 +92,9 @@ record DebuggedRun(LessonMethod lesson, Sources sources, Solution solution, Trac
   }
 
   static Variable named(List<Variable> variables, String name) {
-    return variables.stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
+    return variables.stream()
+        .filter(candidate -> candidate.name().equals(name))
+        .findFirst()
+        .orElseThrow();
   }
 }

@@ -55,7 +55,9 @@ class DebuggerSafetyTest {
   void noticeForAServerScriptedFromTheStartNamesNoEvent() throws DebugException {
     Recording scripted = DebuggedRun.of("multipaxos", "H19").debugger().record(2);
 
-    assertThat(scripted.notices()).singleElement().matches(one -> !one.text().contains("event"));
+    assertThat(scripted.notices())
+        .singleElement()
+        .matches(notice -> !notice.text().contains("event"));
   }
 
   @Test

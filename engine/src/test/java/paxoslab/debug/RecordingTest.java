@@ -97,7 +97,7 @@ class RecordingTest {
     int restored = server.values("back").get(2).event();
 
     assertThat(fields.rowsAt(restored, Set.of()))
-        .map(it -> it.path() + " was " + it.before())
+        .map(value -> value.path() + " was " + value.before())
         .containsSubsequence("back was 4", "once was null", "idle was null");
     assertThat(fields.hasChanged("back", restored)).isTrue();
     assertThat(fields.hasChanged("once", restored)).isFalse();
@@ -155,7 +155,7 @@ class RecordingTest {
         .flatMap(
             line ->
                 line.locals().stream()
-                    .map(it -> tuple(run.code(line.place()), it.describe()))
+                    .map(value -> tuple(run.code(line.place()), value.describe()))
                     .toList())
         .containsSubsequence(
             tuple("pause = 2 * pause;", "pause 10 → 20"),

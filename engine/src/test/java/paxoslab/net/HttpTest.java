@@ -11,11 +11,12 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class HttpTest {
-  private static final int MOST = 5;
+  private static final int MAX_BODY_BYTES = 5;
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
   private Http.Request read(String text) throws IOException {
-    return Http.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), out, MOST);
+    return Http.read(
+        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), out, MAX_BODY_BYTES);
   }
 
   @Test

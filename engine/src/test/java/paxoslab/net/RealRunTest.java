@@ -137,9 +137,9 @@ class RealRunTest {
     assertThat(trace.events())
         .anyMatch(e -> e instanceof TraceEvent.Drop d && d.why() == TraceEvent.Why.DEAD);
     for (int node = 0; node < 3; node++) {
-      TurnReplay.Outcome again = TurnReplay.replayAll(run, node);
-      assertThat(again.identical()).isTrue();
-      assertThat(again.turns()).isGreaterThan(10);
+      TurnReplay.Outcome replayed = TurnReplay.replayAll(run, node);
+      assertThat(replayed.identical()).isTrue();
+      assertThat(replayed.turns()).isGreaterThan(10);
     }
   }
 
@@ -211,9 +211,9 @@ class RealRunTest {
             "0",
             "0");
     Process server = new ProcessBuilder(command).start();
-    try (BufferedReader said = server.inputReader()) {
+    try (BufferedReader serverOutput = server.inputReader()) {
       server.outputWriter().append("token\n").flush();
-      int port = Integer.parseInt(said.readLine().split(" ")[1]);
+      int port = Integer.parseInt(serverOutput.readLine().split(" ")[1]);
 
       assertThat(askAs("localhost", "/k", port)).startsWith("HTTP/1.1 404 ");
     } finally {
