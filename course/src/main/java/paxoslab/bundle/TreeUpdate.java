@@ -69,9 +69,9 @@ public final class TreeUpdate {
     EDIT_LEFT
   }
 
-  private TreeUpdate(Path tree, @Nullable Path from) {
+  private TreeUpdate(Path tree, @Nullable Path source) {
     this.tree = tree;
-    this.source = from;
+    this.source = source;
   }
 
   /**
@@ -330,6 +330,7 @@ public final class TreeUpdate {
     Optional<byte[]> current = readIfExists(tree.resolve(path));
     boolean wasEdited = isEdited(path, current, oldManifest);
     boolean wasDeleted = current.isEmpty() && oldManifest.checksums().containsKey(path);
+
     if (!BundleManifest.isInStudentFolder(path)) {
       if (wasEdited && !hasContent(current, content)) {
         recordFate(Fate.EDIT_REPLACED, path);
@@ -337,11 +338,16 @@ public final class TreeUpdate {
       planWrite(path, current, content);
     } else if (!wasEdited && !wasDeleted) {
       planWrite(path, current, content);
-    } else if (!oldManifest.isUntouched(path, content) && !hasContent(current, content)) {
+    } else if (isChangedByBundle(path, content, oldManifest) && !hasContent(current, content)) {
       // Both the student and the bundle changed the file, so offer the bundle's version separately.
       recordFate(Fate.EDIT_KEPT, path);
       plannedFiles.put(NEW_VERSIONS_FOLDER + path, Optional.of(content));
     }
+  }
+
+  private static boolean isChangedByBundle(
+      String path, byte[] newContent, BundleManifest oldManifest) {
+    return !oldManifest.isUntouched(path, newContent);
   }
 
   /** True if a file exists, and the manifest doesn't list it with these contents. */

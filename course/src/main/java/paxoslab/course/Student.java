@@ -75,7 +75,7 @@ public record Student(
         lateDays,
         replyTo,
         Student.NOBODY,
-        "",
+        /* doubt= */ "",
         DateNotes.NONE);
   }
 
@@ -99,7 +99,14 @@ public record Student(
   /** A student known only by the name and email in a table of grades; both may be empty. */
   public static Student of(String submission, String name, String email) {
     String shownName = name.isEmpty() ? submission : name;
-    return undated(submission, shownName, email, "", "", "", "");
+    return undated(
+        submission,
+        shownName,
+        email,
+        /* id= */ "",
+        /* sisId= */ "",
+        /* login= */ "",
+        /* section= */ "");
   }
 
   /** True if only the submission's name is known. */
@@ -146,7 +153,8 @@ public record Student(
    */
   public boolean isCanvasGroupMember() {
     String nameInDownload = submission.replaceFirst("_\\d+$", "");
-    return !replyTo.isEmpty()
+    boolean isFromCanvas = !replyTo.isEmpty();
+    return isFromCanvas
         && !isAnonymous()
         && !sortedLetters(nameInDownload).equals(sortedLetters(name));
   }

@@ -89,12 +89,12 @@ public record CourseBook(
    *
    * @param folder the results folder of the course or of one of its labs
    */
-  public static void removeStaleUploads(ResultFolder course, ResultFolder folder, List<Upload> uses)
-      throws IOException {
+  public static void removeStaleUploads(
+      ResultFolder course, ResultFolder folder, List<Upload> uploads) throws IOException {
     List<Path> files =
-        uses.stream().map(upload -> course.root().resolve(upload.file() + ".csv")).toList();
+        uploads.stream().map(upload -> course.root().resolve(upload.file() + ".csv")).toList();
     for (Platform platform :
-        uses.stream().map(upload -> upload.sheet().platform()).distinct().toList()) {
+        uploads.stream().map(upload -> upload.sheet().platform()).distinct().toList()) {
       new ExportFiles(folder).removeUploads(ExportFormat.forPlatform(platform), files::contains);
     }
   }
@@ -136,7 +136,7 @@ public record CourseBook(
   /** A student's pages by file name: the total, and a copy of their page for each lab. */
   private SortedMap<String, byte[]> studentPages(Row row) throws IOException {
     SortedMap<String, byte[]> pages = new TreeMap<>();
-    HtmlTable table = new HtmlTable("adds");
+    HtmlTable table = new HtmlTable(/* cssClass= */ "adds");
     for (int lab = 0; lab < total.labs().size(); lab++) {
       CourseTotal.Lab column = total.labs().get(lab);
       Grade grade = row.grades().get(lab);
@@ -224,7 +224,7 @@ public record CourseBook(
             head ->
                 headings.add(
                     GradeHtml.escape(head.name()) + "<small>" + head.outOf() + "</small>"));
-    HtmlTable table = new HtmlTable("total", headings.toArray(String[]::new));
+    HtmlTable table = new HtmlTable(/* cssClass= */ "total", headings.toArray(String[]::new));
     for (Row row : total.rows()) {
       table.addRow(staffIndexCells(row, folders.getOrDefault(row, "")).toArray(String[]::new));
     }

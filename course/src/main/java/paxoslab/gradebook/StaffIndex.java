@@ -108,7 +108,8 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
       counts[Math.max(0, Math.min(HISTOGRAM_BARS - 1, bar))]++;
     }
     int maxCount = Arrays.stream(counts).max().orElse(0);
-    HtmlTable table = new HtmlTable("bars", "share of the points", "", "submissions");
+    HtmlTable table =
+        new HtmlTable(/* cssClass= */ "bars", "share of the points", "", "submissions");
     for (int bar = HISTOGRAM_BARS - 1; bar >= 0; bar--) {
       String from = bar * 100 / HISTOGRAM_BARS + " % to ";
       String to =
@@ -151,7 +152,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
             .sorted(Comparator.comparingDouble(TestTally::failureRate).reversed())
             .limit(MAX_HARDEST_TESTS)
             .toList();
-    HtmlTable table = new HtmlTable("bars", "test", "failed by", "of those run");
+    HtmlTable table = new HtmlTable(/* cssClass= */ "bars", "test", "failed by", "of those run");
     for (TestTally test : hardest) {
       table.addRow(
           HtmlTable.withSubtitle(test.id, test.title),
@@ -186,7 +187,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
     }
     var mostViolatedFirst = new ArrayList<>(violatorsByRule.entrySet());
     mostViolatedFirst.sort(Comparator.comparingInt(rule -> -rule.getValue().size()));
-    HtmlTable table = new HtmlTable("bars", "rule", "violated by", "submissions");
+    HtmlTable table = new HtmlTable(/* cssClass= */ "bars", "rule", "violated by", "submissions");
     for (var rule : mostViolatedFirst) {
       String id = rule.getKey();
       Collection<Grade> violators = rule.getValue().values();
@@ -204,7 +205,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
   }
 
   private String submissions() {
-    HtmlTable table = new HtmlTable("submissions", "submission", "result", "score");
+    HtmlTable table = new HtmlTable(/* cssClass= */ "submissions", "submission", "result", "score");
     for (Grade grade : grades) {
       String name = grade.student().name().equals(grade.name()) ? "" : grade.student().name();
       List<Grade> members =

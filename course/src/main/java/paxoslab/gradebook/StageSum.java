@@ -5,7 +5,6 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,34 +52,41 @@ public record StageSum(
     // Register the students of all stages first, because a later stage may show that two records
     // are the same person.
     stages.forEach(stage -> people.addPeople(List.copyOf(stage.scores.keySet())));
-    List<Map<Integer, Optional<BigDecimal>>> scores = new ArrayList<>();
+    List<Map<Integer, Optional<BigDecimal>>> scoresByStageAndPerson = new ArrayList<>();
     for (StageSum stage : stages) {
-      scores.add(stage.scoresByPerson(people));
+      scoresByStageAndPerson.add(stage.registerAndKeyByPerson(people));
     }
     Set<Integer> allPeople = new LinkedHashSet<>();
-    scores.forEach(stage -> allPeople.addAll(stage.keySet()));
+    scoresByStageAndPerson.forEach(stage -> allPeople.addAll(stage.keySet()));
     for (Student student : people.students(allPeople)) {
       List<String> row = new ArrayList<>(List.of(student.name(), student.email()));
       BigDecimal sum = BigDecimal.ZERO;
-      boolean isOpen = !student.doubt().isEmpty();
-      for (Map<Integer, Optional<BigDecimal>> stage : scores) {
+      // A sum is on hold if the student's identity is in doubt, or if any stage's grade is on hold.
+      boolean isOnHold = !student.doubt().isEmpty();
+      for (Map<Integer, Optional<BigDecimal>> stage : scoresByStageAndPerson) {
         Optional<BigDecimal> score =
             stage.getOrDefault(student.person(), Optional.of(BigDecimal.ZERO));
-        isOpen |= score.isEmpty();
+        isOnHold |= score.isEmpty();
         sum = sum.add(score.orElse(BigDecimal.ZERO));
         row.add(score.map(BigDecimal::toPlainString).orElse(CourseTotal.OPEN));
       }
-      row.add(isOpen ? CourseTotal.OPEN : sum.toPlainString());
+      row.add(isOnHold ? CourseTotal.OPEN : sum.toPlainString());
       sums.row(row);
     }
     return new ExportFiles(results).writeFile("sum.csv", sums.bytesForExcel());
   }
 
-  /** This stage's scores by {@link Student#person} number. */
-  private Map<Integer, Optional<BigDecimal>> scoresByPerson(CoursePeople people) {
-    Iterator<Integer> personNumbers = people.addPeople(List.copyOf(scores.keySet())).iterator();
+  /**
+   * Adds this stage's students to {@code people} unless they are known, and returns the scores by
+   * {@link Student#person} number.
+   */
+  private Map<Integer, Optional<BigDecimal>> registerAndKeyByPerson(CoursePeople people) {
+    List<Student> students = List.copyOf(scores.keySet());
+    List<Integer> personNumbers = people.addPeople(students);
     Map<Integer, Optional<BigDecimal>> byPerson = new LinkedHashMap<>();
-    scores.values().forEach(score -> byPerson.put(personNumbers.next(), score));
+    for (int i = 0; i < students.size(); i++) {
+      byPerson.put(personNumbers.get(i), scores.get(students.get(i)));
+    }
     return byPerson;
   }
 

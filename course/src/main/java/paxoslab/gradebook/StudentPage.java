@@ -184,7 +184,8 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     out.append("Submission ")
         .append(GradeHtml.escape(grade.name()))
         .append(", graded by Paxos Lab ");
-    out.append(GradeHtml.escape(grade.result().inputs().lab())).append(".");
+    String graderVersion = grade.result().inputs().lab();
+    out.append(GradeHtml.escape(graderVersion)).append(".");
     String sandbox = grade.result().sandbox();
     // Students must not learn how the grading machine is protected.
     if (sandbox != null && audience.staff()) {
@@ -194,7 +195,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
   }
 
   private static String topicBars(GradeResult result) {
-    HtmlTable table = new HtmlTable("bars topics");
+    HtmlTable table = new HtmlTable(/* cssClass= */ "bars topics");
     result
         .byTopic()
         .forEach(
@@ -212,7 +213,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
   }
 
   private String testTable(GradeResult result) {
-    HtmlTable table = new HtmlTable("lessons");
+    HtmlTable table = new HtmlTable(/* cssClass= */ "lessons");
     result
         .byTopic()
         .forEach(

@@ -134,8 +134,9 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
   }
 
   /**
-   * Saves {@code --publish} for later commands, unless the lab has only drafts that came with an
-   * earlier lab. Students have yet to submit such a lab.
+   * Saves {@code --publish} for later commands, unless {@code --lab} names another lab. Without
+   * {@code --lab}, it also skips a lab that has only drafts that came with an earlier lab, because
+   * students have yet to submit it.
    */
   private void rememberPublication(Course course, CourseLab lab, LabOutcome outcome)
       throws IOException {

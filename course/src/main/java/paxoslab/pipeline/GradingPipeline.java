@@ -42,6 +42,9 @@ import paxoslab.gradebook.CourseBook;
  *   <li>The caller adds results, by running the tests or by copying them.
  *   <li>{@link #writeGrades} computes and exports the grades of all students.
  * </ol>
+ *
+ * <p>If several labs are graded ({@link Course#hasTotal}), each has a subfolder, and the top folder
+ * has the totals.
  */
 public final class GradingPipeline implements Closeable {
   final Course course;

@@ -105,12 +105,12 @@ public final class PartMerge {
    */
   private void addRoster(Path roster) throws IOException {
     CoursePeople people = pipeline.contents.facts.people;
-    int knownLines = people.mentionCount();
+    int mentionsBefore = people.mentionCount();
     pipeline.add(Delivery.rosterOnly(roster));
-    // The list of people only grows, and a person's number is the index of their first line in it.
+    // A person's number is the index of their first mention in a list that only grows.
     List<String> newNames =
         people.peopleOnClassList().stream()
-            .filter(person -> person >= knownLines)
+            .filter(person -> person >= mentionsBefore)
             .map(person -> people.student(person).name())
             .toList();
     if (!newNames.isEmpty()) {

@@ -3,6 +3,7 @@ package paxoslab.pipeline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -26,7 +27,8 @@ import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.SubmissionId;
 
 /**
- * The shards that together graded one download, that is, one batch of submissions.
+ * The shards that together graded one download, that is, one batch of submissions. A shard is one
+ * machine's share of the grading.
  *
  * <p>Each shard lists all submissions when it starts. Shards start at different times, and files
  * may arrive or change in between, so their lists can differ slightly. The merge uses the newest
@@ -70,11 +72,19 @@ record ShardedDownload(List<Part> parts) {
    * common, and mostly the same submissions.
    */
   private boolean isContinuedBy(ShardedDownload newer) {
-    PartRecord record = parts.get(0).record;
-    PartRecord newerRecord = newer.parts.get(0).record;
-    return record.shard().of() == newerRecord.shard().of()
+    return shardCount() == newer.shardCount()
         && Collections.disjoint(shards(), newer.shards())
-        && record.isSameDownload(newerRecord.submissions());
+        && newest().record.isSameDownload(newer.newest().record.submissions());
+  }
+
+  /** The shard with the newest list of submissions. */
+  private Part newest() {
+    return parts.get(0);
+  }
+
+  /** The number of shards into which the grading was split. */
+  private int shardCount() {
+    return newest().record.shard().of();
   }
 
   private List<Shard> shards() {
@@ -93,7 +103,7 @@ record ShardedDownload(List<Part> parts) {
    */
   Delivery toDelivery(GradingPipeline pipeline, @Nullable Path roster) throws IOException {
     Course course = pipeline.course;
-    Part newest = parts.get(0);
+    Part newest = newest();
     Path effectiveRoster = roster == null ? roster() : roster;
     List<InspectedSubmission> submissions = new ArrayList<>();
     for (InspectedSubmission listed : newest.record.submissions()) {
@@ -106,8 +116,13 @@ record ShardedDownload(List<Part> parts) {
     for (Part part : parts) {
       warnAboutLeftOut(course, part, pipeline.listener);
     }
+    Instant firstSeen = newest.record.listed();
     return new Delivery(
-        submissions, newest.record.students(), effectiveRoster, Set.of(), newest.record.listed());
+        submissions,
+        newest.record.students(),
+        effectiveRoster,
+        /* regraded= */ Set.of(),
+        firstSeen);
   }
 
   /** The names of this download's submissions for which another download has different files. */
@@ -119,12 +134,12 @@ record ShardedDownload(List<Part> parts) {
           .filter(id -> !ownIds.contains(id))
           .forEach(id -> names.add(id.name()));
     }
-    names.retainAll(Set.copyOf(parts.get(0).record.names()));
+    names.retainAll(Set.copyOf(newest().record.names()));
     return names;
   }
 
   private Set<SubmissionId> submissionIds() {
-    return parts.get(0).record.submissions().stream()
+    return newest().record.submissions().stream()
         .map(InspectedSubmission::id)
         .collect(Collectors.toSet());
   }
@@ -161,7 +176,7 @@ record ShardedDownload(List<Part> parts) {
   private Optional<Path> stageArchive(HandedInFolder target, InspectedSubmission listed)
       throws IOException {
     String name = listed.name();
-    HandedInFolder newest = new HandedInFolder(parts.get(0).folder);
+    HandedInFolder newest = new HandedInFolder(newest().folder);
     Optional<Path> archive = newest.archive(name);
     // A reused folder may still have an earlier download's archive of this name.
     if (archive.isEmpty()
@@ -176,11 +191,15 @@ record ShardedDownload(List<Part> parts) {
     for (Part part : parts) {
       HandedInFolder archives = new HandedInFolder(part.folder);
       if (archives.repairedCopy(name).isPresent()
-          && Files.mismatch(archives.archive(name).orElse(archiveOrRepair), archiveOrRepair) < 0) {
+          && haveSameBytes(archives.archive(name).orElse(archiveOrRepair), archiveOrRepair)) {
         return archives.repairedCopy(name);
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean haveSameBytes(Path first, Path second) throws IOException {
+    return Files.mismatch(first, second) < 0;
   }
 
   /** The roster that the shards were given, or null. Throws if they had different ones. */
@@ -188,7 +207,7 @@ record ShardedDownload(List<Part> parts) {
     List<Path> rosters =
         parts.stream().flatMap(part -> part.record.rosterIn(part.folder).stream()).toList();
     for (Path other : rosters) {
-      if (Files.mismatch(rosters.get(0), other) >= 0) {
+      if (!haveSameBytes(rosters.get(0), other)) {
         throw new CourseException(
             "%s and %s differ; name the roster that counts with --roster"
                 .formatted(rosters.get(0), other));
@@ -199,10 +218,10 @@ record ShardedDownload(List<Part> parts) {
 
   /** Groups the names of submissions without a result by the shard that would grade them now. */
   List<MissingResults> groupByShard(Set<String> missing) {
-    PartRecord newest = parts.get(0).record;
+    PartRecord newest = newest().record;
     List<MissingResults> byShard = new ArrayList<>();
-    for (int index = 1; index <= newest.shard().of(); index++) {
-      Shard shard = new Shard(index, newest.shard().of());
+    for (int index = 1; index <= shardCount(); index++) {
+      Shard shard = new Shard(index, shardCount());
       List<String> names = shard.select(newest.names()).stream().filter(missing::contains).toList();
       Optional<Part> part =
           parts.stream().filter(candidate -> candidate.record.shard().equals(shard)).findFirst();

@@ -103,7 +103,7 @@ class StudentLabsTest {
     unpack(files);
     InstalledLab raft = Labs.find("raft", tree);
     LessonMethod storm =
-        LessonMethod.of(raft).stream().filter(one -> one.id().equals("T19")).findFirst().get();
+        LessonMethod.of(raft).stream().filter(test -> test.id().equals("T19")).findFirst().get();
     InstalledLab staffs = Labs.find("raft", ProjectRoot.ofProcess());
     Solution correct =
         SolutionCompiler.compile(staffs.sources(InstalledLab.REFERENCE, ProjectRoot.ofProcess()));

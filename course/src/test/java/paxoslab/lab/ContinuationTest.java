@@ -22,7 +22,7 @@ class ContinuationTest {
 
   @Test
   void continuationHasItsOwnTestsAndTheEarlierLabsClasses() {
-    assertThat(LessonMethod.of(snapshots)).isNotEmpty().allMatch(its -> its.id().startsWith("U"));
+    assertThat(LessonMethod.of(snapshots)).isNotEmpty().allMatch(test -> test.id().startsWith("U"));
     assertThat(snapshots.studentPackage()).isEqualTo("paxoslab.student.raft");
   }
 

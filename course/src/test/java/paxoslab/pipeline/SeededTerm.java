@@ -39,8 +39,8 @@ record SeededTerm(List<Part> labs, List<Download> downloads) {
     boolean isMoodles = random.nextBoolean();
     List<Integer> order = new ArrayList<>(IntStream.range(0, labs.size()).boxed().toList());
     // One lab is submitted again, sometimes after a later one.
-    int again = random.nextInt(labs.size());
-    order.add(random.nextBoolean() ? again + 1 : order.size(), again);
+    int resubmittedLab = random.nextInt(labs.size());
+    order.add(random.nextBoolean() ? resubmittedLab + 1 : order.size(), resubmittedLab);
     List<Download> downloads = new ArrayList<>();
     for (int lab : order) {
       Path folder = root.resolve("download" + downloads.size());

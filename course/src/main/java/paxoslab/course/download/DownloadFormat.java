@@ -40,13 +40,17 @@ public enum DownloadFormat {
       String person = match.group("name").strip();
       // A group's folder looks the same but has the group's number.
       String number = id.isEmpty() ? "" : Student.MOODLE_FOLDER_ID_PREFIX + id;
-      Student student = student(id.isEmpty() ? person : person + "_" + id, person, number, "", "");
-      return new ParsedEntry(
-          student, "", match.group("file"), match.group("plugin").equals("file"));
+      String submission = id.isEmpty() ? person : person + "_" + id;
+      Student student = student(submission, person, number, /* login= */ "", /* replyTo= */ "");
+      boolean isUpload = match.group("plugin").equals("file");
+      return new ParsedEntry(student, /* attemptTime= */ "", match.group("file"), isUpload);
     }
   },
 
-  /** {@code doejane_LATE_12345_678901_PaxosPeer-2.java}: the user's id, then the attachment's. */
+  /**
+   * {@code doejane_LATE_12345_678901_PaxosPeer-2.java}: the user's id, then the attachment's. A
+   * typed text is named {@code doejane_12345_text.html}, and an anonymous user {@code anon_aB3dE}.
+   */
   CANVAS(
       "Canvas download",
       "(?:LATE_)?(?<name>anon|.+?)(?:_LATE)?_(?<id>\\d+|(?<=anon_)\\w+?)"
@@ -68,9 +72,10 @@ public enum DownloadFormat {
       // In anonymous grading the number is not a gradebook id.
       Student student =
           user.equalsIgnoreCase("anon")
-              ? student(submission, submission, "", "", replyTo)
-              : student(submission, user, match.group("id"), "", replyTo);
-      return new ParsedEntry(student, "", match.group("file"), attachment != null);
+              ? student(submission, submission, /* id= */ "", /* login= */ "", replyTo)
+              : student(submission, user, match.group("id"), /* login= */ "", replyTo);
+      return new ParsedEntry(
+          student, /* attemptTime= */ "", match.group("file"), /* isUpload= */ attachment != null);
     }
   },
 
@@ -85,14 +90,14 @@ public enum DownloadFormat {
     @Override
     ParsedEntry parseMatch(Matcher match) {
       String file = match.group("file");
-      Student student = student(match.group("name"), match.group("name"), "", "", "");
+      Student student = studentWithoutIds(match.group("name"), match.group("name"));
       // Turns 2026-11-2-23-59-10 into 2026-11-02 23:59:10.
       String time =
           match
               .group("attempt")
               .replaceAll("-(\\d)(?!\\d)", "-0$1")
               .replaceFirst("-(\\d+)-(\\d+)-(\\d+)$", " $1:$2:$3");
-      return new ParsedEntry(student, isoTime(time), file, file != null);
+      return new ParsedEntry(student, isoTime(time), file, /* isUpload= */ file != null);
     }
   },
 
@@ -106,14 +111,14 @@ public enum DownloadFormat {
     @Override
     ParsedEntry parseMatch(Matcher match) {
       String person = match.group("name").strip();
-      Student student = student(person + "_" + match.group("id"), person, "", "", "");
+      Student student = studentWithoutIds(person + "_" + match.group("id"), person);
       // Turns 926 PM into 09:26 PM. Brightspace omits the colon, which file names can't contain.
       String time =
           match
               .group("attempt")
               .replaceFirst("(?<!\\d)(\\d)(?=\\d\\d\\D*$)", "0$1")
               .replaceFirst("(?<!\\d)(\\d\\d)(\\d\\d)(?=\\D*$)", "$1:$2");
-      return new ParsedEntry(student, isoTime(time), match.group("file"), true);
+      return new ParsedEntry(student, isoTime(time), match.group("file"), /* isUpload= */ true);
     }
   },
 
@@ -122,7 +127,7 @@ public enum DownloadFormat {
       "Sakai download", "(?<name>.+) \\(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}\\)") {
     @Override
     ParsedEntry parseMatch(Matcher match) {
-      return ParsedEntry.undatedUpload(submissionOnly(match.group()), null);
+      return ParsedEntry.undatedUpload(submissionOnly(match.group()), /* fileName= */ null);
     }
   },
 
@@ -135,7 +140,8 @@ public enum DownloadFormat {
       String login = match.group("login");
       String submission = match.group("name") + "(" + login + ")";
       return ParsedEntry.undatedUpload(
-          student(submission, person.strip(), "", login, ""), match.group("file"));
+          student(submission, person.strip(), /* id= */ "", login, /* replyTo= */ ""),
+          match.group("file"));
     }
   },
 
@@ -150,7 +156,7 @@ public enum DownloadFormat {
 
     @Override
     ParsedEntry parseMatch(Matcher match) {
-      return ParsedEntry.undatedUpload(Student.of(match.group()), null);
+      return ParsedEntry.undatedUpload(Student.of(match.group()), /* fileName= */ null);
     }
   },
 
@@ -200,7 +206,7 @@ public enum DownloadFormat {
       Student student, String attemptTime, @Nullable String fileName, boolean isUpload) {
     /** An uploaded file or folder whose name has no time. */
     static ParsedEntry undatedUpload(Student student, @Nullable String fileName) {
-      return new ParsedEntry(student, "", fileName, true);
+      return new ParsedEntry(student, /* attemptTime= */ "", fileName, /* isUpload= */ true);
     }
   }
 
@@ -209,12 +215,18 @@ public enum DownloadFormat {
 
   /** Creates a student of whom only the submission's name is known. */
   private static Student submissionOnly(String submission) {
-    return student(submission, "", "", "", "");
+    return studentWithoutIds(submission, /* name= */ "");
+  }
+
+  private static Student studentWithoutIds(String submission, String name) {
+    return student(submission, name, /* id= */ "", /* login= */ "", /* replyTo= */ "");
   }
 
   /**
    * Creates a student whose submission name is valid on every file system. Unknown fields are
    * empty.
+   *
+   * @param replyTo the file name prefix by which Canvas routes feedback to the student
    */
   static Student student(String submission, String name, String id, String login, String replyTo) {
     String safe =

@@ -31,7 +31,7 @@ import paxoslab.report.ScoredBug;
  * Splits a learning platform's download, the zip or directory with a whole class's files, into one
  * submission per student or group.
  *
- * <p>{@link #recognize} recognizes the platform, and groups the top-level files and folders (the
+ * <p>{@link #recognize} detects the platform, and groups the top-level files and folders (the
  * <i>entries</i>) by submission. If a student uploaded several times, it keeps only the last
  * attempt. {@link #unpack} then writes one archive per submission. File names and contents come
  * from students and can't be trusted, so nothing is extracted here; {@link Intake} checks each
@@ -117,9 +117,9 @@ final class DownloadSplitter {
       } else if (format == DownloadFormat.PLAIN && Files.isDirectory(path)) {
         return Optional.empty();
       }
-      DownloadSplitter contents = new DownloadSplitter(path, format, root, zone);
-      contents.groupEntries(download.subfolder(root));
-      return Optional.of(contents);
+      DownloadSplitter splitter = new DownloadSplitter(path, format, root, zone);
+      splitter.groupEntries(download.subfolder(root));
+      return Optional.of(splitter);
     }
   }
 
@@ -379,6 +379,7 @@ final class DownloadSplitter {
         if (file.getKey().endsWith("/")) {
           continue;
         }
+        // A plain file has an empty key, and a folder has no original name, so trim the slash.
         String originalPath = (originalName + "/" + file.getKey()).replaceAll("^/|/$", "");
         // A typed text has no file name.
         String wantedPath = originalPath.isEmpty() ? name : originalPath;

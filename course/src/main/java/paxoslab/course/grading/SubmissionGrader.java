@@ -88,7 +88,11 @@ public record SubmissionGrader(
         solution = compile(submission, sources);
       } catch (SolutionException e) {
         return settings.notRun(
-            submission, Status.REFUSED, messageWithoutPath(e, submission), null, sources.leftOut());
+            submission,
+            Status.REFUSED,
+            messageWithoutPath(e, submission),
+            /* sha256= */ null,
+            sources.leftOut());
       }
       if (!solution.refusals().isEmpty()) {
         return settings.notRun(
@@ -114,15 +118,17 @@ public record SubmissionGrader(
    * the student's.
    */
   private Sources readSources(Submission submission) {
-    InstalledLab lab = settings.installedLab();
+    InstalledLab installedLab = settings.installedLab();
     Path path = submission.path();
-    if (lab == null) {
+    if (installedLab == null) {
+      // The Paxos lab is built in.
       return SolutionFinder.sources(path.toString(), path);
     }
-    if (settings.peers() == null) {
-      return lab.sources(path.toString(), path);
+    boolean usesOwnConsensus = settings.peers() == null;
+    if (usesOwnConsensus) {
+      return installedLab.sources(path.toString(), path);
     }
-    return lab.sourcesWithoutBase(path.toString(), path);
+    return installedLab.sourcesWithoutBase(path.toString(), path);
   }
 
   /**
@@ -139,6 +145,10 @@ public record SubmissionGrader(
     return reason.toString();
   }
 
+  /**
+   * Compiles the sources, and puts them on the staff's consensus implementation if the settings
+   * name one.
+   */
   private Solution compile(Submission submission, Sources sources) {
     Solution solution = compiler.compile(sources.with(submission.name(), sources.files()));
     return settings.peers() == null ? solution : solution.onPeersOf(settings.peers());
@@ -278,6 +288,7 @@ public record SubmissionGrader(
       for (PartPlan plan : plans) {
         LessonMethod lesson = plan.test();
         for (long seed : seeds(lesson, plan.seedKind())) {
+          // A test's number of peers may depend on the seed.
           peerCounts.put(new SoloChoice.Run(lesson.id(), seed), lesson.under(seed).peers());
         }
       }

@@ -133,8 +133,8 @@ final class AuthorResolver {
   }
 
   /**
-   * True if a roster has named this lab's team, and a later lab in the same files has a different
-   * one. The new roster is then about that lab.
+   * True if a roster has named this lab's team, and the submission also has code for a later lab,
+   * for which a different team is recorded. The new roster is then about that later lab.
    */
   private boolean hasTeamChangedForLaterLab(LabSubmission old) {
     return old.authors().stream().anyMatch(known::isRow)
@@ -152,6 +152,7 @@ final class AuthorResolver {
         && (old.authors().isEmpty() || lastLabIn(old).equals(lab));
   }
 
+  /** The last lab, in course order, for which the submission has code. It may hold several labs. */
   private String lastLabIn(LabSubmission submission) {
     return index.lastLabs.getOrDefault(submission.name(), lab);
   }
@@ -186,7 +187,7 @@ final class AuthorResolver {
     PersonMention mention = PersonMention.fromDownload(student);
     String name = mention.name();
     if (groupNames.contains(name)) {
-      return mention.withNameAndNumber(name, "");
+      return mention.withNameAndNumber(name, /* newNumber= */ "");
     }
     int dash = name.indexOf('-');
     while (dash > 0 && !groupNames.contains(name.substring(0, dash))) {

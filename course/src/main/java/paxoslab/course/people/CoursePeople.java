@@ -214,7 +214,10 @@ public final class CoursePeople {
     return known.isNamedInRoster(mention);
   }
 
-  /** Each person's rows in a table. A row that names only a submission is about all its authors. */
+  /**
+   * Adds a table unless it is known, and returns its rows by person. A row that names only a
+   * submission is about all its authors.
+   */
   public Map<Integer, List<Student>> rowsByPerson(String lab, RosterFile file) {
     Map<Integer, List<Student>> rows = new LinkedHashMap<>();
     List<Integer> mentions = addTable(file);

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.regex.MatchResult;
@@ -23,16 +22,25 @@ import paxoslab.course.RosterTable.Row;
 import paxoslab.course.Student;
 
 /**
- * Reads submission times, due dates and extensions from Moodle's grading worksheet.
+ * Reads submission times and personal deadlines from Moodle's grading worksheet, a table with one
+ * row per student.
  *
  * <p>Moodle can give a student a personal deadline in two ways. An <i>extension</i> appears in the
- * text of the status cell. An <i>override</i> appears in the due date column.
+ * text of the status cell, and can only postpone the course's deadline. An <i>override</i> appears
+ * in the due date column, and can also be earlier.
  *
  * <p>The headers are in the exporting user's language. A column is found by its English header if
- * possible, and otherwise by its content and position. The order is fixed: the status; when
- * submissions open, are due and close (only if some student has an override); the grade; the
- * submission time; the grading time; and comments. A method that looks for a column returns -1 if
- * there is none.
+ * possible, and otherwise by its content and position. The columns always come in this order,
+ * though others may lie between the items:
+ *
+ * <ol>
+ *   <li>the student's id;
+ *   <li>the status;
+ *   <li>when submissions open, are due and close (only if some student has an override);
+ *   <li>the grade, its maximum, and whether it can be changed;
+ *   <li>the submission time;
+ *   <li>the grading time.
+ * </ol>
  *
  * @param gradeColumn the index of the grade column
  * @see <a
@@ -40,6 +48,14 @@ import paxoslab.course.Student;
  *     table</a>
  */
 record MoodleTimes(RosterTable table, int gradeColumn) {
+  /** The index of a column that the table doesn't have. */
+  private static final int NO_COLUMN = -1;
+
+  private static final int FIRST_COLUMN_AFTER_ID = 1;
+
+  /**
+   * A time of day, such as 23:59, 9.30, 14h05 or 23:59:10, but no part of a date such as 1.10.2026.
+   */
   private static final Pattern CLOCK =
       Pattern.compile(
           "(?<![\\d.:])\\d{1,2}[:.h]\\d\\d(?::\\d\\d)?(?![\\d.:])",
@@ -59,6 +75,9 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
   /** The submission time's offset from the grade, past the maximum and "can be changed". */
   private static final int SUBMITTED_OFFSET = 3;
 
+  /** The grading time's smallest offset from the grade, past the maximum. */
+  private static final int MIN_GRADING_TIME_OFFSET = 2;
+
   /** A full date has a day, a year, an hour and a minute. Its month may be a word. */
   private static final int MIN_NUMBERS_IN_DATE = 4;
 
@@ -70,7 +89,7 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
    *     {@link DateNotes}
    */
   private record DateCell(@Nullable Instant moment, String unreadable) {
-    static final DateCell NONE = new DateCell(null, "");
+    static final DateCell NONE = new DateCell(/* moment= */ null, /* unreadable= */ "");
 
     boolean isAbsent() {
       return equals(NONE);
@@ -97,18 +116,22 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
     List<Student> dated = new ArrayList<>();
     for (int i = 0; i < students.size(); i++) {
       DateCell time = staffTimes.get(i).or(moodleTimes.get(i));
-      String platformTime = staffTimes.get(i).isAbsent() ? Objects.toString(time.moment, "") : "";
+      boolean isTimeFromMoodle = staffTimes.get(i).isAbsent() && time.moment != null;
+      String platformTime = isTimeFromMoodle ? String.valueOf(time.moment) : "";
 
       DateCell extension =
-          statusColumn < 0 ? DateCell.NONE : readExtension(table.rows().get(i), statusColumn, zone);
+          statusColumn == NO_COLUMN
+              ? DateCell.NONE
+              : readExtension(table.rows().get(i), statusColumn, zone);
       boolean hasCourseDue = courseDue != null && courseDue.equals(moodleDueDates.get(i).moment);
       DateCell override = hasCourseDue ? DateCell.NONE : moodleDueDates.get(i);
       DateCell due = staffDueDates.get(i).or(extension).or(override);
-      boolean isExtension =
+      boolean appliesOnlyIfLater =
           staffDueDates.get(i).isAbsent()
-              && (!extension.isAbsent() || countsAsExtension(override, courseDue));
+              && (!extension.isAbsent() || mayOnlyPostpone(override, courseDue));
 
-      DateNotes notes = new DateNotes(isExtension, time.unreadable, due.unreadable, platformTime);
+      DateNotes notes =
+          new DateNotes(appliesOnlyIfLater, time.unreadable, due.unreadable, platformTime);
       dated.add(students.get(i).withDates(time.moment, due.moment, notes));
     }
     return dated;
@@ -116,7 +139,8 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
 
   /**
    * Moodle writes the assignment's due date for all students without an override. Returns that
-   * date, or null if no row has one of the due dates in the course's rubric.
+   * date, recognized as the earliest that is also a due date in the course's rubric (which {@code
+   * zone} knows); null if there is none.
    */
   private static @Nullable Instant findCourseDue(List<DateCell> dueDates, CourseZone zone) {
     return dueDates.stream()
@@ -127,16 +151,17 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
   }
 
   /**
-   * True if an override may only extend the deadline. If no row has the course's due date, Moodle's
-   * dates may be outdated, so they must not shorten it.
+   * True if an override must never shorten the course's deadline. That holds if it is later than
+   * the course's date in this table. It also holds if no row has the course's date, because
+   * Moodle's dates may then be outdated.
    */
-  private static boolean countsAsExtension(DateCell override, @Nullable Instant courseDue) {
+  private static boolean mayOnlyPostpone(DateCell override, @Nullable Instant courseDue) {
     return override.moment != null && (courseDue == null || courseDue.isBefore(override.moment));
   }
 
-  /** The dates in a column; all absent if the index is -1. */
+  /** The dates in a column; all absent for {@link #NO_COLUMN}. */
   private List<DateCell> readColumn(int column, CourseZone zone) {
-    if (column < 0) {
+    if (column == NO_COLUMN) {
       return Collections.nCopies(table.rows().size(), DateCell.NONE);
     }
     DateColumn times = DateColumn.parse(cells(column), zone);
@@ -145,7 +170,7 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
             i ->
                 times.unreadableIndexes().contains(i)
                     ? unreadableCell(table.rows().get(i), column)
-                    : new DateCell(times.times().get(i), ""))
+                    : new DateCell(times.times().get(i), /* unreadable= */ ""))
         .toList();
   }
 
@@ -153,16 +178,25 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
     return new DateCell(null, DateNotes.describeCell(table, row, column));
   }
 
-  /** The column with the submission times; -1 if the assignment takes no submissions. */
+  /**
+   * The column with the submission times; {@link #NO_COLUMN} if the assignment takes no
+   * submissions.
+   */
   private int submittedColumn() {
-    int byEnglishName = columnNamed("Last modified (submission)");
-    if (byEnglishName >= 0 || columnNamed("Last modified (grade)") >= 0) {
-      return byEnglishName;
+    int englishColumn = columnNamed("Last modified (submission)");
+    boolean hasEnglishHeaders =
+        englishColumn != NO_COLUMN || columnNamed("Last modified (grade)") != NO_COLUMN;
+    if (hasEnglishHeaders) {
+      return englishColumn;
     }
     // Look for digits rather than dates, because the times may be unreadable.
     int candidate = findColumn(gradeColumn + SUBMITTED_OFFSET, this::hasDigitsOrDash);
-    // If no other column of times follows, the candidate is the grading time.
-    return candidate < 0 || findColumn(candidate + 1, this::isTimeColumn) < 0 ? -1 : candidate;
+    if (candidate == NO_COLUMN) {
+      return NO_COLUMN;
+    }
+    // The grading time is the last column of times.
+    boolean isGradingTime = findColumn(candidate + 1, this::isTimeColumn) == NO_COLUMN;
+    return isGradingTime ? NO_COLUMN : candidate;
   }
 
   /** Moodle writes a dash for a missing time. */
@@ -173,19 +207,25 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
 
   /** The column with the time of each grade; -1 if there is none. */
   int gradingTimeColumn() {
-    int byEnglishName = columnNamed("Last modified (grade)");
-    return byEnglishName >= 0
-        ? byEnglishName
-        : findColumn(Math.max(gradeColumn + 2, submittedColumn() + 1), this::isTimeColumn);
+    int englishColumn = columnNamed("Last modified (grade)");
+    if (englishColumn != NO_COLUMN) {
+      return englishColumn;
+    }
+    int firstPossible = Math.max(gradeColumn + MIN_GRADING_TIME_OFFSET, submittedColumn() + 1);
+    return findColumn(firstPossible, this::isTimeColumn);
   }
 
   private int findColumn(int from, IntPredicate wanted) {
-    return IntStream.range(from, table.header().size()).filter(wanted).findFirst().orElse(-1);
+    return IntStream.range(from, table.header().size())
+        .filter(wanted)
+        .findFirst()
+        .orElse(NO_COLUMN);
   }
 
   private int columnNamed(String name) {
     return findColumn(
-        1, i -> RosterColumn.normalize(table.header().get(i)).equals(RosterColumn.normalize(name)));
+        FIRST_COLUMN_AFTER_ID,
+        i -> RosterColumn.normalize(table.header().get(i)).equals(RosterColumn.normalize(name)));
   }
 
   private List<String> cells(int column) {
@@ -202,11 +242,17 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
         && cells(column).stream().allMatch(cell -> cell.equals("-") || CLOCK.matcher(cell).find());
   }
 
-  /** The column with the status; -1 if it has no English name and nobody has an extension. */
+  /**
+   * The column with the status; {@link #NO_COLUMN} if it has no English name and nobody has an
+   * extension.
+   */
   private int statusColumn() {
-    int byEnglishName = columnNamed("Status");
-    int column = byEnglishName >= 0 ? byEnglishName : findColumn(1, this::mentionsExtension);
-    return column < gradeColumn ? column : -1;
+    int englishColumn = columnNamed("Status");
+    int column =
+        englishColumn != NO_COLUMN
+            ? englishColumn
+            : findColumn(FIRST_COLUMN_AFTER_ID, this::mentionsExtension);
+    return column < gradeColumn ? column : NO_COLUMN;
   }
 
   private boolean mentionsExtension(int column) {
@@ -231,6 +277,7 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
   }
 
   private DateCell readExtension(Row row, int column, CourseZone zone) {
+    // Drop trailing dashes and spaces.
     String status = row.cells().get(column).replaceFirst("[\\p{Pd}\\h]+$", "");
     if (!hasExtension(status)) {
       return DateCell.NONE;
@@ -241,7 +288,7 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
       Optional<Instant> date =
           DateColumn.parseTime(String.join(", ", parts.subList(from, parts.size())), zone);
       if (date.isPresent()) {
-        return new DateCell(date.get(), "");
+        return new DateCell(date.get(), /* unreadable= */ "");
       }
     }
     return unreadableCell(row, column);
@@ -251,15 +298,15 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
    * Each student's due date. Moodle adds the three date columns only if someone has an override.
    */
   private List<DateCell> readDueDates(CourseZone zone) {
-    int byEnglishName = columnNamed("Due date");
+    int englishColumn = columnNamed("Due date");
     List<Integer> columnsWithDates =
-        IntStream.range(1, gradeColumn)
+        IntStream.range(FIRST_COLUMN_AFTER_ID, gradeColumn)
             .filter(column -> isMoodleColumn(column) && column != statusColumn())
             .filter(column -> cells(column).stream().anyMatch(MoodleTimes::isDate))
             .boxed()
             .toList();
-    if (byEnglishName >= 0 || columnsWithDates.isEmpty()) {
-      return readColumn(byEnglishName, zone);
+    if (englishColumn != NO_COLUMN || columnsWithDates.isEmpty()) {
+      return readColumn(englishColumn, zone);
     }
     // The due date is the second of the three date columns. To find the first, walk left past unset
     // dates, whose cells are empty. This stops at the status column, which is never empty.
@@ -267,8 +314,10 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
     while (cells(opensColumn - 1).stream().allMatch(String::isEmpty)) {
       opensColumn--;
     }
-    int end = opensColumn + DATE_COLUMNS;
-    if (columnsWithDates.get(0) < end && end <= gradeColumn) {
+    int afterDateColumns = opensColumn + DATE_COLUMNS;
+    boolean hasExpectedLayout =
+        columnsWithDates.get(0) < afterDateColumns && afterDateColumns <= gradeColumn;
+    if (hasExpectedLayout) {
       return readColumn(opensColumn + 1, zone);
     }
     // Columns were deleted or moved, so any date could be the due date. The staff must decide.

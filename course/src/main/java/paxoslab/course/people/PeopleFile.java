@@ -56,8 +56,8 @@ final class PeopleFile {
             location + "there is no question " + number + "; delete the row, and run this again");
       }
       int index = Integer.parseInt(number) - 1;
-      Question asked = questions.get(index);
-      questions.set(index, new Question(asked.first(), asked.second(), ANSWERS.get(answer)));
+      Question question = questions.get(index);
+      questions.set(index, new Question(question.first(), question.second(), ANSWERS.get(answer)));
     }
   }
 

@@ -23,14 +23,16 @@ import paxoslab.course.people.PersonMention.Identifier;
 import paxoslab.course.people.PersonMention.Kind;
 
 /**
- * Decides which mentions of students, from all rosters and downloads, refer to the same person.
+ * Decides which mentions of students refer to the same person. A <i>mention</i> is a row in a
+ * roster, or a submitter's name in a download of submissions from a learning platform. Both rosters
+ * and downloads are called <i>tables</i> here.
  *
  * <p>It is a union-find over the mentions' indexes, and a person is represented by the index of
  * their first mention. Each mention starts as a separate person. The constructor then joins people,
  * from the strongest evidence to the weakest:
  *
  * <ol>
- *   <li>They share an identifier (an id, login or email), and no other field differs.
+ *   <li>They share an <i>identifier</i> (a student id, login or email), and no other field differs.
  *   <li>The staff have answered that they are the same.
  *   <li>They share an identifier, and few enough fields differ (see {@link PersonFacts#compare}).
  *   <li>One is known only by a submission's name, such as {@code paxos-jdoe}, which points to the
@@ -53,7 +55,7 @@ final class PersonGrouping {
 
   /** The combined data from all mentions of one person. */
   private static final class Person {
-    /** The tables with any mention of the person: the union of the next two sets. */
+    /** The numbers of the tables with any mention of the person: the union of the next two sets. */
     final Set<Integer> tables = new HashSet<>();
 
     /** The tables in which the person has a roster row. */
@@ -93,10 +95,17 @@ final class PersonGrouping {
   }
 
   /**
-   * Within a table, rows are compared only with rows and download names only with download names,
-   * because a download may have an outdated name.
+   * An identifier, and whether it is from a roster row or from a download. One table may hold both
+   * a download and its roster. Their mentions are compared separately, because a download may have
+   * an outdated name.
    */
-  private record ScopedIdentifier(boolean isRow, Identifier identifier) {}
+  private record ScopedIdentifier(boolean isFromRoster, Identifier identifier) {}
+
+  /**
+   * A person known only by a submission's name, and how reliably that name points to a named
+   * person. The lowest rank is the most reliable.
+   */
+  private record Submitter(int person, int rank) {}
 
   private final List<PersonMention> mentions;
   private final int[] parent;
@@ -125,8 +134,8 @@ final class PersonGrouping {
       people.put(i, new Person(mentions.get(i), ambiguous));
     }
     int table = 0;
-    for (List<Integer> rows : tables) {
-      addTable(table++, rows, ambiguous);
+    for (List<Integer> tableMentions : tables) {
+      addTable(table++, tableMentions, ambiguous);
     }
 
     Map<Object, List<Integer>> byIdentifier = mentionsByIdentifier(ambiguous);
@@ -136,12 +145,13 @@ final class PersonGrouping {
         join(answer.first, answer.second);
       }
     }
-    // Match without ids first: two tables are likelier to swap people's ids than their emails.
+    // Match without student ids first: tables are likelier to swap people's ids than their emails.
     Map<Object, List<Integer>> withoutIds = new LinkedHashMap<>(byIdentifier);
-    withoutIds.keySet().removeIf(PersonGrouping::isId);
+    withoutIds.keySet().removeIf(PersonGrouping::isStudentId);
     joinByIdentifiers(withoutIds, Similarity.CHANGED);
     joinByIdentifiers(byIdentifier, Similarity.CHANGED);
-    forEachPair(byIdentifier, this::askStaff);
+    // People who share an identifier but were not joined are left for the staff to decide.
+    forEachPair(byIdentifier, this::addPossibleMatch);
     joinBySubmissionNames();
     joinByNames();
   }
@@ -159,7 +169,7 @@ final class PersonGrouping {
   /** The pairs that may be the same person, but were not joined. */
   List<Question> questions() {
     return possibleMatches.stream()
-        .map(pair -> new Question(personOf(pair.first), personOf(pair.second), null))
+        .map(pair -> new Question(personOf(pair.first), personOf(pair.second), /* isSame= */ null))
         .filter(
             pair -> pair.first != pair.second && !areCertainlyDifferent(pair.first, pair.second))
         .distinct()
@@ -172,10 +182,10 @@ final class PersonGrouping {
    */
   private Set<Identifier> ambiguousIdentifiers(Collection<List<Integer>> tables) {
     Set<Identifier> ambiguous = new HashSet<>();
-    for (List<Integer> rows : tables) {
+    for (List<Integer> tableMentions : tables) {
       Map<ScopedIdentifier, PersonMention> seen = new HashMap<>();
-      for (int row : rows) {
-        PersonMention mention = mentions.get(row);
+      for (int index : tableMentions) {
+        PersonMention mention = mentions.get(index);
         for (Identifier identifier : mention.identifiers()) {
           PersonMention earlier =
               seen.putIfAbsent(new ScopedIdentifier(mention.isRow(), identifier), mention);
@@ -188,26 +198,27 @@ final class PersonGrouping {
     return ambiguous;
   }
 
-  /** Records who is in a table, and joins its duplicate rows. */
-  private void addTable(int table, List<Integer> rows, Set<Identifier> ambiguous) {
-    Map<ScopedIdentifier, Integer> firstRows = new HashMap<>();
-    for (int row : rows) {
-      PersonMention mention = mentions.get(row);
-      Person person = details(row);
+  /** Records who is in a table, and joins its mentions that share an identifier. */
+  private void addTable(int table, List<Integer> tableMentions, Set<Identifier> ambiguous) {
+    Map<ScopedIdentifier, Integer> firstMentions = new HashMap<>();
+    for (int index : tableMentions) {
+      PersonMention mention = mentions.get(index);
+      Person person = details(index);
       person.tables.add(table);
       (mention.isRow() ? person.rosters : person.downloads).add(table);
       for (Identifier identifier : mention.identifiers()) {
         if (!ambiguous.contains(identifier)) {
           ScopedIdentifier scoped = new ScopedIdentifier(mention.isRow(), identifier);
-          join(row, firstRows.computeIfAbsent(scoped, key -> row));
+          join(index, firstMentions.computeIfAbsent(scoped, key -> index));
         }
       }
     }
   }
 
   /**
-   * Indexes the mentions by {@link Identifier}. For a mention without a name, the submission's name
-   * (a string) serves as one more identifier.
+   * Groups the mentions' indexes by identifier. A key is an {@link Identifier}, or else a {@code
+   * String}: a submission's name, which serves as one more identifier for a mention that names no
+   * person.
    */
   private Map<Object, List<Integer>> mentionsByIdentifier(Set<Identifier> ambiguous) {
     Map<Object, List<Integer>> byIdentifier = new LinkedHashMap<>();
@@ -235,8 +246,12 @@ final class PersonGrouping {
       forEachPair(
           byIdentifier,
           (a, b) -> {
-            boolean fits = details(a).facts.compare(details(b).facts).compareTo(worstAccepted) <= 0;
-            if (fits && !shareRoster(a, b) && !shareDownload(a, b) && !isDeniedByStaff(a, b)) {
+            boolean areSimilar =
+                details(a).facts.compare(details(b).facts).compareTo(worstAccepted) <= 0;
+            if (areSimilar
+                && !shareRoster(a, b)
+                && !shareDownload(a, b)
+                && !isDeniedByStaff(a, b)) {
               join(a, b);
             }
           });
@@ -253,7 +268,9 @@ final class PersonGrouping {
           int a = personOf(earlier);
           int b = personOf(owners.get(i));
           // The ids u1234 and g1234 are both indexed under 1234, but don't match.
-          if (a != b && (!isId(entry.getKey()) || details(a).facts.sharesId(details(b).facts))) {
+          boolean sharesOnlyDigits =
+              isStudentId(entry.getKey()) && !details(a).facts.sharesId(details(b).facts);
+          if (a != b && !sharesOnlyDigits) {
             visitor.accept(a, b);
           }
         }
@@ -261,7 +278,7 @@ final class PersonGrouping {
     }
   }
 
-  private static boolean isId(Object key) {
+  private static boolean isStudentId(Object key) {
     return key instanceof Identifier identifier && identifier.kind() == Kind.ID;
   }
 
@@ -282,7 +299,7 @@ final class PersonGrouping {
         matcher.add(personOf(i), mentions.get(i));
       }
     }
-    Map<Integer, SortedMap<Integer, List<Integer>>> byPersonAndRank = new LinkedHashMap<>();
+    Map<Integer, List<Submitter>> submittersByNamedPerson = new LinkedHashMap<>();
     for (int submitter : nameless) {
       SubmissionNameMatcher.Match match = matcher.find(details(submitter).submissions);
       List<Integer> candidates =
@@ -291,18 +308,24 @@ final class PersonGrouping {
               .filter(person -> !identifiersConflict(submitter, person))
               .toList();
       if (candidates.size() == 1 && !match.isGuess()) {
-        byPersonAndRank
-            .computeIfAbsent(candidates.get(0), key -> new TreeMap<>())
-            .computeIfAbsent(match.rank(), key -> new ArrayList<>())
-            .add(submitter);
+        submittersByNamedPerson
+            .computeIfAbsent(candidates.get(0), key -> new ArrayList<>())
+            .add(new Submitter(submitter, match.rank()));
       } else if (!match.isTeam()) {
-        candidates.forEach(candidate -> askStaff(submitter, candidate));
+        candidates.forEach(candidate -> addPossibleMatch(submitter, candidate));
       }
     }
-    // The most reliable matches have the lowest rank, so they are joined first.
-    byPersonAndRank.forEach(
-        (person, byRank) ->
-            byRank.values().forEach(submitters -> joinSubmitters(person, submitters)));
+    submittersByNamedPerson.forEach(this::joinMostReliableFirst);
+  }
+
+  private void joinMostReliableFirst(int person, List<Submitter> submitters) {
+    SortedMap<Integer, List<Integer>> submittersByRank = new TreeMap<>();
+    for (Submitter submitter : submitters) {
+      submittersByRank
+          .computeIfAbsent(submitter.rank, key -> new ArrayList<>())
+          .add(submitter.person);
+    }
+    submittersByRank.values().forEach(sameRank -> joinSubmitters(person, sameRank));
   }
 
   /**
@@ -314,7 +337,7 @@ final class PersonGrouping {
       if (shareTable(submitter, person)
           || submitters.stream()
               .anyMatch(other -> other != submitter && shareTable(submitter, other))) {
-        askStaff(submitter, person);
+        addPossibleMatch(submitter, person);
       } else {
         join(submitter, person);
       }
@@ -337,7 +360,8 @@ final class PersonGrouping {
         }
       }
     } while (people.size() < countBefore);
-    namesakes.forEach((a, group) -> group.stream().filter(b -> b > a).forEach(b -> askStaff(a, b)));
+    namesakes.forEach(
+        (a, group) -> group.stream().filter(b -> b > a).forEach(b -> addPossibleMatch(a, b)));
   }
 
   /** Maps each person to everyone who may be the same person by name, including themselves. */
@@ -371,8 +395,8 @@ final class PersonGrouping {
     }
   }
 
-  private void askStaff(int a, int b) {
-    possibleMatches.add(new Question(Math.min(a, b), Math.max(a, b), null));
+  private void addPossibleMatch(int a, int b) {
+    possibleMatches.add(new Question(Math.min(a, b), Math.max(a, b), /* isSame= */ null));
   }
 
   private Person details(int mention) {

@@ -82,7 +82,7 @@ record PersonMention(
         student.section(),
         student.submission(),
         row.groups().stream().filter(group -> !group.isBlank()).toList(),
-        false);
+        /* isIdFromStaff= */ false);
   }
 
   /** This mention with its id, if that is a plain number, marked as written by the staff. */
@@ -121,13 +121,13 @@ record PersonMention(
         student.email(),
         isFromMoodle ? "" : student.id(),
         parsedNumber,
-        !isFromMoodle,
+        /* hasStableIds= */ !isFromMoodle,
         student.sisId(),
         student.login(),
         student.section(),
         student.submission(),
-        List.of(),
-        false);
+        /* groups= */ List.of(),
+        /* isIdFromStaff= */ false);
   }
 
   /**

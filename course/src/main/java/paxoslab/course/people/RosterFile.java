@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DateColumn;
+import paxoslab.course.DateNotes;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterTable;
 import paxoslab.course.RosterTable.Row;
@@ -162,10 +163,12 @@ public record RosterFile(
     // A temporary list of people finds the rows that describe the same person.
     List<Integer> people =
         new CoursePeople().addPeople(rows.stream().map(RosterEntry::student).toList());
-    Map<List<Object>, Integer> firstRows = new HashMap<>();
+    record PersonAndSubmission(int person, String submission) {}
+    Map<PersonAndSubmission, Integer> firstRows = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
       Student student = rows.get(i).student();
-      Integer earlierRow = firstRows.putIfAbsent(List.of(people.get(i), student.submission()), i);
+      Integer earlierRow =
+          firstRows.putIfAbsent(new PersonAndSubmission(people.get(i), student.submission()), i);
       if (earlierRow != null && !student.submission().isEmpty()) {
         throw new CourseException(
             "%s:%d: %s appears twice, also in line %d; leave one row out"
@@ -271,10 +274,11 @@ public record RosterFile(
         String name = text(user, "name").isEmpty() ? submission : text(user, "name");
         String email = text(user, "email");
         String id = text(user, "id");
-        students.add(
-            new RosterEntry(
-                new Student(submission, name, email, id, "", "", "", submitted, due, null, ""),
-                List.of()));
+        Student student =
+            Student.of(submission, name, email)
+                .withId(id)
+                .withDates(submitted, due, DateNotes.NONE);
+        students.add(new RosterEntry(student, /* groups= */ List.of()));
       }
       return new RosterFile(students, List.of(), Set.of(), Source.PLATFORM_WITH_STABLE_IDS);
     } catch (JsonParseException | IllegalStateException | ClassCastException e) {

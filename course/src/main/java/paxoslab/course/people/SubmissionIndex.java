@@ -58,7 +58,14 @@ public final class SubmissionIndex {
       boolean isChosen) {
     /** A submission without a result, a download or authors. */
     static LabSubmission blank(String lab, String name) {
-      return new LabSubmission(lab, name, NO_RESULT, 0, List.of(), null, /* isChosen= */ false);
+      return new LabSubmission(
+          lab,
+          name,
+          NO_RESULT,
+          /* downloadNumber= */ 0,
+          /* authors= */ List.of(),
+          /* worksheet= */ null,
+          /* isChosen= */ false);
     }
 
     public boolean hasResult() {
@@ -133,6 +140,7 @@ public final class SubmissionIndex {
       if (mode == MergeMode.WITH_RESULTS) {
         put(incoming.withAuthors(authors, worksheet));
       } else if (areFromRoster || teamInAnyLab(incoming.name).isEmpty()) {
+        // Only a roster's authors may replace a team that this folder already knows.
         put(LabSubmission.blank(incoming.lab, incoming.name).withAuthors(authors, worksheet));
       }
     }
@@ -179,7 +187,7 @@ public final class SubmissionIndex {
         DownloadFormat.listsMembers(submission)
             ? submission
             : submission.replaceFirst("_\\d+$", "");
-    return Student.of(submission, name, "");
+    return Student.of(submission, name, /* email= */ "");
   }
 
   /**
@@ -248,7 +256,7 @@ public final class SubmissionIndex {
   /**
    * True if a roster's groups and times apply to a download. They don't if it is Moodle's worksheet
    * for another assignment. The student ids reveal that, because Moodle assigns new ones in each
-   * assignment.
+   * assignment. As a side effect, a Moodle worksheet's rows are added to the known people.
    */
   public boolean rosterAppliesTo(String lab, List<Student> entries, RosterFile roster) {
     if (!roster.isFromMoodle()) {

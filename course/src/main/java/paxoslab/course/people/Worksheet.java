@@ -99,11 +99,12 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
     if (header.containsAll(List.of("ID", "Section"))
         && (header.contains("Student") || header.contains("LastName"))) {
       RosterTable exact = new RosterTable(table.file(), header, table.rows());
-      return Optional.of(new Worksheet(Platform.CANVAS, exact, 0, false));
+      return Optional.of(
+          new Worksheet(Platform.CANVAS, exact, /* gradeColumn= */ 0, /* isScaled= */ false));
     }
     RosterTable reordered = MoodleLayout.asExported(table);
     return MoodleLayout.findGradeColumn(reordered).stream()
-        .mapToObj(grade -> new Worksheet(Platform.MOODLE, reordered, grade, false))
+        .mapToObj(grade -> new Worksheet(Platform.MOODLE, reordered, grade, /* isScaled= */ false))
         .findFirst();
   }
 
@@ -151,7 +152,7 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
    * several labs needs that, because a lab's weight may differ from its points.
    */
   public Worksheet withScaling() {
-    return new Worksheet(platform, table, gradeColumn, true);
+    return new Worksheet(platform, table, gradeColumn, /* isScaled= */ true);
   }
 
   /** The Canvas column with exactly this name, with or without its number. */
@@ -294,6 +295,7 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
   /** The id of a row's student; empty if the row is not a student's. */
   public String id(Row row) {
     String cell = isFromMoodle() ? row.cells().get(0) : table.cell(row, "ID");
+    // A spreadsheet may have saved 17 as 17.0.
     Matcher number = LAST_NUMBER.matcher(cell.strip().replaceFirst("[.,]0+$", ""));
     return number.find() ? number.group(1) : "";
   }
@@ -361,7 +363,18 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
             .filter(cell -> cell.contains("@"))
             .findFirst()
             .orElse("");
-    return new Student("", name, email.strip(), id(row), "", "", "", null, null, lateDays(row), "");
+    return new Student(
+        /* submission= */ "",
+        name,
+        email.strip(),
+        id(row),
+        /* sisId= */ "",
+        /* login= */ "",
+        /* section= */ "",
+        /* submitted= */ null,
+        /* due= */ null,
+        lateDays(row),
+        /* replyTo= */ "");
   }
 
   /**
@@ -377,6 +390,7 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
   }
 
   private RosterEntry canvasStudent(Row row, String location, CourseZone zone) {
+    // The column "Student" has "Doe, Jane", which becomes "Jane Doe".
     String name =
         table.header().contains("LastName")
             ? table.cell(row, "FirstName") + " " + table.cell(row, "LastName")
@@ -389,8 +403,18 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
     Instant due = RosterFile.parseTime(addedCell(row, RosterColumn.DUE), location + "due", zone);
     return new RosterEntry(
         new Student(
-            "", name, "", id(row), sisId, login, section, submitted, due, lateDays(row), ""),
-        List.of());
+            /* submission= */ "",
+            name,
+            /* email= */ "",
+            id(row),
+            sisId,
+            login,
+            section,
+            submitted,
+            due,
+            lateDays(row),
+            /* replyTo= */ ""),
+        /* groups= */ List.of());
   }
 
   private @Nullable Integer lateDays(Row row) {

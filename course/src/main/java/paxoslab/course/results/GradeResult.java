@@ -225,6 +225,7 @@ public record GradeResult(
    * The result of one part of a test: its runs with the visible seeds or with the secret ones.
    *
    * @param lesson the test's id, such as {@code B18}
+   * @param part which seeds this part used
    * @param points the maximum points
    * @param passed true if it passed with every seed
    * @param seeds the seeds that were run; empty if the part didn't run

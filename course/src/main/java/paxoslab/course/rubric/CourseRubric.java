@@ -70,11 +70,11 @@ public record CourseRubric(
     @Nullable Base base) {
   /** The suite's default rubric. With a secret, the secret seeds are worth half of the points. */
   public static final CourseRubric DEFAULT =
-      new RubricReader("the suite", List.of(), List.of(), List.of()).read("{}", "");
+      new RubricReader("the suite", List.of(), List.of(), List.of()).read("{}", /* lab= */ "");
 
   /** The default rubric with an assignment name. */
   public static CourseRubric defaultFor(String assignment) {
-    return DEFAULT.withSchedule(assignment, null, List.of());
+    return DEFAULT.withSchedule(assignment, /* newDue= */ null, /* newStages= */ List.of());
   }
 
   private CourseRubric withSchedule(
@@ -163,7 +163,7 @@ public record CourseRubric(
    */
   public static CourseRubric read(
       Path file, List<LessonMethod> suite, List<LessonMethod> known, Path root) throws IOException {
-    return read(file, "", suite, known, root);
+    return read(file, /* lab= */ "", suite, known, root);
   }
 
   /** Reads the rubric for one of the course's labs, which may override the course's settings. */
@@ -191,17 +191,17 @@ public record CourseRubric(
    */
   public List<LessonMethod> selectTests(List<LessonMethod> tests) {
     return tests.stream()
-        .filter(lesson -> !matchesAny(lesson, leftOut))
+        .filter(test -> !matchesAny(test, leftOut))
         .filter(
-            lesson ->
+            test ->
                 stages.isEmpty()
-                    || stages.stream().anyMatch(stage -> matchesAny(lesson, stage.tests())))
+                    || stages.stream().anyMatch(stage -> matchesAny(test, stage.tests())))
         .toList();
   }
 
-  private boolean matchesAny(LessonMethod lesson, Set<String> prefixes) {
-    return prefixes.stream().anyMatch(lesson.id()::startsWith)
-        || prefixes.stream().anyMatch(origin(lesson.id())::startsWith);
+  private boolean matchesAny(LessonMethod test, Set<String> prefixes) {
+    return prefixes.stream().anyMatch(test.id()::startsWith)
+        || prefixes.stream().anyMatch(origin(test.id())::startsWith);
   }
 
   /**
@@ -213,8 +213,8 @@ public record CourseRubric(
   }
 
   /** A test as students run it, without a secret part. */
-  public LessonMethod forStudents(LessonMethod lesson) {
-    return configure(lesson, totalPoints(lesson), visibleSeeds(lesson));
+  public LessonMethod forStudents(LessonMethod test) {
+    return configure(test, totalPoints(test), visibleSeeds(test));
   }
 
   /**
@@ -230,7 +230,7 @@ public record CourseRubric(
     }
     if (withSecret) {
       for (LessonMethod test : tests) {
-        int seeds = orDefault(terms(test.id()).secretSeeds(), visibleSeeds(test));
+        int seeds = orDefault(settingsOf(test.id()).secretSeeds(), visibleSeeds(test));
         plans.add(new PartPlan(SeedKind.SECRET, configure(test, secretPoints(test), seeds)));
       }
     }
@@ -238,42 +238,44 @@ public record CourseRubric(
   }
 
   private int totalPoints(LessonMethod test) {
-    Integer pointsInFile = terms(test.id()).points();
+    Integer pointsInFile = settingsOf(test.id()).points();
     if (pointsInFile != null) {
       return pointsInFile;
     }
     // Points that the file gives to the original of a split-off test cover both tests.
-    boolean pointsStayWithOrigin = terms(origin(test.id())).points() != null;
+    boolean pointsStayWithOrigin = settingsOf(origin(test.id())).points() != null;
     return pointsStayWithOrigin ? 0 : test.points();
   }
 
   private int secretPoints(LessonMethod test) {
     int total = totalPoints(test);
     int visible = total * (100 - secret.share()) / 100;
-    return orDefault(terms(test.id()).secretPoints(), total - visible);
+    return orDefault(settingsOf(test.id()).secretPoints(), total - visible);
   }
 
   private int visibleSeeds(LessonMethod test) {
-    return orDefault(terms(test.id()).seeds(), test.seeds());
+    return orDefault(settingsOf(test.id()).seeds(), test.seeds());
   }
 
   /** The test with these points and seeds, and with the rubric's other settings for it. */
   private LessonMethod configure(LessonMethod test, int points, int seeds) {
-    TestSettings terms = terms(test.id());
+    TestSettings settings = settingsOf(test.id());
+    // The course's limits replace only those that the test left at their defaults.
+    Bounds courseBounds = test.bounds().usual(bounds);
     LessonMethod configured =
         test.with(
             points,
             seeds,
-            orDefault(terms.partial(), test.partial()),
-            test.bounds().usual(bounds).with(terms.bounds()));
+            orDefault(settings.partial(), test.partial()),
+            courseBounds.with(settings.bounds()));
     return laws == null ? configured : configured.withLaws(laws);
   }
 
-  public Visibility visibility(String lesson, SeedKind part) {
-    TestSettings terms = terms(origin(lesson));
-    return part == SeedKind.SECRET
-        ? orDefault(terms.secretVisibility(), secret.visibility())
-        : orDefault(terms.visibility(), visibility);
+  public Visibility visibility(String testId, SeedKind seedKind) {
+    TestSettings settings = settingsOf(origin(testId));
+    return seedKind == SeedKind.SECRET
+        ? orDefault(settings.secretVisibility(), secret.visibility())
+        : orDefault(settings.visibility(), visibility);
   }
 
   /**
@@ -295,8 +297,8 @@ public record CourseRubric(
     return last;
   }
 
-  private TestSettings terms(String lesson) {
-    return testSettings.getOrDefault(lesson, TestSettings.DEFAULT);
+  private TestSettings settingsOf(String testId) {
+    return testSettings.getOrDefault(testId, TestSettings.DEFAULT);
   }
 
   static <T> T orDefault(@Nullable T given, T defaultValue) {
@@ -313,7 +315,7 @@ public record CourseRubric(
 
   /** The digest without the points. While it stays the same, the same tests pass and fail. */
   public String verdictDigest(List<LessonMethod> tests) {
-    return digest(tests, lesson -> 0);
+    return digest(tests, test -> 0);
   }
 
   private String digest(List<LessonMethod> tests, ToIntFunction<LessonMethod> points) {
@@ -326,17 +328,19 @@ public record CourseRubric(
     return Digests.ofText(text.toString());
   }
 
-  private static String digestLine(LessonMethod lesson, ToIntFunction<LessonMethod> points) {
-    return lesson.id()
+  private static String digestLine(LessonMethod test, ToIntFunction<LessonMethod> points) {
+    // The rules whose violations this test only notes, without failing.
+    Set<String> toleratedRules = new TreeSet<>(test.noted());
+    return test.id()
         + " "
-        + points.applyAsInt(lesson)
+        + points.applyAsInt(test)
         + " "
-        + lesson.seeds()
+        + test.seeds()
         + " "
-        + lesson.partial()
+        + test.partial()
         + " "
-        + lesson.bounds()
+        + test.bounds()
         + " "
-        + new TreeSet<>(lesson.noted());
+        + toleratedRules;
   }
 }

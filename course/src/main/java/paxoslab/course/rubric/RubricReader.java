@@ -50,7 +50,8 @@ import paxoslab.scenario.Bounds;
  * tests "lessons"; {@link TestSettingsReader} reads their entries.
  *
  * <p>Parsing continues after an invalid value: {@link Fields} records the error and returns null,
- * and one exception reports the errors at the end. An instance is used only once.
+ * and one exception reports the errors at the end. The numbers passed to {@code Fields.integer} are
+ * the minimum and maximum values. An instance is used only once.
  */
 public final class RubricReader {
   /**
@@ -64,7 +65,7 @@ public final class RubricReader {
   /** The number of a submission's peers that are replayed in isolation to detect cheating. */
   private static final int DEFAULT_SOLO_PEERS = 6;
 
-  /** The parts of the Paxos lab, which the file lists as labs. */
+  /** Matches A, B and D, the parts of the Paxos lab, which the file lists as labs. */
   private static final String PAXOS_PARTS = "(?i)[ABD]";
 
   private static final Set<String> COURSE_FIELDS =

@@ -228,7 +228,7 @@ public record ScoreHistory(
             previous.submission(),
             previous.studentName(),
             previous.score(),
-            "",
+            /* after= */ "",
             ScoreChange.Cause.REMOVED,
             why));
   }
@@ -310,7 +310,7 @@ public record ScoreHistory(
       rows.sort(
           Comparator.comparing(
               row ->
-                  DateColumn.parseTime(row.get(0), CourseZone.MACHINE_DEFAULT)
+                  DateColumn.parseTime(row.get(COLUMNS.indexOf("time")), CourseZone.MACHINE_DEFAULT)
                       .orElse(Instant.MIN)));
       CsvTable table = new CsvTable().row(COLUMNS);
       rows.forEach(table::row);

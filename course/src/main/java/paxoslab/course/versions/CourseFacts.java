@@ -22,6 +22,11 @@ import paxoslab.intake.Intake;
  * Everything that a results folder stores besides results and manual changes: the people, each
  * version that they submitted, and their personal deadlines. {@link DeliveryRecorder} and {@link
  * ResultImporter} add facts, and {@link GradeCalculator} reads them.
+ *
+ * <p>Of a student's versions of a lab, one <i>counts</i> for the grade. Its result is stored in
+ * {@code submissions/NAME}, and NAME is its <i>result name</i>. A <i>verdict</i> says whether a
+ * version counts, or why not. A <i>draft</i> is code for a later lab that came with an earlier
+ * lab's submission.
  */
 public final class CourseFacts {
   public final CoursePeople people;
@@ -76,7 +81,12 @@ public final class CourseFacts {
                   version.files,
                   files ->
                       new InspectedSubmission(
-                          files.name(), files.digest(), false, new TreeMap<>(), true, ""))
+                          files.name(),
+                          files.digest(),
+                          /* isFolder= */ false,
+                          /* labs= */ new TreeMap<>(),
+                          /* hasSolution= */ true,
+                          /* whyUnclear= */ ""))
               .labs()
               .put(lab, version.sources);
         }
@@ -183,8 +193,11 @@ public final class CourseFacts {
       for (SubmittedVersion version : other.lab(lab).versions()) {
         if (!knownFiles.contains(version.files)) {
           SubmittedVersion copy = version.copyFor(newIndexes.get(version.author));
-          // An imported version is presumed to count, but it was never compared with those here.
-          copy.isImported &= !knownPeople.contains(people.personOf(copy.author));
+          // A version that was imported (inferred from an existing result) is presumed to count.
+          // That no longer holds if it must compete with the same student's versions here.
+          if (knownPeople.contains(people.personOf(copy.author))) {
+            copy.isImported = false;
+          }
           copy.lastVerdict = null;
           added.versions().add(copy);
         }

@@ -78,7 +78,7 @@ public final class DeliveryRecorder {
     }
     // New mentions can renumber the people, so find all authors before looking up any rows.
     labs.forEach(this::recordAuthors);
-    List<String> rosterLabs = labs.stream().filter(this::isRosterFor).toList();
+    List<String> rosterLabs = labs.stream().filter(this::rosterAppliesTo).toList();
     if (roster != null && !rosterLabs.isEmpty()) {
       people.pendingDates.add(roster);
     }
@@ -113,7 +113,7 @@ public final class DeliveryRecorder {
    * True if the roster's dates apply to a lab. They don't if it is the worksheet of another Moodle
    * assignment, unless it comes without files and {@code --lab} assigns it to one of several labs.
    */
-  private boolean isRosterFor(String lab) {
+  private boolean rosterAppliesTo(String lab) {
     if (roster == null) {
       return false;
     }
@@ -201,7 +201,7 @@ public final class DeliveryRecorder {
               byPerson.computeIfAbsent(person, key -> new ArrayList<>()),
               rows.getOrDefault(person, List.of()));
         };
-    Set<Integer> withoutFiles = new LinkedHashSet<>(rows.keySet());
+    Set<Integer> peopleWithoutFiles = new LinkedHashSet<>(rows.keySet());
     for (InspectedSubmission submission : submissions(lab)) {
       List<SubmittedVersion> knownVersions = byFiles.getOrDefault(submission.id(), List.of());
       List<Integer> authors =
@@ -213,7 +213,7 @@ public final class DeliveryRecorder {
         int person = people.personOf(author);
         teamVersions.add(
             recorderOf.apply(author).recordSubmission(submission, entries(submission)));
-        withoutFiles.remove(person);
+        peopleWithoutFiles.remove(person);
         if (knownVersions.isEmpty() || rows.containsKey(person)) {
           arrivedEntries
               .computeIfAbsent(person, key -> new ArrayList<>())
@@ -224,7 +224,7 @@ public final class DeliveryRecorder {
     }
     if (namedLab != null) {
       // A person's number is also the index of their first mention.
-      withoutFiles.forEach(person -> recorderOf.apply(person).recordDatesWithoutFiles());
+      peopleWithoutFiles.forEach(person -> recorderOf.apply(person).recordDatesWithoutFiles());
       people.pendingDates.forgetDeadlines(rows.keySet());
     }
   }

@@ -36,7 +36,8 @@ import paxoslab.intake.Intake;
  * </ol>
  *
  * <p>Two differently named submissions by one student in the same download are <i>rivals</i>. Both
- * count, and the grade stays on hold, until the staff choose one.
+ * count, and the grade stays on hold, until the staff prefer one. A <i>draft</i> is code for this
+ * lab that came with a submission for an earlier lab.
  */
 public final class GradeCalculator {
   private final CourseFacts facts;
@@ -116,7 +117,7 @@ public final class GradeCalculator {
       }
       byLab.put(lab, choice);
       choices.put(person, choice);
-      choice.chosen().ifPresent(chosen -> counting.put(person, withRivals(chosen, choice)));
+      choice.chosen().ifPresent(chosen -> counting.put(person, countWithRivals(chosen, choice)));
     }
   }
 
@@ -124,6 +125,7 @@ public final class GradeCalculator {
     return people.submissions().areInOneDownload(lab, version.files.name(), other.files.name());
   }
 
+  /** True if the staff have preferred one of the version's rivals to it. */
   private boolean hasPreferredRival(SubmittedVersion version, List<SubmittedVersion> versions) {
     return !people.submissions().isChosen(lab, version.files.name())
         && versions.stream()
@@ -135,10 +137,10 @@ public final class GradeCalculator {
   }
 
   /**
-   * The chosen version plus the newest version of each rival that has a result. Updates the rivals'
-   * verdicts.
+   * Returns the picked version plus the newest version of each rival that has a result, and changes
+   * those rivals' verdicts so that they count too.
    */
-  private List<Chosen> withRivals(Chosen chosen, VersionChoice choice) {
+  private List<Chosen> countWithRivals(Chosen chosen, VersionChoice choice) {
     Map<String, SubmittedVersion> rivals = new TreeMap<>();
     choice.verdicts.forEach(
         (version, verdict) -> {
@@ -243,8 +245,10 @@ public final class GradeCalculator {
             unlisted.addAll(rows);
           } else if (rows.isEmpty()) {
             Student student =
-                choice.withoutVersion().withSubmissionDetails(pendingFreeDays.get(person), "");
-            listed.add(student.withSubmissionAndName("", student.name()));
+                choice
+                    .withoutVersion()
+                    .withSubmissionDetails(pendingFreeDays.get(person), /* replyPrefix= */ "");
+            listed.add(student.withSubmissionAndName(/* newSubmission= */ "", student.name()));
           } else {
             listed.addAll(rows);
           }

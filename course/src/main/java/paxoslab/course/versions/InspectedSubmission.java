@@ -33,7 +33,7 @@ public record InspectedSubmission(
 
   /** A submission that is graded for one lab, whatever it contains. */
   public static InspectedSubmission forLab(String lab, Submission submission) {
-    return of(submission, Map.of(lab, List.of()), true, "");
+    return of(submission, Map.of(lab, List.of()), /* hasSolution= */ true, /* whyUnclear= */ "");
   }
 
   private static InspectedSubmission of(

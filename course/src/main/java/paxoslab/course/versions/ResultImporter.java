@@ -123,7 +123,8 @@ public final class ResultImporter {
     for (Student row : savedRoster.students()) {
       int person = people.findPerson(row);
       if (row.submission().isEmpty() && person != Student.NOBODY) {
-        PersonalDeadline.statedIn(row, person, null).ifPresent(facts.lab(lab).deadlines()::add);
+        PersonalDeadline.statedIn(row, person, /* table= */ null)
+            .ifPresent(facts.lab(lab).deadlines()::add);
         if (facts.schedule.isSingleLab()) {
           people.pendingDates.addIfAbsent(person, row);
         }
@@ -157,6 +158,7 @@ public final class ResultImporter {
    * @param outcome the grades as computed after {@link #restore}
    */
   public void enforceRestored(LabOutcome outcome) {
+    // Leave a student alone if their restored version already counts.
     for (VersionDecision counting : outcome.decisions(VersionVerdict.COUNTS)) {
       wantedDigests.remove(counting.student.person(), Set.of(counting.files().digest()));
     }
@@ -237,7 +239,7 @@ public final class ResultImporter {
               version.time = savedTime(row, files);
               version.freeDays = row.lateDays();
               version.replyTo = row.replyTo();
-              PersonalDeadline.statedIn(row, author, null)
+              PersonalDeadline.statedIn(row, author, /* table= */ null)
                   .ifPresent(facts.lab(lab).deadlines()::add);
             });
     facts.lab(lab).versions().add(version);
@@ -264,7 +266,7 @@ public final class ResultImporter {
    */
   private SubmissionTime savedTime(Student row, SubmissionId files) {
     CourseZone zone = facts.schedule.rubric(lab).zone();
-    SubmissionTime saved = SubmissionTime.statedIn(row, null, zone);
+    SubmissionTime saved = SubmissionTime.statedIn(row, /* table= */ null, zone);
     Instant time = saved.value();
     if (time == null) {
       return saved;

@@ -26,12 +26,15 @@ import paxoslab.course.versions.SubmittedVersion.State;
  * upload.
  *
  * <p>A student can have several versions, of which {@link GradeCalculator} later picks the one that
- * <i>counts</i> for the grade. A version that is <i>set aside</i> can't be picked.
+ * <i>counts</i> for the grade. A version that is <i>set aside</i> can't be picked. A submission may
+ * contain code for several labs; {@code context.namedLab} is non-null if the command is known to be
+ * about just this one.
  *
  * <p>A <i>repair</i> is a submission that the staff have unpacked and fixed. It is a new version,
  * but has the time of the upload from which it was made.
  */
 final class StudentRecorder {
+  /** Stands in for a missing row or entry. */
   private static final Student NO_DATES = Student.of("");
 
   private final DeliveryRecorder context;
@@ -48,8 +51,8 @@ final class StudentRecorder {
   /** The student's rows in the roster, at most one for each submission. */
   private final List<Student> rows;
 
-  /** The roster's file name. A table with the same name replaces what the earlier one said. */
-  private final @Nullable String table;
+  /** The roster's file name. A roster with the same name replaces what the earlier one said. */
+  private final @Nullable String rosterName;
 
   private final DeadlineRecorder deadlines;
 
@@ -66,7 +69,7 @@ final class StudentRecorder {
     this.mention = mention;
     this.versions = versions;
     this.rows = rows;
-    this.table = context.delivery.rosterName();
+    this.rosterName = context.delivery.rosterName();
     this.deadlines =
         new DeadlineRecorder(context, lab, mention, rows.isEmpty() ? null : context.roster);
   }
@@ -77,6 +80,7 @@ final class StudentRecorder {
   SubmittedVersion recordSubmission(InspectedSubmission submission, List<Student> entries) {
     Student entry = bestMatch(entries, submission.name());
     Student row = bestMatch(rows, submission.name());
+    // The roster's time wins. If the staff wrote it, the download's is kept as the original.
     SubmissionTime stated =
         statedTime(row).isFromStaff()
             ? statedTime(entry).correctedTo(statedTime(row))
@@ -117,6 +121,7 @@ final class StudentRecorder {
 
   /** A submission from a platform is an archive, so a folder must be the staff's repair. */
   private static boolean isRepair(InspectedSubmission submission, Student entry) {
+    // Without a platform, an entry has nothing but the submission's name.
     boolean isFromPlatform = !entry.equals(Student.of(submission.name()));
     return submission.isFolder() && isFromPlatform;
   }
@@ -154,9 +159,9 @@ final class StudentRecorder {
             .filter(known -> known.time.matches(stated))
             .findFirst()
             .orElse(sameFiles.get(0));
-    boolean isSameTable = isThisTable(version.time.table());
+    boolean isSameRoster = isThisRoster(version.time.table());
     boolean staffClearedTime =
-        hasColumn(RosterColumn.SUBMITTED) && !stated.isFromStaff() && isSameTable;
+        hasColumn(RosterColumn.SUBMITTED) && !stated.isFromStaff() && isSameRoster;
     if (staffClearedTime) {
       version.time = version.time.withoutStaffTime();
     }
@@ -166,7 +171,7 @@ final class StudentRecorder {
     }
     if (version.time.matches(stated)) {
       // It is the same upload, but the staff may have added or changed a correction.
-      if (stated.isFromStaff() && (stated.corrected() != null || isSameTable)) {
+      if (stated.isFromStaff() && (stated.corrected() != null || isSameRoster)) {
         version.time = version.time.correctedTo(stated);
       }
       return version;
@@ -266,7 +271,8 @@ final class StudentRecorder {
    */
   private boolean isOrderUnknown(SubmittedVersion given, SubmittedVersion other) {
     if (given.time.isKnown() && other.time.isKnown()) {
-      return given.time.matches(other.time) && versionsOf(given.files).size() == 1;
+      boolean wasUploadedOnce = versionsOf(given.files).size() == 1;
+      return given.time.matches(other.time) && wasUploadedOnce;
     }
     return schedule.isSingleLab();
   }
@@ -319,7 +325,7 @@ final class StudentRecorder {
     }
     if (stated.isFromStaff()) {
       correctTime(version, stated);
-    } else if (hasColumn(RosterColumn.SUBMITTED) && isThisTable(version.time.table())) {
+    } else if (hasColumn(RosterColumn.SUBMITTED) && isThisRoster(version.time.table())) {
       version.time = version.time.withoutStaffTime();
     } else if (!version.time.matches(stated)) {
       // A platform's table has the time of the latest upload, which the grader may not have seen.
@@ -338,11 +344,14 @@ final class StudentRecorder {
     }
   }
 
-  private boolean isThisTable(@Nullable String name) {
-    return table != null && table.equals(name);
+  private boolean isThisRoster(@Nullable String name) {
+    return rosterName != null && rosterName.equals(name);
   }
 
-  /** True if the staff's table has a cell for this student in the column, even an empty one. */
+  /**
+   * True if the staff wrote the roster, and it has a cell for this student in the column, even an
+   * empty one.
+   */
   private boolean hasColumn(RosterColumn column) {
     return !rows.isEmpty()
         && context.roster != null
@@ -350,7 +359,7 @@ final class StudentRecorder {
   }
 
   private SubmissionTime statedTime(Student source) {
-    return SubmissionTime.statedIn(source, table, schedule.rubric(lab).zone());
+    return SubmissionTime.statedIn(source, rosterName, schedule.rubric(lab).zone());
   }
 
   private List<SubmittedVersion> versionsOf(SubmissionId files) {

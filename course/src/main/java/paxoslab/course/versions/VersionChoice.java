@@ -239,13 +239,14 @@ final class VersionChoice {
                 version.freeDays == null ? previous.lateDays() : version.freeDays,
                 version.replyTo.isEmpty() ? previous.replyTo() : version.replyTo);
     return version.time.isUnreadable()
-        ? withUnreadableTime(dated.withDates(null, dated.due(), dated.dateNotes()), version)
+        ? withUnreadableTime(
+            dated.withDates(/* newSubmitted= */ null, dated.due(), dated.dateNotes()), version)
         : dated;
   }
 
   /** The student with only their personal deadline, for when no version counts. */
   Student withoutVersion() {
-    return withDeadline(null, null);
+    return withDeadline(/* time= */ null, /* firstDigest= */ null);
   }
 
   /**
@@ -261,7 +262,7 @@ final class VersionChoice {
                     deadline ->
                         deadline.onlyFor() == null || deadline.onlyFor().equals(firstDigest)))
         .map(deadline -> student.withDates(time, deadline.due(), deadline.notes()))
-        .orElseGet(() -> student.withDates(time, null, DateNotes.NONE));
+        .orElseGet(() -> student.withDates(time, /* newDue= */ null, DateNotes.NONE));
   }
 
   /** Notes the version's unreadable time on the student, which can put the grade on hold. */
@@ -271,7 +272,7 @@ final class VersionChoice {
     return dated.withDates(
         dated.submitted(),
         dated.due(),
-        new DateNotes(notes.isExtension(), cell, notes.unreadableDue(), ""));
+        new DateNotes(notes.isExtension(), cell, notes.unreadableDue(), /* platformTime= */ ""));
   }
 
   /**

@@ -137,12 +137,12 @@ class DownloadSplitterTest {
   @Test
   void sakaiGroupMembersAndTimesAreReadInAnyLanguage() throws IOException {
     String id = "7c9e6679-7425-40de-944b-e07fc1f90ae";
-    String one = "Red, Green (" + id + "1)";
-    String two = "Blue (" + id + "2)";
-    put("Paxos/" + one + "/Anhang/PaxosPeer.java", PEER);
-    put("Paxos/" + one + "/members.txt", "M&#252;ller, Jo(jm); Doe (Roe), Jane(jd)");
-    put("Paxos/" + one + "/timestamp.txt", "2026-10-01T10:00:00Z");
-    put("Paxos/" + two + "/Anhang/PaxosPeer.java", PEER);
+    String firstGroup = "Red, Green (" + id + "1)";
+    String secondGroup = "Blue (" + id + "2)";
+    put("Paxos/" + firstGroup + "/Anhang/PaxosPeer.java", PEER);
+    put("Paxos/" + firstGroup + "/members.txt", "M&#252;ller, Jo(jm); Doe (Roe), Jane(jd)");
+    put("Paxos/" + firstGroup + "/timestamp.txt", "2026-10-01T10:00:00Z");
+    put("Paxos/" + secondGroup + "/Anhang/PaxosPeer.java", PEER);
     put(
         "Paxos/grades.csv",
         "Paxos;Punkte\n\nGruppe;Kennung;Mitglieder;Note;Abgabe;Versp.\nBlue;"
@@ -152,10 +152,10 @@ class DownloadSplitterTest {
     assertThat(delivery().students())
         .extracting(Student::submission, Student::name, Student::login, is -> "" + is.submitted())
         .containsExactly(
-            tuple(two, "Kim Lee", "", "2026-10-02T10:00:00Z"),
-            tuple(two, "Ray Roe", "", "2026-10-02T10:00:00Z"),
-            tuple(one, "Jo M\u00fcller", "jm", "2026-10-01T10:00:00Z"),
-            tuple(one, "Jane Doe (Roe)", "jd", "2026-10-01T10:00:00Z"));
+            tuple(secondGroup, "Kim Lee", "", "2026-10-02T10:00:00Z"),
+            tuple(secondGroup, "Ray Roe", "", "2026-10-02T10:00:00Z"),
+            tuple(firstGroup, "Jo M\u00fcller", "jm", "2026-10-01T10:00:00Z"),
+            tuple(firstGroup, "Jane Doe (Roe)", "jd", "2026-10-01T10:00:00Z"));
   }
 
   @Test

@@ -51,8 +51,8 @@ class FailureFilesTest {
   private static LessonResult failed(String id, Finding found, @Nullable Finding shortened) {
     LessonMethod lesson =
         GradedSuite.lessons().stream()
-            .filter(one -> one.id().equals(id))
-            .map(one -> one.with(5, 1, false, one.bounds()))
+            .filter(test -> test.id().equals(id))
+            .map(test -> test.with(5, 1, false, test.bounds()))
             .findFirst()
             .orElseThrow();
     ShrinkResult shortest =

@@ -342,7 +342,8 @@ class GradingRoundTest {
 
   private static Map<Submission, String> withDigests(List<Submission> submissions) {
     Map<Submission, String> digests = new LinkedHashMap<>();
-    submissions.forEach(one -> digests.put(one, Digests.ofSubmission(one.path())));
+    submissions.forEach(
+        submission -> digests.put(submission, Digests.ofSubmission(submission.path())));
     return digests;
   }
 }

@@ -52,8 +52,8 @@ class SoloChoiceTest {
   @Test
   void everyPeerCanBePicked() {
     TreeSet<String> peers = new TreeSet<>();
-    for (String one : drawn("hush", 1_000)) {
-      peers.add(one.substring(one.length() - 2));
+    for (String pick : drawn("hush", 1_000)) {
+      peers.add(pick.substring(pick.length() - 2));
     }
     assertThat(peers).containsExactly("p0", "p1", "p2", "p3", "p4");
   }

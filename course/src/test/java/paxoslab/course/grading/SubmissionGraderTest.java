@@ -192,9 +192,9 @@ class SubmissionGraderTest {
         .contains("The rule", "./lab view B23");
     Path trace = shared.resolve(failed.failure().report().trace());
     assertThat(TraceReader.read(trace).trace().failure()).isPresent();
-    PartResult again = part(result, "B23 secret");
-    assertThat(again.failure().sameAs()).isEqualTo("B23");
-    assertThat(again.failure().report()).isNull();
+    PartResult secretPart = part(result, "B23 secret");
+    assertThat(secretPart.failure().sameAs()).isEqualTo("B23");
+    assertThat(secretPart.failure().report()).isNull();
     assertThat(result.leaderboard()).as("only correct peers are compared").isEmpty();
   }
 

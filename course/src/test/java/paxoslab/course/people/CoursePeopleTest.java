@@ -207,9 +207,9 @@ class CoursePeopleTest {
     "José Núñez, Jose Nunez",
     "Mary-Ann Smith, 'Smith, Mary Ann'"
   })
-  void namesMatchRegardlessOfAccentsAndWordOrder(String one, String other) {
-    assertThat(PersonName.areAlike(one, other)).isTrue();
-    assertThat(PersonName.areAlike(other, one)).isTrue();
-    assertThat(PersonName.areAlike(one, "Jane Doe")).isFalse();
+  void namesMatchRegardlessOfAccentsAndWordOrder(String name, String other) {
+    assertThat(PersonName.areAlike(name, other)).isTrue();
+    assertThat(PersonName.areAlike(other, name)).isTrue();
+    assertThat(PersonName.areAlike(name, "Jane Doe")).isFalse();
   }
 }

@@ -105,7 +105,7 @@ class MoodleTimesTest {
   }
 
   private static List<Instant> due(List<Student> students) {
-    return students.stream().map(one -> one.effectiveDue(DUE.toInstant())).toList();
+    return students.stream().map(student -> student.effectiveDue(DUE.toInstant())).toList();
   }
 
   @ParameterizedTest

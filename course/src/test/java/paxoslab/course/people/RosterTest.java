@@ -352,7 +352,7 @@ public class RosterTest {
         """;
 
     assertThat(read("m.json", metadata, "team").students())
-        .extracting(one -> String.valueOf(one.due()))
+        .extracting(student -> String.valueOf(student.due()))
         .containsExactly("2026-10-05T23:00:00Z", "2026-10-05T23:00:00Z");
   }
 

@@ -82,7 +82,10 @@ record ExhibitRecorder(Path root) {
     }
   }
 
-  /** The code that runs an exhibit. */
+  /**
+   * The code that runs an exhibit: a simpler protocol, the reference Paxos, or the reference with a
+   * seeded bug.
+   */
   Sources sources(Exhibit exhibit) throws IOException {
     if (!exhibit.isPaxos()) {
       Sources protocol =
@@ -104,8 +107,8 @@ record ExhibitRecorder(Path root) {
     Path bugFile =
         root.resolve(SEEDED_BUGS_FOLDER)
             .resolve(bugByExhibit.getProperty(exhibit.name()) + ".fault");
-    return new FaultTrial(FaultTrial.student(sources), List.of())
-        .brokenSources(FaultFile.read(bugFile));
+    Map<String, String> inStudentPackage = FaultTrial.student(sources);
+    return new FaultTrial(inStudentPackage, List.of()).brokenSources(FaultFile.read(bugFile));
   }
 
   /**
@@ -118,15 +121,15 @@ record ExhibitRecorder(Path root) {
       ScheduleRunner schedules =
           new ScheduleRunner(buggySolution, pool, duel, AGREEMENT_RULES::contains);
       long seed = recorded.header().seed();
-      Trace original = schedules.replay(seed, recorded.choiceValues(), Integer.MAX_VALUE).trace();
+      Trace replayed = schedules.replay(seed, recorded.choiceValues(), Integer.MAX_VALUE).trace();
       Header header =
           header(
-              original.header(), original.header().scenario(), recorded.header().title(), Map.of());
+              replayed.header(), replayed.header().scenario(), recorded.header().title(), Map.of());
       List<Finding> findings =
-          original.failure().isPresent()
-              ? original.findings()
-              : twoValuesFirst(Checks.run(original));
-      return new Trace(header, original.choices(), original.events(), findings);
+          replayed.failure().isPresent()
+              ? replayed.findings()
+              : twoValuesFirst(Checks.run(replayed));
+      return new Trace(header, replayed.choices(), replayed.events(), findings);
     }
   }
 
@@ -142,7 +145,8 @@ record ExhibitRecorder(Path root) {
 
   /** An exhibit's trace for publication, without any reference to the code that produced it. */
   static Trace anonymized(Exhibit exhibit, Trace trace) {
-    // A bug may violate more rules than the one that the exhibit is about.
+    // A bug may violate more rules than the one that the exhibit is about. A simpler protocol keeps
+    // no violations, because the rules are those of Paxos.
     Predicate<Finding> isRelevant =
         finding ->
             exhibit.hasSeededBug()
@@ -150,7 +154,7 @@ record ExhibitRecorder(Path root) {
                 : exhibit.isPaxos();
     List<Finding> findings = trace.findings().stream().filter(isRelevant).toList();
     Header original = trace.header();
-    // Another lab's parameters hold its name and its groups.
+    // Only a lab other than Paxos needs its parameters, which hold its name and its groups.
     Map<String, String> params = original.lab().isEmpty() ? Map.of() : original.params();
     if (!exhibit.isPaxos()) {
       params = Timeline.NO_BALLOTS;
@@ -182,10 +186,17 @@ record ExhibitRecorder(Path root) {
       Header original, String scenario, String title, Map<String, String> params) {
     long timeout = original.rpcTimeoutMicros();
     return new Header(
-        scenario, title, original.seed(), params, original.nodes(), null, null, timeout);
+        scenario,
+        title,
+        original.seed(),
+        params,
+        original.nodes(),
+        /* solution= */ null,
+        /* solutionSha256= */ null,
+        timeout);
   }
 
-  /** The event without its source line. */
+  /** The event without its source line, which is the null or omitted last argument in each case. */
   private static TraceEvent withoutLine(TraceEvent event) {
     if (event instanceof Send s) {
       return new Send(s.id(), s.t(), s.rpc(), s.from(), s.to(), s.msg(), s.cause(), null);

@@ -296,7 +296,7 @@ final class ExhibitScenes {
   /** With a seeded bug, p1 replies before its vote is on disk, and loses the vote in a crash. */
   @Lesson(id = "18-early-reply")
   void earlyReply(@Peers(3) Cluster cluster) {
-    // Crash as soon as the reply has left. A sync takes two milliseconds.
+    // Crash as soon as the reply has left, and restart 3 ms later. A sync takes 2 ms.
     cluster.rule(repliesTo(AcceptArgs.class).from(1).crash(Duration.ofMillis(3)));
     cluster.partition("0 1 | 2");
     cluster.peer(0).start(0, "first");

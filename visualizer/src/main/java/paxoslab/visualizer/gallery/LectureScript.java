@@ -44,8 +44,8 @@ record LectureScript(String testId, String seededBug, String title, List<Stop> s
    *     late or duplicated; empty for none
    */
   record Stop(List<String> eventSelectors, Note note, List<String> marks, String whatIf) {
-    Stop(List<String> event, Note said, List<String> marks) {
-      this(event, said, marks, "");
+    Stop(List<String> event, Note note, List<String> marks) {
+      this(event, note, marks, "");
     }
   }
 

@@ -28,6 +28,7 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
 import paxoslab.trace.files.OutputFolder;
 import paxoslab.visualizer.playback.file.Notes;
@@ -93,7 +94,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
 
   /** Records a new script's run, and saves the script for later recordings. */
   SavedRun add(LectureScript script) throws IOException {
-    LessonMethod firstWithId = findTest(script.testId(), null);
+    LessonMethod firstWithId = findTest(script.testId(), /* lab= */ null);
     // If several labs have this id, choose the same test as "./lab test" would. That command
     // doesn't know scenes, which are tests written only for the gallery.
     LessonMethod test =
@@ -173,7 +174,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
         totalEvents += Math.max(MIN_EVENTS_PER_RUN, run.events());
         if (run.passed() == shouldPass && run.events() > 0) {
           ScriptMatch match = new ScriptMatch(script, run.trace());
-          if (match.missingQuery() == null) {
+          if (hasAllEvents(match)) {
             return shouldPass ? match : shortenedRun(script, runner, test, run);
           } else if (bestMatch == null || match.notes().size() > bestMatch.notes().size()) {
             bestMatch = match;
@@ -184,16 +185,22 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     throw noMatchingRunError(script, test, attempt - 1, bestMatch);
   }
 
+  private static boolean hasAllEvents(ScriptMatch match) {
+    return match.missingQuery() == null;
+  }
+
   /**
    * Shortens a failing run as a test report would. If the shorter run lacks one of the script's
    * events, the full run is used instead.
    */
   private static ScriptMatch shortenedRun(
       LectureScript script, LessonRunner runner, LessonMethod test, SeedRun failing) {
-    LessonResult fullRun = runner.run(test, new RunOptions(0, failing.seed(), true));
-    LessonResult shortest = new FailureShortener().shorten(runner, fullRun);
-    ScriptMatch match = new ScriptMatch(script, shortest.told().orElseThrow());
-    return match.missingQuery() == null
+    RunOptions onlyFailingSeed =
+        new RunOptions(/* seeds= */ 0, failing.seed(), /* keepTraces= */ true);
+    LessonResult fullRun = runner.run(test, onlyFailingSeed);
+    Trace shortenedTrace = new FailureShortener().shorten(runner, fullRun).told().orElseThrow();
+    ScriptMatch match = new ScriptMatch(script, shortenedTrace);
+    return hasAllEvents(match)
         ? match
         : new ScriptMatch(script, fullRun.firstFailure().orElseThrow().trace());
   }
@@ -243,6 +250,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
           "no seeded bug %s; \"./lab faults %s--list\" names all"
               .formatted(seededBug, lab == null ? "" : "--lab " + lab.name() + " "));
     }
+    // Both branches move the reference into the student's package before the bug is applied.
     FaultTrial trial =
         lab == null
             ? new FaultTrial(

@@ -88,10 +88,14 @@ record HtmlExporter(
   /** The page's HTML. {@code percent} receives the progress. */
   String page(LectureLinks links, IntConsumer percent) throws IOException {
     boolean lecture = isLecture();
+    // The frames are laid out in the dark theme, and PageParts adds the light theme's colours.
     DrawingOptions wide = wideDiagramOptions();
     DrawingOptions narrow =
         new DrawingOptions(
-            NARROW_WIDTH, lecture ? NARROW_SLIDE_HEIGHT : NARROW_HEIGHT, Theme.DARK, 1);
+            NARROW_WIDTH,
+            lecture ? NARROW_SLIDE_HEIGHT : NARROW_HEIGHT,
+            Theme.DARK,
+            /* scale= */ 1);
     PageParts parts = new PageParts(wide, narrow);
     PageFrames frames = new PageFrames(timeline, exportedSteps.steps(), code, parts);
     frames.add(exportedSteps.numbers(), events.indexes(), percent);
@@ -215,8 +219,9 @@ record HtmlExporter(
 
   /** The frame of the step that a jump to an event leads to; empty if the page has no such step. */
   private Optional<Integer> stepFrameAt(int eventIndex, PageFrames frames) {
-    return Optional.ofNullable(
-        frames.frameByStep.get(exportedSteps.steps().stepForJumpTo(eventIndex).orElse(-1)));
+    int noStep = -1;
+    int step = exportedSteps.steps().stepForJumpTo(eventIndex).orElse(noStep);
+    return Optional.ofNullable(frames.frameByStep.get(step));
   }
 
   /**
@@ -228,10 +233,11 @@ record HtmlExporter(
     Evidence.of(timeline)
         .steps()
         .forEach(
-            (number, index) -> {
-              Integer frame = frames.frameByStep.get(exportedSteps.steps().firstStepFrom(index));
+            (proofNumber, eventIndex) -> {
+              Integer frame =
+                  frames.frameByStep.get(exportedSteps.steps().firstStepFrom(eventIndex));
               if (frame != null) {
-                proof.put(number, frame);
+                proof.put(proofNumber, frame);
               }
             });
     return proof;

@@ -133,7 +133,7 @@ final class PageFrames {
     stepNumbers.forEach(
         number ->
             stepsByEvent
-                .computeIfAbsent(steps.index(number), any -> new ArrayList<>())
+                .computeIfAbsent(steps.index(number), key -> new ArrayList<>())
                 .add(number));
     int done = 0;
     for (Map.Entry<Integer, List<Integer>> event : stepsByEvent.entrySet()) {
@@ -161,13 +161,14 @@ final class PageFrames {
         index,
         index,
         List.of(index),
-        Slide.at(timeline, index, /* note= */ null, false),
+        Slide.at(timeline, index, /* note= */ null, /* awaitsAnswer= */ false),
         Content.Lecture.withoutNote(notes, timeline),
         /* code= */ null);
   }
 
   private void addFrame(Step step, int stepNumber, FrameType type) {
     int index = step.index();
+    int lastDrawnEvent = step.shown();
     Slide text = step.text();
     RingSlide ring = new RingSlide(timeline, notes, index, step.asks());
     boolean onRing = steps.isLecture() && notes.view(index) == Note.View.CLUSTER;
@@ -178,11 +179,11 @@ final class PageFrames {
       description =
           onRing
               ? ring.description()
-              : diagram.layOut(parts.wide, step.shown(), step.diagram()).description();
+              : diagram.layOut(parts.wide, lastDrawnEvent, step.diagram()).description();
       if (previousSlideEnd >= 0) {
         animation = onRing ? ringAnimation(ring) : diagramAnimation();
       }
-      previousSlideEnd = step.shown();
+      previousSlideEnd = lastDrawnEvent;
       if (text.kind() != Slide.Kind.ANSWER) {
         slideTitles.add(text.sentence());
       }

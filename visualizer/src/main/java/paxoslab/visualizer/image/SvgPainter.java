@@ -15,8 +15,9 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 
 /**
- * Writes a drawing as SVG, without scripts and with the same bytes on every machine. Coordinates
- * are rounded to tenths of a pixel.
+ * Writes a drawing, a list of shapes ({@link Mark}s) whose {@code ink} is an ARGB colour, as SVG,
+ * without scripts and with the same bytes on every machine. Coordinates are rounded to tenths of a
+ * pixel.
  */
 public final class SvgPainter {
   private static final String FILL = "fill";
@@ -44,7 +45,7 @@ public final class SvgPainter {
 
   /**
    * The same widths as an array, because a page looks up millions. Unlisted characters have width
-   * 1.
+   * 1. The en dash is the highest character listed.
    */
   private static final double[] WIDTHS = new double['–' + 1];
 

@@ -85,6 +85,7 @@ final class MarkdownPages {
     return pageOf(path);
   }
 
+  /** Converts a Markdown file to HTML, and publishes every file that it links to. */
   private String renderPage(Path file) throws IOException {
     Node document = parse(file);
     String title = title(document, siteTitle);

@@ -45,10 +45,10 @@ class GalleryTest {
 
   @Test
   void committedTracesMatchFreshRecordings() throws IOException {
-    for (Map.Entry<Exhibit, Trace> one : recorded.entrySet()) {
+    for (Map.Entry<Exhibit, Trace> recording : recorded.entrySet()) {
       Path written = directory.resolve("trace.jsonl");
-      TraceWriter.write(written, one.getValue());
-      Path there = FOLDER.resolve(one.getKey().name() + ".jsonl");
+      TraceWriter.write(written, recording.getValue());
+      Path there = FOLDER.resolve(recording.getKey().name() + ".jsonl");
       assertThat(there).as(AGAIN, there).hasSameTextualContentAs(written);
     }
   }
@@ -77,8 +77,8 @@ class GalleryTest {
 
   @Test
   void eachLectureHasSomeStopsAndAsksTheClass() throws IOException {
-    for (Map.Entry<Exhibit, Trace> one : recorded.entrySet()) {
-      String name = one.getKey().name();
+    for (Map.Entry<Exhibit, Trace> recording : recorded.entrySet()) {
+      String name = recording.getKey().name();
       Notes notes = Notes.of(FOLDER.resolve(name + ".jsonl"));
       assertThat(notes.all().values())
           .as(name)

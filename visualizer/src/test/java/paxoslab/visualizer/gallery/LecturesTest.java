@@ -106,7 +106,7 @@ class LecturesTest {
   void eachPaxosLectureIsLinkedFromItsHandout() throws IOException {
     for (LabContents lab : LabContents.all(ROOT)) {
       for (Path run :
-          lab.galleryTraces(ROOT).stream().filter(one -> one.startsWith(PAXOS)).toList()) {
+          lab.galleryTraces(ROOT).stream().filter(trace -> trace.startsWith(PAXOS)).toList()) {
         String page = Files.readString(PAXOS.resolve("README.md"));
         int heading = page.lastIndexOf("### ", page.indexOf(run.getFileName().toString())) + 4;
         String title =

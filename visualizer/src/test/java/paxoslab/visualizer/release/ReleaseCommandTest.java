@@ -181,8 +181,8 @@ class ReleaseCommandTest {
 
   private static List<Path> runs(String lab) {
     return LabContents.all(ROOT).stream()
-        .filter(one -> one.name().equals(lab))
-        .flatMap(one -> one.galleryTraces(ROOT).stream())
+        .filter(installed -> installed.name().equals(lab))
+        .flatMap(installed -> installed.galleryTraces(ROOT).stream())
         .toList();
   }
 
