@@ -23,6 +23,10 @@ import paxoslab.lab.Moment;
  * <p>A {@link Law} is an invariant with handlers that observe the run's messages. A {@link Moment}
  * is one event; in its texts, {@code {p}} is its node and {@code {other}} the message's other end.
  * In a {@link View}, "" means that no server has that role.
+ *
+ * <p>{@code a.follows(b)} means that b came before a or, if a is a reply, before its request
+ * arrived. {@code at(...)} helps the report find the student's line. See {@code
+ * docs/author/invariants.md}.
  */
 final class BackupLaws {
   private BackupLaws() {}

@@ -250,14 +250,15 @@ class BackupLessons {
     // The student's view service has made the first view, and a scripted one continues from it.
     // A run that is being shrunk for a report may get here before there is a view.
     View first = latestView(bank);
-    ScriptedViewService viewService =
-        new ScriptedViewService(first.primary().isEmpty() ? 1 : first.number(), "b0");
+    int viewNumber = first.primary().isEmpty() ? 1 : first.number();
+    ScriptedViewService viewService = new ScriptedViewService(viewNumber, "b0");
     // A storm is a randomized test in which only the listed servers run the student's code.
     List<Integer> bankServers = List.of(1, 2, 3);
     Storm storm = bank.storm(bankServers, (service, server) -> viewService);
     delayFirstView(bank);
     delayOldBackupsReply(bank, viewService);
     duplicateOldRequests(bank, viewService);
+    // The random part drops deposits to the backup, which may still believe that it is the primary.
     bank.rule((message, choices) -> viewService.shieldBackup(message, bank));
     storm.play();
   }
@@ -398,7 +399,10 @@ class BackupLessons {
     return view;
   }
 
-  /** The view in the view service's latest reply to a ping. */
+  /**
+   * Returns the view in the view service's latest reply to a ping, and fails the test unless it has
+   * a valid primary. In a view, "" means that no server has that role.
+   */
   private static View latestView(Service<Teller> bank) {
     Optional<View> latest = bank.latest(PingReply.class).map(PingReply::view);
     bank.expect(latest.isPresent(), "the view service has not answered any ping");

@@ -20,9 +20,14 @@ import paxoslab.lab.Moment;
  * that state must include the duplicate table.
  *
  * <p>The invariants see only messages, and not a server's fields. So they note a suspicious
- * transfer, and report it once a later message shows that it did harm. A {@link Moment} is one
- * event of the run; in its texts, {@code {p}} is its node and {@code {other}} the message's other
- * end.
+ * transfer, and report it once a later message shows that it did harm. {@link
+ * StateTransfer#minResult} is the lowest balance that a server with the transferred state may
+ * return for a deposit.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
+ * before its request arrived. {@code at(...)} helps the report find the student's line. See {@code
+ * docs/author/invariants.md}.
  */
 final class StateTransferLaws {
   private StateTransferLaws() {}
@@ -197,6 +202,7 @@ final class StateTransferLaws {
         return;
       }
       for (StateTransfer transfer : transfers) {
+        // Adding the deposit to this state exceeds the sum, so the state must already include it.
         boolean balanceIncludesDeposit = transfer.minResult(deposit) > maxBalance;
         if (balanceIncludesDeposit && senderHadReceived(transfer, deposit)) {
           report(now, transfer.moment().sent(), firstReply, deposit.amount(), reply.balance());

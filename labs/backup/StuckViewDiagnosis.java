@@ -19,8 +19,11 @@ import paxoslab.lab.Moment;
  * primary of view 2, although it last answered a ping from that server 9000 ms ago."
  *
  * <p>A view may change only after its primary has reported in a ping that it is <i>ready</i> for
- * that view. A server is <i>idle</i> if it pings but has no role. In the texts of a {@link Moment},
- * {@code {p}} is the event's node and {@code {other}} the message's other end.
+ * that view. A server is <i>idle</i> if it pings but has no role.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code at(...)} helps the report find the student's line. See {@code
+ * docs/author/invariants.md}.
  */
 final class StuckViewDiagnosis {
   /** Milliseconds without a ping after which the handout considers a server dead. */
@@ -100,6 +103,7 @@ final class StuckViewDiagnosis {
         && firstIdleReply == null
         && view.backup().isEmpty()
         && ping.server().equals(now.other())) {
+      // The ready primary lacks a backup, and another server has pinged under its own name.
       firstIdleReply = now;
     }
   }
@@ -144,7 +148,10 @@ final class StuckViewDiagnosis {
     }
   }
 
-  /** Blames the primary if both servers stayed alive long enough for it to become ready. */
+  /**
+   * Blames the primary if both servers stayed alive long enough for it to become ready. Otherwise,
+   * if one has fallen silent, asks why the view was started.
+   */
   private void explainUnreadyPrimary(Moment viewStart, Moment now) {
     if (lastPrimaryPing != null
         && lastPrimaryPing.millisSince(viewStart) > OVERDUE_MILLIS

@@ -23,6 +23,9 @@ import paxoslab.lab.Moment;
  * is one event; in its texts, {@code {p}} is its node and {@code {other}} the message's other end.
  * {@code breaks} reports a violation immediately, and {@code explains} only if the client's result
  * turns out to be wrong.
+ *
+ * <p>{@code at(...)} helps the report find the student's line. See {@code
+ * docs/author/invariants.md}.
  */
 final class KvLaws {
   private KvLaws() {}

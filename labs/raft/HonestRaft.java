@@ -34,7 +34,9 @@ import raft.invariants.RaftLaws;
  *
  * <p>It has no timers and no disk. The simulator calls {@link #answer} for each request, and the
  * test calls {@link #act} whenever this server should campaign or replicate. Unlike a real server,
- * it can look up the run's earlier messages with {@link Service#latest}.
+ * it can look up the run's earlier messages with {@link Service#latest}. It sends with {@code
+ * raft.say(from, to, request, onReply)}. An entry's {@code word} is its command, which is empty for
+ * a read.
  */
 public final class HonestRaft implements HonestServer {
   private static final String NO_VOTE = "";
@@ -47,8 +49,8 @@ public final class HonestRaft implements HonestServer {
   private String votedFor = NO_VOTE;
 
   /**
-   * Whether it repeats its vote requests in one term, instead of starting a new term. Every other
-   * server does, so that tests cover both.
+   * Whether it repeats its vote requests in one term, instead of starting a new term. The servers
+   * with even numbers do, so that tests cover both.
    */
   private final boolean retriesInSameTerm;
 
@@ -128,7 +130,14 @@ public final class HonestRaft implements HonestServer {
       Snapshot snapshot = args.snapshot();
       List<Entry> covered =
           entriesUpTo(new Place(snapshot.lastIncludedIndex(), snapshot.lastIncludedTerm()));
-      appendEntries(new EntriesArgs(term, args.leaderId(), 0, 0, covered, covered.size()));
+      appendEntries(
+          new EntriesArgs(
+              term,
+              args.leaderId(),
+              /* prevLogIndex= */ 0,
+              /* prevLogTerm= */ 0,
+              covered,
+              /* leaderCommit= */ covered.size()));
     }
     return new SnapshotReply(term);
   }
@@ -272,7 +281,11 @@ public final class HonestRaft implements HonestServer {
   /** If this server leads, brings a follower up to date with one request. */
   public void sendWholeLog(int follower) {
     if (isLeader) {
-      raft.say(me, follower, new EntriesArgs(term, name, 0, 0, log, commitIndex));
+      raft.say(
+          me,
+          follower,
+          new EntriesArgs(
+              term, name, /* prevLogIndex= */ 0, /* prevLogTerm= */ 0, log, commitIndex));
     }
   }
 

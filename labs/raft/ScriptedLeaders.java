@@ -20,12 +20,14 @@ import raft.api.Writer;
  * Controls s1 to s4 of five servers, to give s0, which runs the student's code, exactly the log
  * that a test needs. They ignore the requests of s0. As the leader, s2 commits entries without s0.
  * As a stale leader, s1 sends entries to s0 alone, so they are never committed. s3 and s4 provide
- * the majority for each election.
+ * the majority for each election. {@code raft.play} replaces a server by a function, and {@code
+ * raft.say(from, to, request)} sends a request in its name.
  */
 public final class ScriptedLeaders {
   /** The client of all entries, which takes no part in the test. */
   private static final int CLIENT = 9;
 
+  private static final int STUDENT = 0;
   private static final int STALE_LEADER = 1;
   private static final int LEADER = 2;
   private static final List<Integer> VOTERS = List.of(3, 4);
@@ -78,7 +80,7 @@ public final class ScriptedLeaders {
 
   /** The latest term in which s0 has requested votes, or 0. */
   public int candidacy() {
-    return raft.latest(VoteArgs.class, vote -> raft.name(0).equals(vote.candidateId()))
+    return raft.latest(VoteArgs.class, vote -> raft.name(STUDENT).equals(vote.candidateId()))
         .map(VoteArgs::term)
         .orElse(0);
   }
@@ -124,8 +126,8 @@ public final class ScriptedLeaders {
 
   /** Sends s0 a request of the leader and a duplicate, without waiting. */
   public void sendTwice(Record request) {
-    raft.say(LEADER, 0, request);
-    raft.say(LEADER, 0, request);
+    raft.say(LEADER, STUDENT, request);
+    raft.say(LEADER, STUDENT, request);
   }
 
   /**
@@ -142,12 +144,12 @@ public final class ScriptedLeaders {
           raft,
           point -> {
             Record request = prepare.get();
-            point.crashDuring(0, atMost, () -> sendTwice(request));
+            point.crashDuring(STUDENT, atMost, () -> sendTwice(request));
             if (retries) {
               // A server that finds half of the work done may skip the rest.
               deliver(request);
-              raft.crash(0);
-              raft.restart(0);
+              raft.crash(STUDENT);
+              raft.restart(STUDENT);
             }
             awaitCandidacy();
             commit(1);
@@ -201,7 +203,7 @@ public final class ScriptedLeaders {
   /** Sends a request to s0, and returns its reply, or null if none arrives within 500 ms. */
   private @Nullable Record callStudent(int from, Record request) {
     List<Record> replies = new ArrayList<>();
-    raft.say(from, 0, request, replies::add);
+    raft.say(from, STUDENT, request, replies::add);
     Steps.runUntil(raft, 500, () -> !replies.isEmpty());
     return replies.isEmpty() ? null : replies.get(0);
   }

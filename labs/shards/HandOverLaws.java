@@ -34,8 +34,9 @@ import shards.api.SwapArgs;
  * configuration that moves the shard. This class records each client's last acknowledged write, and
  * compares it with each hand-over. The invariants of one run share these records.
  *
- * <p>A {@link Law} is an invariant with handlers that observe the run's messages. A {@link Moment}
- * is one event; in its texts, {@code {p}} is its node and {@code {other}} the message's other end.
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
+ * before its request arrived. See {@code docs/author/invariants.md}.
  */
 final class HandOverLaws {
   /** What a hand-over lacks of an acknowledged write. Each has its own invariant. */

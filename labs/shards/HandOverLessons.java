@@ -27,9 +27,10 @@ import shards.api.ShardedStore;
  *
  * <p>Each {@code @Lesson} is a graded test in virtual time. {@code @Servers} counts groups of three
  * replicas: the master m0 to m2, then g1a to g1c, and so on. Group 1 initially owns all shards.
- * {@code ask} and {@code tell} start a client's operation with and without a result, and {@code
- * await} waits for all of them. The simulator checks linearizability and the lab's invariants, so
- * the tests need no assertions. {@code added} runs steps that replays of older traces skip.
+ * {@code join}, {@code leave} and {@code move} take a group's number. {@code ask} and {@code tell}
+ * start a client's operation with and without a result, and {@code await} waits for all of them.
+ * The simulator checks linearizability and the lab's invariants, so the tests need no assertions.
+ * {@code added} runs steps that replays of older traces skip.
  */
 @Topic(value = "Groups that hand over", title = "Shard migration", stage = 2)
 class HandOverLessons {

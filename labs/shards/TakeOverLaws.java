@@ -32,6 +32,10 @@ import shards.api.SwapArgs;
  * <p>Servers may share a shard within their group in many ways. So the methods named {@code
  * explain...} only note a suspicion with {@link Moment#explains}. It is reported if the client's
  * result turns out to be wrong, or if a rejected operation never completes.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
+ * before its request arrived. See {@code docs/author/invariants.md}.
  */
 final class TakeOverLaws {
   private static final String SOURCE = "handout, \"Suggested order\", step 4";
@@ -55,7 +59,8 @@ final class TakeOverLaws {
     }
 
     /**
-     * Whether the event's server knows that its group's log contains any part of this hand-over.
+     * Whether the event's server knows that its group's log contains any part of this hand-over:
+     * the request, the shard, one of its keys, or a row of its duplicate table ({@code finished}).
      */
     boolean isInLogOf(Moment event) {
       return Stream.of(Stream.of(give, shard), shard.entries().stream(), shard.finished().stream())

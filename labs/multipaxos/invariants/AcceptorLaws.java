@@ -23,9 +23,12 @@ import paxoslab.lab.Moment;
  * completely. A vote is the acceptance of a proposal.
  *
  * <p>Each {@link Law} in {@link #all} states an invariant, and names the methods that handle its
- * messages. They get a {@link Moment}, which is one event at one node. An acceptor may handle other
- * requests while it waits for its disk, so the checks use {@link Moment#follows} to distinguish
- * what happened before a request arrived from what happened concurrently.
+ * messages. An acceptor may handle other requests while it waits for its disk, so the checks
+ * distinguish what happened before a request arrived from what happened concurrently.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
+ * before its request arrived. See {@code docs/author/invariants.md}.
  */
 final class AcceptorLaws {
   /**
@@ -35,7 +38,10 @@ final class AcceptorLaws {
    */
   private record PromisedBallot(int ballot, String action, Moment moment) {}
 
+  /** The votes of all acceptors. A <i>binding</i> vote is one that its acceptor must not forget. */
   private final Votes votes;
+
+  /** The promises that each leader has received. Their count includes the leader's own. */
   private final Promises promises;
 
   /** By acceptor: each ballot that raised its promise, in rising order. */
@@ -247,7 +253,9 @@ final class AcceptorLaws {
     int firstSlot = Math.max(args.fromSlot(), reply.snapshot().lastSlot() + 1);
     for (Votes.Vote vote : votes.bindingVotes(now.node()).tailMap(firstSlot).values()) {
       Proposal accepted = vote.proposal();
-      // An acknowledged vote counts even if it was concurrent: see checkConcurrentPromises.
+      // An acknowledged vote counts even if it was concurrent: see checkConcurrentPromises. A
+      // leader's
+      // own vote, which has no reply, counts only if it preceded this prepare.
       if (accepted.ballot() < args.ballot()
           && (vote.replied() || now.follows(vote.moment()))
           && !accountsFor(reply, accepted, now)) {

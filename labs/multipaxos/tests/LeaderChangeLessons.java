@@ -37,9 +37,14 @@ import paxoslab.sim.Verdict;
  *
  * <p>Each {@code @Lesson} method is a test. It needs few assertions, because the simulator checks
  * the invariants of Paxos at every message. In tests with scripted servers, only s0 runs the
- * student's code: {@code play} replaces a server by a function, and {@code say} sends a request in
- * its name. The scripts use {@code proposal(slot, ballot, text)} and {@code entry(slot, opId,
- * text)}.
+ * student's code: {@code play} replaces a server by a function, and {@code say(from, to, request)}
+ * sends a request in its name. The scripts use {@code proposal(slot, ballot, text)} and {@code
+ * entry(slot, opId, text)}. A {@link ScriptedFollower} starts with a promised ballot and its
+ * accepted proposals. {@code script.lead(n)} and {@code script.prepare(n)} make server n run phase
+ * 1, and return its ballot.
+ *
+ * <p>{@code appendAndWait(paxos, client, count)} completes that many appends, and appending "" is a
+ * read. {@code added} runs steps that replays of older traces skip.
  */
 @Topic(value = "Leader changes", stage = 3)
 class LeaderChangeLessons {
@@ -222,9 +227,9 @@ class LeaderChangeLessons {
    * reject the accept, or report it in its promise.
    */
   private static void acceptOverlapsPrepare(ScriptedPaxosLeaders script, int slot, Order order) {
-    Entry entry = ScriptedPaxosLeaders.entry(slot, slot + 2, "i" + slot);
+    Entry entry = ScriptedPaxosLeaders.entry(slot, /* opId= */ slot + 2, "i" + slot);
     Record accept = new AcceptArgs(script.prepare(1), List.of(entry));
-    Record prepare = new PrepareArgs(script.leadWithoutStudent(2), 1);
+    Record prepare = new PrepareArgs(script.leadWithoutStudent(2), /* fromSlot= */ 1);
     if (order == Order.ACCEPT_FIRST) {
       script.sendConcurrently(accept, prepare);
     } else {
@@ -277,8 +282,9 @@ class LeaderChangeLessons {
     Map<Integer, Integer> followerByBallot = new HashMap<>();
     Rule late = repliesTo(type).from(1).late(millis(480));
     return (message, choices) -> {
-      if (message.reply() || !message.is(type) || message.to() == 0) {
-        return late.judge(message, choices);
+      boolean isRequestToFollower = !message.reply() && message.is(type) && message.to() != 0;
+      if (!isRequestToFollower) {
+        return late.judge(message, choices); // This delays the replies of s1, and passes the rest.
       }
       int ballot = ballotOf.applyAsInt(message.as(type).orElseThrow());
       followerByBallot.putIfAbsent(ballot, 1 + followerByBallot.size() % 2);

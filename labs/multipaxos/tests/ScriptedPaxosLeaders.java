@@ -26,10 +26,13 @@ import paxoslab.junit.Service;
 
 /**
  * Scripts s1 and s2 of three servers. They take turns as leader, form a majority, and ignore the
- * requests of s0, which runs the student's code.
+ * requests of s0, which runs the student's code. {@code paxos.play} replaces a server by a
+ * function, and {@code paxos.say(from, to, request)} sends a request in its name.
  */
 final class ScriptedPaxosLeaders {
   private static final int SERVERS = 3;
+  private static final int STUDENT = 0;
+  private static final int FIRST_SLOT = 1;
 
   /** The client of all entries, which takes no part in the test. */
   static final int CLIENT = 9;
@@ -68,15 +71,16 @@ final class ScriptedPaxosLeaders {
 
   /** Runs phase 1 without s0, and returns the ballot. */
   int leadWithoutStudent(int server) {
+    // A ballot is round * SERVERS + server. This one is two rounds above the highest.
     highestBallot = (highestBallot / SERVERS + 2) * SERVERS + server;
-    sendToOtherScripted(server, new PrepareArgs(highestBallot, 1));
+    sendToOtherScripted(server, new PrepareArgs(highestBallot, FIRST_SLOT));
     return highestBallot;
   }
 
   /** Tries higher and higher ballots until s0 promises one, and returns that ballot. */
   int prepare(int server) {
     for (int attempt = 0; attempt < 20; attempt++) {
-      PrepareArgs request = new PrepareArgs(leadWithoutStudent(server), 1);
+      PrepareArgs request = new PrepareArgs(leadWithoutStudent(server), FIRST_SLOT);
       Optional<PrepareReply> reply = callStudent(server, request, PrepareReply.class);
       if (reply.filter(PrepareReply::ok).isPresent()) {
         return highestBallot;
@@ -97,14 +101,14 @@ final class ScriptedPaxosLeaders {
 
   /** Sends s0 a delayed or duplicated prepare of a ballot that has already begun. */
   void prepareLate(int ballot) {
-    callStudent(owner(ballot), new PrepareArgs(ballot, 1), PrepareReply.class);
+    callStudent(owner(ballot), new PrepareArgs(ballot, FIRST_SLOT), PrepareReply.class);
   }
 
   /** Two prepares or accepts reach s0 at the same time, in this order. Waits for one reply. */
   void sendConcurrently(Record first, Record second) {
     List<Record> replies = new ArrayList<>();
-    paxos.say(sender(first), 0, first, replies::add);
-    paxos.say(sender(second), 0, second, replies::add);
+    paxos.say(sender(first), STUDENT, first, replies::add);
+    paxos.say(sender(second), STUDENT, second, replies::add);
     runUntil(paxos, CALL_TIMEOUT, () -> !replies.isEmpty());
   }
 
@@ -124,13 +128,14 @@ final class ScriptedPaxosLeaders {
    */
   int lead(int server) {
     int ballot = prepare(server);
-    for (int attempt = 0; attempt < 3 && !acceptsHeartbeat(ballot); attempt++) {
+    for (int attempt = 0; attempt < 3 && !tryHeartbeat(ballot); attempt++) {
       ballot = prepare(server);
     }
     return ballot;
   }
 
-  private boolean acceptsHeartbeat(int ballot) {
+  /** Sends s0 a heartbeat, and returns whether it replied ok. */
+  private boolean tryHeartbeat(int ballot) {
     return heartbeat(ballot, List.of()).filter(HeartbeatReply::ok).isPresent();
   }
 
@@ -168,6 +173,7 @@ final class ScriptedPaxosLeaders {
       executed = heartbeat(ballot, List.of()).map(HeartbeatReply::executed).orElse(NO_REPLY);
     }
     paxos.expect(executed != NO_REPLY, "s0 did not reply to a heartbeat within 500 ms");
+    // If s0 is at the wrong slot, report a rejected announcement first, because that explains it.
     paxos.expect(
         executed == expectedSlot || first.map(HeartbeatReply::ok).orElse(true),
         "s0 rejected a heartbeat of ballot %d, which it had promised; its reply names ballot %d"
@@ -195,7 +201,8 @@ final class ScriptedPaxosLeaders {
 
   private void sendToOtherScripted(int server, Record request) {
     scriptedRequests.add(request);
-    paxos.say(server, 3 - server, request);
+    int otherScripted = 3 - server; // s1 for s2, and s2 for s1
+    paxos.say(server, otherScripted, request);
     paxos.run(millis(2));
   }
 
@@ -205,7 +212,7 @@ final class ScriptedPaxosLeaders {
    */
   private <R> Optional<R> callStudent(int server, Record request, Class<R> type) {
     List<Record> replies = new ArrayList<>();
-    paxos.say(server, 0, request, replies::add);
+    paxos.say(server, STUDENT, request, replies::add);
     runUntil(paxos, CALL_TIMEOUT, () -> !replies.isEmpty());
     return replies.stream().findFirst().map(type::cast);
   }

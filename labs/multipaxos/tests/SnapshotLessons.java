@@ -38,6 +38,12 @@ import paxoslab.junit.Topic;
  * invariants of Paxos at every message. In tests with {@link ScriptedPaxosLeaders}, only s0 runs
  * the student's code, and the test sends it the requests of s1 and s2. {@link CrashPoint#each}
  * repeats a step, with a crash after a different disk write each time.
+ *
+ * <p>{@code appendAndWait(paxos, client, count)} completes that many appends. The script's {@code
+ * lead}, {@code prepare} and {@code install} take the number of the acting server. {@code propose}
+ * makes s0 accept entries, {@code choose} gets them chosen without s0, and {@code announce(ballot,
+ * chosen, slot)} expects s0 to execute up to that slot. {@code added} runs steps that replays of
+ * older traces skip.
  */
 @Topic(value = "Snapshots", stage = 5)
 class SnapshotLessons {
@@ -83,6 +89,7 @@ class SnapshotLessons {
     appendAndWait(paxos, 0, 1);
     paxos.kill((awaitLeader(paxos) + 1) % 3);
     List<String> earlyCommands = List.of("first", "second", "third");
+    // At the end, the servers must no longer keep these commands in memory.
     paxos.followValues(earlyCommands);
     earlyCommands.forEach(text -> append(paxos, 0, text));
     paxos.await();
@@ -141,7 +148,8 @@ class SnapshotLessons {
     List<Entry> log = entries(1, 10 + MANY_COMMANDS);
     ScriptedPaxosLeaders script = new ScriptedPaxosLeaders(paxos);
     // s0 accepts a command in slot 11 that won't be chosen, and the right ones in all later slots.
-    script.propose(script.lead(1), ScriptedPaxosLeaders.entry(11, 11, "lost,"));
+    script.propose(
+        script.lead(1), ScriptedPaxosLeaders.entry(/* slot= */ 11, /* opId= */ 11, "lost,"));
     int ballot = script.lead(2);
     script.propose(ballot, log.subList(11, log.size()).toArray(Entry[]::new));
     script.choose(ballot, log);

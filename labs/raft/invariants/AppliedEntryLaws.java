@@ -27,7 +27,14 @@ import raft.api.WriteReply;
  * skipped or applied too early. Most reports use {@link Moment#explains}, so they appear only if
  * the client's result proves wrong.
  *
- * <p>A {@link Place} is an entry's index and term, and a {@link Moment} is one event at one node.
+ * <p>A {@link Place} is an entry's index and term. An entry's {@code word} is its command, which is
+ * empty for a read. Later labs replace the string by their own state machine, and their replies are
+ * not checked.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
+ * before its request arrived. {@code at(...)} helps the report find the student's line. See {@code
+ * docs/author/invariants.md}.
  */
 final class AppliedEntryLaws {
   /** An AppendEntries request, and the moment at which a follower received it. */
@@ -128,6 +135,10 @@ final class AppliedEntryLaws {
         .add(new ReceivedRequest(args, now));
   }
 
+  /**
+   * Reports a result that comes from an uncommitted entry: the client's own, if no majority has it,
+   * or an entry that differs from the leader's.
+   */
   private void checkAppliedOnlyCommitted(Moment now, WriteArgs write, WriteReply reply) {
     if (!reply.ok() || RaftLaws.isOtherLabResult(reply)) {
       return;
@@ -212,9 +223,11 @@ final class AppliedEntryLaws {
         if (stale != null) {
           return new StaleEntry(stale);
         }
+        // A command that appears elsewhere in the string is out of order, and not missing.
         return text.contains(command) ? null : new MissingEntry(place);
       }
       Place clientEntry = executedAt.get(requested);
+      // The result should end with the client's own entry. Any other difference takes precedence.
       if (clientEntry != null && !clientEntry.equals(place) && !command.isEmpty()) {
         laterEntries = new LaterEntries(clientEntry);
       }
@@ -344,8 +357,9 @@ final class AppliedEntryLaws {
 
   /**
    * Finds a later leader's request whose commit index the server may have taken to cover this
-   * entry. The search ends with the first request that carries an entry for that index. It prefers
-   * a request that ends before the index.
+   * entry. The best suspect commits the entry's index but ends before it, such as a heartbeat after
+   * entry 2 with commit index 3. Otherwise it is the first request that commits the index. The
+   * search ends with the first request that carries a replacement for the entry.
    */
   private @Nullable ReceivedRequest findMisleadingRequest(String server, Place applied) {
     int index = applied.index();

@@ -22,9 +22,17 @@ import raft.api.WriteReply;
  * index and the entries that a leader sends.
  *
  * <p>Each {@link Law} states its invariant, and is followed by the methods that check and report
- * it. A {@link Place} is an entry's index and term, and a {@link Moment} is one event at one node.
+ * it. A {@link Place} is an entry's index and term. A write's {@code word} is its command, which is
+ * empty for a read.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code at(...)} and {@code decidedAt(...)} help the report find the
+ * student's line. See {@code docs/author/invariants.md}.
  */
 final class CommitLaws {
+  /** Stands for the term of an entry that no message has shown. */
+  private static final int UNKNOWN_TERM = 0;
+
   /** The first AppendEntries that showed an entry, together with a commit index that covers it. */
   private record Announcement(int entryTerm, int leaderTerm, Moment moment) {}
 
@@ -172,6 +180,8 @@ final class CommitLaws {
     int index = args.leaderCommit();
     // Each commit is checked once, at the leader that first announces it.
     boolean isNew = index > knownCommitIndex.getOrDefault(now.node(), 0);
+    // committed() is the highest index that any leader may commit, and onMajority() the highest
+    // that a majority has acknowledged, whatever the entry's term.
     if (isNew && index > logs.committed(now) && index <= logs.onMajority(now)) {
       reportOldEntryCommitted(now, args.term(), index);
     }
@@ -179,7 +189,7 @@ final class CommitLaws {
   }
 
   private void reportOldEntryCommitted(Moment now, int leaderTerm, int index) {
-    Place oldEntry = logs.at(leaderTerm, index).orElse(new Place(index, 0));
+    Place oldEntry = logs.at(leaderTerm, index).orElse(new Place(index, UNKNOWN_TERM));
     // The newest entry at that index that could still overwrite it, as in figure 8.
     Optional<Place> rival =
         entries.placesAt(index).stream()
@@ -246,7 +256,8 @@ final class CommitLaws {
 
   /** Records newly announced commits, and compares the request's entries with earlier ones. */
   private void checkLeaderCompleteness(Moment now, EntriesArgs args) {
-    for (Place place : RaftLaws.piece(args).places()) {
+    List<Place> previousAndSentEntries = RaftLaws.piece(args).places();
+    for (Place place : previousAndSentEntries) {
       Announcement earlier = announcements.get(place.index());
       if (earlier == null) {
         if (place.index() > 0 && place.index() <= args.leaderCommit()) {

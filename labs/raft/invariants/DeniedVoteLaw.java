@@ -19,6 +19,10 @@ import raft.api.VoteArgs;
  * Detects a server that denies its vote to up-to-date candidates in several terms, which may
  * prevent any election. One term proves nothing, because the server may be about to become a
  * candidate itself, or may have voted just before a crash that lost the reply.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. A <i>played</i> server is scripted by the test. {@code decidedAt(...)}
+ * helps the report find the student's line. See {@code docs/author/invariants.md}.
  */
 final class DeniedVoteLaw {
   private static final int MIN_DENIED_TERMS = 3;

@@ -18,6 +18,11 @@ import raft.api.VoteReply;
  * Three invariants on elections, from figures 2 and 3 of the Raft paper: a server votes once in a
  * term, it votes only for an up-to-date log, and a term has one leader. Each {@link Law} states its
  * invariant, and is followed by the methods that check and report it.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
+ * before its request arrived. {@code at(...)} and {@code decidedAt(...)} help the report find the
+ * student's line. See {@code docs/author/invariants.md}.
  */
 final class ElectionLaws {
   /** Identifies a vote, to recognize a reply that only repeats it. */

@@ -19,6 +19,10 @@ import raft.api.VoteReply;
  * Detects a candidate that has enough votes but never leads, or that stops leading after it has
  * sent a heartbeat to itself. A second invariant checks that candidates and leaders identify
  * themselves by their addresses.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code at(...)} helps the report find the student's line. See {@code
+ * docs/author/invariants.md}.
  */
 final class ElectionWinnerLaws {
   /** A winner may wait for its disk before it sends anything. */
@@ -46,7 +50,9 @@ final class ElectionWinnerLaws {
     /** The first AppendEntries that it sent to its own address. */
     private @Nullable Moment heartbeatToItself;
 
-    /** Whether it continued to lead after that heartbeat. */
+    /**
+     * Whether it still sent AppendEntries more than {@link #MAX_TIME_TO_LEAD} after that heartbeat.
+     */
     private boolean keptLeading;
 
     /** Whether it has seen a later term. */
@@ -57,6 +63,7 @@ final class ElectionWinnerLaws {
     }
   }
 
+  /** By server: its latest election since it started. */
   private final Map<String, Election> elections = new TreeMap<>();
 
   /** By server: the latest term that it has received. */
@@ -172,6 +179,7 @@ final class ElectionWinnerLaws {
     }
     Moment requestStep =
         decidingVote.sent().step("{p} asks {other} for its vote in term %d", election.term);
+    // If it needed its own vote and denied that to itself, the rejection is the likelier bug.
     if (election.ownRejection != null && election.votes.size() + 1 == decidingVote.majority()) {
       List<Moment> proof = new ArrayList<>(election.votes.values());
       proof.add(requestStep);
@@ -205,23 +213,27 @@ final class ElectionWinnerLaws {
     if (election != null && election.term >= vote.term()) {
       return;
     }
-    if (election != null
-        && election.heartbeatToItself != null
-        && !election.keptLeading
-        && !election.superseded
-        && !election.followers.isEmpty()) {
-      now.step("{p} starts an election again, although it knows of no later term")
-          .breaks(
-              "%s started an election although it led term %d, and had heard of no later one. It had sent a heartbeat to itself."
-                  .formatted(now.node(), election.term),
-              election.heartbeatToItself.step(
-                  "{p} leads term %d, and sends itself a heartbeat", election.term));
-    } else if (election != null && !election.superseded) {
-      checkWinnerLeads(now, election);
+    if (election != null && !election.superseded) {
+      checkEndedElection(now, election);
     }
     Election next = new Election(vote.term());
     // A later term may have begun while the candidate waited for its disk.
     next.superseded = highestSeenTerms.getOrDefault(now.node(), 0) > vote.term();
     elections.put(now.node(), next);
+  }
+
+  /** Checks an election that its candidate gives up without having seen a later term. */
+  private static void checkEndedElection(Moment now, Election election) {
+    Moment ownHeartbeat = election.heartbeatToItself;
+    if (ownHeartbeat != null && !election.keptLeading && !election.followers.isEmpty()) {
+      // It had followers, but fell silent after its heartbeat to itself.
+      now.step("{p} starts an election again, although it knows of no later term")
+          .breaks(
+              "%s started an election although it led term %d, and had heard of no later one. It had sent a heartbeat to itself."
+                  .formatted(now.node(), election.term),
+              ownHeartbeat.step("{p} leads term %d, and sends itself a heartbeat", election.term));
+    } else {
+      checkWinnerLeads(now, election);
+    }
   }
 }

@@ -19,13 +19,18 @@ import raft.api.WriteReply;
 
 /**
  * Detects a stale read: a leader serves a read without a log entry, and its reply misses a write
- * that had completed before the read began. In this lab, a read is a write of the empty string.
+ * that had completed before the read began. In this lab, a read is a write whose command ({@code
+ * word}) is empty.
  *
  * <p>The check tracks an upper bound on each server's commit index. If that bound is below the
  * index of the completed write, the server can't have applied the write. The report distinguishes a
  * deposed leader from a new leader that has yet to commit an entry of its own term.
  *
  * <p>The maps identify a client's operation by the list of its clientId and opId.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code at(...)} helps the report find the student's line. See {@code
+ * docs/author/invariants.md}.
  */
 final class FreshReadLaw {
   /** A write whose client has received an ok, with the index and term of its entry. */
@@ -57,7 +62,10 @@ final class FreshReadLaw {
   /** By server: the first reply that showed it a later term than the last that it led. */
   private final Map<String, TermSeen> laterTermReplies = new HashMap<>();
 
-  /** The pairs of a node and a read for which it has received an ok. A server may forward reads. */
+  /**
+   * The pairs of a node and a read for which it has received an ok. A server in such a pair has
+   * forwarded the read, instead of serving it from its own state.
+   */
   private final Set<List<Object>> forwardedReads = new HashSet<>();
 
   private FreshReadLaw(ServerLogs<List<Integer>> logs) {
@@ -103,6 +111,7 @@ final class FreshReadLaw {
       laterTermReplies.putIfAbsent(now.node(), new TermSeen(reply.term(), now));
     }
     if (reply.ok() && RaftLaws.lastIndex(args) > commitBound(now)) {
+      // This acknowledgement may let the leader commit more.
       commitBounds.merge(now.node(), logs.committedIn(now, args.term()), Math::max);
     }
   }
@@ -160,6 +169,7 @@ final class FreshReadLaw {
     StaleRead read = new StaleRead(now, required, visiblyStale);
     TermSeen newestLeader =
         Collections.max(ledTerms.values(), Comparator.comparingInt(TermSeen::term));
+    // If nobody has led a later term, this server is the current leader. Otherwise it is deposed.
     if (newestLeader.term() <= ledTerm.term()) {
       reportNewLeader(read, ledTerm);
     } else if (isWriteStillUnknown(read)) {

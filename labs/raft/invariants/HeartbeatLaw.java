@@ -15,6 +15,11 @@ import raft.api.VoteArgs;
  * Detects a leader that stops sending heartbeats to a follower. This only explains a failed run,
  * because a correct leader may wait for a lost reply before it sends the next message, or give up
  * without a majority.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
+ * before its request arrived. {@code at(...)} helps the report find the student's line. See {@code
+ * docs/author/invariants.md}.
  */
 final class HeartbeatLaw {
   /** Milliseconds: the shortest election timeout, less some time for the disk. */

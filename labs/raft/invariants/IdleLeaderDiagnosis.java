@@ -26,7 +26,12 @@ import raft.api.WriteArgs;
  *
  * <p>During the run, it records the messages of the latest leader. At the end, if that leader is
  * still active, it looks for a client that has long been retrying, and then for a follower whose
- * replies have long shown no progress.
+ * replies have long shown no progress. A {@link Place} is an entry's index and term, and a write's
+ * {@code word} is its command.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code at(...)} helps the report find the student's line. See {@code
+ * docs/author/invariants.md}.
  */
 final class IdleLeaderDiagnosis {
   /** How long a client or follower must have made no progress before the leader is blamed. */
@@ -188,6 +193,7 @@ final class IdleLeaderDiagnosis {
     Map<Place, Moment> sendsByEntry = logs.entriesOf(RaftLaws.operation(pending.write()));
     Place entry = findInLeaderLog(sendsByEntry.keySet()).orElse(null);
     if (entry == null) {
+      // A leader may serve a read without an entry.
       boolean isRead = pending.write().word().isEmpty();
       if (!isRead) {
         reportNotAppended(request, pending, sendsByEntry.keySet());
@@ -211,11 +217,15 @@ final class IdleLeaderDiagnosis {
    */
   private Optional<Place> findInLeaderLog(Set<Place> places) {
     return places.stream()
-        .filter(place -> logs.at(term, place.index()).orElse(place).equals(place))
+        .filter(place -> !leaderHasOtherEntryAt(place))
         .filter(place -> place.index() <= firstSends.size())
         .min(
             Comparator.comparing((Place place) -> place.term() != term)
                 .thenComparing(Place::index));
+  }
+
+  private boolean leaderHasOtherEntryAt(Place place) {
+    return logs.at(term, place.index()).filter(known -> !known.equals(place)).isPresent();
   }
 
   /** Each follower's first acknowledgement of an entry, in order of arrival. */
@@ -286,6 +296,10 @@ final class IdleLeaderDiagnosis {
             sent.step("{p} sends %s as %s", pending.describe(), entry));
   }
 
+  /**
+   * Blames the leader if it could try an earlier prevLogIndex after rejections, or has long had an
+   * entry beyond those that the follower keeps acknowledging.
+   */
   private void explainStuckFollower(Moment end, ReplyStreak streak) {
     if (!streak.ok() && streak.index() > 0) {
       reportNoEarlierRetry(streak);

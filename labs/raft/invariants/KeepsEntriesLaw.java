@@ -18,20 +18,31 @@ import raft.api.VoteArgs;
  * Detects a server that acts as if it lacked an entry that it has acknowledged, or sent as a
  * leader.
  *
- * <p>{@link ServerLogs} tracks each server's <i>known log</i>: the last entry that its messages
- * prove it to have, and the event ({@link Moment}) that proves it. A server contradicts its known
- * log if it rejects AppendEntries whose previous entry is in that log, or if its RequestVote
- * describes a less up-to-date log. This class then examines the server's disk and earlier messages,
- * to choose the report that is closest to the bug.
+ * <p>A server's <i>known log</i> ({@link Held}) is what its messages prove it to have: the log of
+ * the leader of {@code leaderTerm}, up to the entry {@code last}, as shown by the event {@code
+ * since}. A {@link Place} is an entry's index and term.
+ *
+ * <p>A server contradicts its known log if it rejects AppendEntries whose previous entry is in that
+ * log, or if its RequestVote describes a less up-to-date log. Either is a violation. The rest of
+ * this class only chooses the report that is closest to the bug, by examining the server's disk and
+ * earlier messages.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
+ * before its request arrived. {@code at(...)} helps the report find the student's line. See {@code
+ * docs/author/invariants.md}.
  */
 final class KeepsEntriesLaw {
-  /** A request from a server's leader that ends before the server's known log does. */
+  /**
+   * AppendEntries from a server's leader that ends before the server's known log does, such as a
+   * delayed request up to entry 3 after the server has acknowledged entry 5.
+   */
   private record ShortRequest(int lastIndex, Moment arrival) {}
 
   private final ServerLogs<List<Integer>> logs;
   private final SentEntries entries;
 
-  /** By server: the first short request that it received after its known log had grown. */
+  /** By server: the first short request that it received after its known log had last grown. */
   private final Map<String, ShortRequest> shortRequests = new HashMap<>();
 
   private KeepsEntriesLaw(ServerLogs<List<Integer>> logs, SentEntries entries) {
@@ -57,23 +68,30 @@ final class KeepsEntriesLaw {
 
   private void recordShortRequest(Moment now, EntriesArgs args) {
     Held knownLog = logs.heldBy(now.node());
+    if (knownLog == null || knownLog.leaderTerm() != args.term()) {
+      return;
+    }
     int lastIndex = RaftLaws.lastIndex(args);
-    ShortRequest earlier = shortRequests.get(now.node());
-    if (knownLog != null
-        && knownLog.leaderTerm() == args.term()
-        && lastIndex < knownLog.last().index()
-        && (earlier == null || !earlier.arrival().follows(knownLog.since()))) {
+    if (lastIndex < knownLog.last().index() && shortRequestSince(now.node(), knownLog) == null) {
       shortRequests.put(now.node(), new ShortRequest(lastIndex, now));
     }
+  }
+
+  /** The first short request since the server has had this known log; null if there was none. */
+  private @Nullable ShortRequest shortRequestSince(String server, Held knownLog) {
+    ShortRequest request = shortRequests.get(server);
+    return request != null && request.arrival().follows(knownLog.since()) ? request : null;
   }
 
   private void checkRejection(Moment now, EntriesArgs args, EntriesReply reply) {
     Held knownLog = logs.heldBy(now.node());
     Place previous = new Place(args.prevLogIndex(), args.prevLogTerm());
+    // If the terms are equal, the only reason to reject is that the previous entry is missing.
     boolean rejectsPrevious = !reply.ok() && reply.term() == args.term() && previous.index() > 0;
     if (!rejectsPrevious || knownLog == null || !now.follows(knownLog.since())) {
       return;
     }
+    // A leader's log only grows, so for requests of the same leader, the index is enough.
     boolean hadPrevious =
         knownLog.last().equals(previous)
             || (knownLog.leaderTerm() == args.term()
@@ -82,12 +100,10 @@ final class KeepsEntriesLaw {
       return;
     }
     Conflict conflict = findConflictOnDisk(now, knownLog);
-    ShortRequest shortRequest = shortRequests.get(now.node());
+    ShortRequest shortRequest = shortRequestSince(now.node(), knownLog);
     if (conflict != null) {
       reportConflict(now, knownLog, conflict);
-    } else if (shortRequest != null
-        && shortRequest.arrival().follows(knownLog.since())
-        && shortRequest.lastIndex() < previous.index()) {
+    } else if (shortRequest != null && shortRequest.lastIndex() < previous.index()) {
       reportTruncation(now, knownLog, args.term(), previous, shortRequest.arrival());
     } else {
       reportMissingEntry(
@@ -101,6 +117,7 @@ final class KeepsEntriesLaw {
   private void checkVoteRequest(Moment now, VoteArgs vote) {
     Held knownLog = logs.heldBy(now.node());
     Place claimedEnd = RaftLaws.logEnd(vote);
+    // Only a log from before the election's term can contradict the request.
     if (knownLog == null
         || knownLog.leaderTerm() >= vote.term()
         || !claimedEnd.isBehind(knownLog.last())) {
@@ -119,6 +136,7 @@ final class KeepsEntriesLaw {
                   .formatted(now.node(), claim, RaftPhrases.describeKnownLog(knownLog)),
               knownLogStep(knownLog));
     } else if (entries.isOnDisk(now, knownLog.last()) && !now.crashedSince(knownLog.since())) {
+      // The server still has the entry, and only describes its log wrongly.
       now.step("{p}'s RequestVote says that its log %s", claim)
           .breaks(
               "%s's RequestVote says that its log %s, although it has %s on its disk."
@@ -135,7 +153,8 @@ final class KeepsEntriesLaw {
 
   /** Finds the first index of the known log at which the disk has an entry of an earlier term. */
   private @Nullable Conflict findConflictOnDisk(Moment now, Held knownLog) {
-    for (Place fromLeader : logs.of(knownLog.leaderTerm())) {
+    List<Place> leaderLog = logs.of(knownLog.leaderTerm());
+    for (Place fromLeader : leaderLog) {
       if (fromLeader.index() > knownLog.last().index()) {
         continue;
       }
@@ -165,6 +184,7 @@ final class KeepsEntriesLaw {
   /** Reports a server that seems to have truncated its log when a short request arrived. */
   private void reportTruncation(
       Moment now, Held knownLog, int leaderTerm, Place missing, Moment shortRequest) {
+    // The evidence for an entry begins with the request that first carried it.
     Moment entryFirstSent = logs.evidence(leaderTerm, missing.index()).get(0);
     boolean predatesEntry = entryFirstSent.follows(shortRequest.sent());
     String entryName = entries.shortName(missing);
@@ -210,22 +230,29 @@ final class KeepsEntriesLaw {
   }
 
   /**
-   * Returns the earlier events for that report. If the disk lacks the entry too, one of them is
-   * marked as the cause: a later write of the log, or else the acknowledgement. After a crash none
-   * is, because reports explain crashes separately.
+   * Returns the earlier events that {@link #reportMissingEntry} shows. If the disk lacks an
+   * acknowledged entry too, one of them is marked as the cause.
    */
   private List<Moment> proofOfMissingEntry(Moment now, Held knownLog, Place missing) {
     Moment hadEntry = hadEntryStep(knownLog, entries.shortName(missing));
+    // Name no cause after a crash, which reports explain separately; for a leader, which need not
+    // have saved what it sent; or for an entry whose contents no request has shown.
     if (now.crashedSince(knownLog.since()) || !knownLog.isAcknowledged() || !entries.has(missing)) {
       return List.of(hadEntry);
     }
-    SavedLog saved = SavedLog.read(now, entries).orElse(null);
-    if (saved != null && saved.lacks(missing) && !knownLog.since().follows(saved.lastWrite())) {
-      return List.of(hadEntry, saved.cause());
+    // This is null if the disk's entries can't be interpreted, or their last write is unknown.
+    SavedLog diskLog = SavedLog.read(now, entries).orElse(null);
+    boolean diskLacksEntry =
+        diskLog != null ? diskLog.lacks(missing) : isDiskWronglyEmpty(now, missing);
+    if (!diskLacksEntry) {
+      return List.of(hadEntry);
     }
-    boolean neverSaved = saved != null ? saved.lacks(missing) : isDiskWronglyEmpty(now, missing);
-    return List.of(
-        neverSaved ? hadEntry.cause("{p} %s", RaftPhrases.describeKnownLog(knownLog)) : hadEntry);
+    if (diskLog != null && !knownLog.since().follows(diskLog.lastWrite())) {
+      // The server has written its log since the acknowledged request arrived, so blame that write.
+      return List.of(hadEntry, diskLog.cause());
+    }
+    // No write is to blame, so the server seems to have acknowledged the entry without saving it.
+    return List.of(hadEntry.cause("{p} %s", RaftPhrases.describeKnownLog(knownLog)));
   }
 
   /**
@@ -244,14 +271,18 @@ final class KeepsEntriesLaw {
     return knownLog.since().step("{p} %s", RaftPhrases.describeKnownLog(knownLog));
   }
 
-  /** The same event, labelled with one entry of that log. */
+  /**
+   * As {@link #knownLogStep}, but labelled with one entry, and pointing to the student's line that
+   * adds it to a list.
+   */
   private static Moment hadEntryStep(Held knownLog, String entryName) {
+    boolean countedOwnCopyAsLeader = knownLog.isCounted();
     return knownLog
         .since()
         .step(
             "{p} %s%s",
             RaftPhrases.describeKnownLog(knownLog),
-            knownLog.isCounted() ? ", and needed its own copy to reply to a client" : "")
+            countedOwnCopyAsLeader ? ", and needed its own copy to reply to a client" : "")
         .label("%s", RaftPhrases.knownLogLabel(knownLog, entryName))
         .at(".add()");
   }

@@ -16,7 +16,12 @@ import raft.api.EntriesArgs;
 import raft.api.WriteArgs;
 import raft.api.WriteReply;
 
-/** Detects a server that treats an entry as committed too early, and finds the likely cause. */
+/**
+ * Detects a server that treats an entry as committed too early, and finds the likely cause.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. See {@code docs/author/invariants.md}.
+ */
 final class MajorityFirstLaw {
   private final ServerLogs<List<Integer>> logs;
   private final MatchIndexDiagnosis matchIndexes;

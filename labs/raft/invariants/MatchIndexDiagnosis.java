@@ -20,11 +20,17 @@ import raft.api.VoteArgs;
  *
  * <ul>
  *   <li>Its own invariant notes each late acknowledgement that goes beyond the log with which the
- *       leader last asked for votes. That is reported only if the leader then throws an index
- *       exception.
+ *       leader last asked for votes. For example, a reply of term 1 acknowledges entry 5, but the
+ *       leader has begun term 3 with only 2 entries. That is reported only if the leader then
+ *       throws an index exception.
  *   <li>Other invariants ask it which acknowledgements a leader had when it committed too early,
  *       and which replies it may have {@linkplain #findMiscount miscounted}.
  * </ul>
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code
+ * a.follows(b)} means that b came before a or, if a is a reply, before its request arrived. A
+ * <i>played</i> server is scripted by the test. {@code at(...)} helps the report find the student's
+ * line. See {@code docs/author/invariants.md}.
  */
 final class MatchIndexDiagnosis {
   /**
@@ -166,13 +172,13 @@ final class MatchIndexDiagnosis {
     String leader = now.node();
     List<String> acknowledgers = acknowledgingServers(now, term, index);
     int missing = now.majority() - 1 - acknowledgers.size();
-    List<ReceivedReply> fromOthers =
+    List<ReceivedReply> fromRemainingServers =
         filter(
             replies.getOrDefault(leader, List.of()),
             received -> !acknowledgers.contains(received.arrival().other()));
     List<ReceivedReply> oldAcknowledgements =
         filter(
-            fromOthers,
+            fromRemainingServers,
             received ->
                 received.args().term() < term
                     && received.acknowledges(received.args().term(), index));
@@ -198,7 +204,7 @@ final class MatchIndexDiagnosis {
     // It may have counted every reply that arrived after it had sent the entry.
     List<ReceivedReply> afterSend =
         filter(
-            fromOthers,
+            fromRemainingServers,
             received -> received.args().term() == term && received.arrival().follows(sent));
     return completesMajority(afterSend, missing)
         ? Optional.of(overratedReply(last(afterSend), index))

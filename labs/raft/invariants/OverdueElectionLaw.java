@@ -27,6 +27,11 @@ import raft.api.WriteArgs;
  *   <li>After a test has failed without a violation: a server has started no election, long after
  *       the last event that must have reset its timer.
  * </ul>
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
+ * before its request arrived. A <i>played</i> server is scripted by the test. See {@code
+ * docs/author/invariants.md}.
  */
 final class OverdueElectionLaw {
   /** The longest election timeout that the handout allows. */
@@ -81,8 +86,9 @@ final class OverdueElectionLaw {
     private int deniedVotes;
 
     /**
-     * Reports a violation. This waits for the server's next election, which proves that it has a
-     * working timer, and that the rejections delayed it.
+     * A violation that has been found but not yet reported; null if there is none. It is run at the
+     * server's next election, which proves that the server has a working timer, and that the
+     * rejections delayed it.
      */
     private @Nullable Runnable pendingReport;
   }
@@ -160,7 +166,10 @@ final class OverdueElectionLaw {
     }
   }
 
-  /** A message of a later term shows that the term before it is over, which may reset the timer. */
+  /**
+   * A message of term 7 shows that term 6 is over. That counts as a possible reset, unless the
+   * server has taken part in term 7 or knows of a later one.
+   */
   private void onTermSeen(Moment now, int term) {
     int endedTerm = term - 1;
     if (endedTerm >= timerAt(now).term) {
@@ -176,7 +185,7 @@ final class OverdueElectionLaw {
 
   private void onEntriesReplySent(Moment now, EntriesArgs args, EntriesReply reply) {
     if (reply.term() > args.term()) {
-      checkRejection(now, "request from the old term " + args.term());
+      recordRejection(now, "request from the old term " + args.term());
     } else if (args.term() < timerAt(now).term) {
       // The server has disregarded candidates of later terms, and still follows this leader.
       recordRequiredReset(now, args.term(), Role.FOLLOWER);
@@ -186,7 +195,7 @@ final class OverdueElectionLaw {
   private void onVoteReplySent(Moment now, VoteArgs vote, VoteReply reply) {
     if (!reply.ok()) {
       timerAt(now).deniedVotes++;
-      checkRejection(now, "vote request");
+      recordRejection(now, "vote request");
     } else if (!now.other().equals(now.node())) {
       recordRequiredReset(now, vote.term(), Role.FOLLOWER);
     }
@@ -207,8 +216,11 @@ final class OverdueElectionLaw {
     timer.firstRejection = null;
   }
 
-  /** Prepares a report if the server rejects yet another request when its election is overdue. */
-  private void checkRejection(Moment now, String requestName) {
+  /**
+   * Notes the server's first rejection since a possible reset. At a later one, prepares a report if
+   * its election is overdue.
+   */
+  private void recordRejection(Moment now, String requestName) {
     Timer timer = timerAt(now);
     if (timer.possibleReset == null || timer.firstRejection == null) {
       timer.firstRejection = now;
@@ -257,6 +269,7 @@ final class OverdueElectionLaw {
     }
     Moment voteRequest = timer.lastVoteRequest;
     if (voteRequest != null && voteRequest.millisSince(reset) > STALLED_MILLIS / 2) {
+      // It kept asking for votes, but never in a new term.
       reportEndlessElection(reset, voteRequest, timer.candidateTerm);
     } else {
       // A candidate may have repeated its requests for a while before it fell silent.

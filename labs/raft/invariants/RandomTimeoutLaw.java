@@ -18,6 +18,10 @@ import raft.api.VoteArgs;
  * Detects election timeouts that aren't random: two servers always time out together, or one always
  * waits equally long. That can happen by chance, so it is only a warning, unless it leaves a run
  * without a leader.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code at(...)} helps the report find the student's line. See {@code
+ * docs/author/invariants.md}.
  */
 final class RandomTimeoutLaw {
   /** Two random timers hardly ever coincide in this many terms, even with a 100 ms tick. */

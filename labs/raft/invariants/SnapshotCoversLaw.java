@@ -21,6 +21,11 @@ import raft.invariants.SnapshotLaws.SavedSnapshot;
  * Detects a server that forgets that the entries in its snapshot are still part of its log. It
  * compares the latest snapshot on the server's disk with three kinds of message that the server
  * sends: rejections of AppendEntries, vote requests, and its own AppendEntries.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
+ * before its request arrived. {@code at(...)} and {@code decidedAt(...)} help the report find the
+ * student's line. See {@code docs/author/invariants.md}.
  */
 final class SnapshotCoversLaw {
   /** How long a server may wait for its disk before it uses a snapshot that it has written. */

@@ -25,7 +25,14 @@ import raft.api.SnapshotReply;
  * that check it. They inspect the servers' disks as well as their messages. Servers that keep their
  * whole logs can't violate them.
  *
- * <p>A {@link Place} is an entry's index and term, and a {@link Moment} is one event at one node.
+ * <p>A {@link Place} is an entry's index and term. A server's <i>known log</i> ({@link Held}) is
+ * what its messages prove it to have: the log of the leader of {@code leaderTerm}, up to the entry
+ * {@code last}, as shown by the event {@code since}.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
+ * before its request arrived. {@code at(...)} helps the report find the student's line. See {@code
+ * docs/author/invariants.md}.
  */
 final class SnapshotLaws {
   /** The last entry of the snapshot on a server's disk, and the moment since which it is there. */
@@ -120,6 +127,7 @@ final class SnapshotLaws {
     return Law.of("snapshot-committed", "A snapshot covers committed entries only.")
         .from("Raft, section 7")
         .asks("Up to which entry has {p} applied its log when it creates the snapshot?")
+        // Record for all invariants that the receiver may now have the snapshot's entries.
         .receives(
             SnapshotArgs.class, (now, args) -> logs.gotAllUpTo(now, lastEntry(args.snapshot())))
         .writes(Snapshot.class, this::checkCommitted)
@@ -217,7 +225,8 @@ final class SnapshotLaws {
   }
 
   /**
-   * Reports a disk that has no entries after a snapshot, although the server has acknowledged some.
+   * Records a snapshot event. Then reports a disk that has no entries after the snapshot, although
+   * the server has acknowledged some that don't conflict with it.
    */
   private void checkAcknowledgedEntriesKept(Moment now) {
     lastSnapshotEvents.put(now.node(), now);
@@ -248,8 +257,9 @@ final class SnapshotLaws {
   }
 
   /**
-   * Makes the same check for a snapshot that a server wrote while it handled AppendEntries. At that
-   * write, it had not yet acknowledged the request's entries, so they are checked at the reply.
+   * As {@link #checkAcknowledgedEntriesKept}, for a snapshot that a server wrote while it handled
+   * AppendEntries. At that write, it had not yet acknowledged the request's entries, so they are
+   * checked at the reply. Also updates {@link #serversSavingEntries}.
    */
   private void checkNewEntriesKept(Moment now, EntriesArgs args, EntriesReply reply) {
     int lastIndex = RaftLaws.lastIndex(args);
@@ -266,9 +276,9 @@ final class SnapshotLaws {
       return;
     }
     int snapshotIndex = snapshotOnDisk(now).lastIncludedIndex();
-    if (snapshotIndex <= args.leaderCommit()
-        && snapshotIndex < lastIndex
-        && now.onDisk(Entry.class).isEmpty()) {
+    boolean snapshotIsCommitted = snapshotIndex <= args.leaderCommit();
+    boolean acknowledgesLaterEntries = snapshotIndex < lastIndex;
+    if (snapshotIsCommitted && acknowledgesLaterEntries && now.onDisk(Entry.class).isEmpty()) {
       Moment deletion =
           snapshotEvent.cause(
               "{p} has a snapshot up to entry %d, and its disk then has no entry %d",

@@ -26,8 +26,14 @@ import raft.api.WriteArgs;
  * duplicate table. To know what they should be, this class applies the committed entries itself, as
  * far as messages have shown them, and remembers the state after each.
  *
- * <p>The state is normally the lab's append-only string. Later labs run their own state machines on
- * Raft, and of such a state, only the number of executed commands can be checked.
+ * <p>The state is normally the lab's append-only string, to which each entry appends its {@code
+ * word}. Later labs run their own state machines on Raft, and of such a state, only the number of
+ * executed commands can be checked. The duplicate table has one {@link Answered} row for each
+ * client.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code at(...)} helps the report find the student's line. See {@code
+ * docs/author/invariants.md}.
  */
 final class SnapshotStateLaw {
   /**
@@ -52,7 +58,14 @@ final class SnapshotStateLaw {
    * @param writeCount the number of writes executed so far
    */
   private record State(Place place, Entry entry, boolean executed, int length, int writeCount) {
-    static final State INITIAL = new State(new Place(0, 0), new Entry(0, "", 0, 0), false, 0, 0);
+    /** The state at index 0, with a placeholder for the entry. */
+    static final State INITIAL =
+        new State(
+            new Place(0, 0),
+            new Entry(0, "", 0, 0),
+            /* executed= */ false,
+            /* length= */ 0,
+            /* writeCount= */ 0);
   }
 
   /**

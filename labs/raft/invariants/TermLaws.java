@@ -14,6 +14,10 @@ import raft.api.VoteReply;
  * Two invariants on terms, from figure 2 of the Raft paper: a server adopts each later term that it
  * sees, and rejects requests from earlier terms. Both take a server's current term from its
  * replies.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code at(...)} and {@code decidedAt(...)} help the report find the
+ * student's line. See {@code docs/author/invariants.md}.
  */
 final class TermLaws {
   /** A server that waits for several replies may read one only when its slowest call ends. */

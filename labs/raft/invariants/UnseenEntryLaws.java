@@ -22,6 +22,15 @@ import raft.api.VoteArgs;
  * Two invariants that detect a server that acts as if it had an entry that it has neither accepted
  * nor sent. Either it accepts AppendEntries that needs that entry as the previous one, or its vote
  * request names the entry as the end of its log.
+ *
+ * <p>A {@link Place} is an entry's index and term. {@link ServerLogs#hasSeen} counts each entry
+ * that a server has sent or received, until {@link ServerLogs#refused} takes back those of a
+ * rejected request.
+ *
+ * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
+ * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
+ * before its request arrived. {@code at(...)} and {@code decidedAt(...)} help the report find the
+ * student's line. See {@code docs/author/invariants.md}.
  */
 final class UnseenEntryLaws {
   private final ServerLogs<List<Integer>> logs;
@@ -66,10 +75,12 @@ final class UnseenEntryLaws {
 
   private void checkReply(Moment now, EntriesArgs args, EntriesReply reply) {
     if (!reply.ok()) {
-      // Record that the server didn't store these entries, unless a later term may have begun
-      // while it handled the request. In that case it may have stored them and still reject.
-      Moment laterCandidacy = candidacies.get(List.of(now.node(), reply.term()));
-      if (reply.term() == args.term() || (laterCandidacy != null && now.follows(laterCandidacy))) {
+      // A server may store the entries and still reject them, if a later term begins while it
+      // handles
+      // the request. So take them back only if its term is known not to have changed meanwhile.
+      Moment candidacy = candidacies.get(List.of(now.node(), reply.term()));
+      boolean wasAlreadyInReplyTerm = candidacy != null && now.follows(candidacy);
+      if (reply.term() == args.term() || wasAlreadyInReplyTerm) {
         logs.refused(now, RaftLaws.piece(args));
       }
       return;
@@ -187,6 +198,7 @@ final class UnseenEntryLaws {
         "%s's RequestVote says that its log ends with %s, although %s.%s"
             .formatted(
                 now.node(), claimedEnd, describeActualEntry(now, claimedEnd), duplicateNote(now));
+    // The last entry that the server must have, and the event that proves it.
     Held knownLog = logs.heldBy(now.node());
     List<Moment> proof = new ArrayList<>();
     if (knownLog != null
@@ -205,6 +217,7 @@ final class UnseenEntryLaws {
     SavedLog saved =
         SavedLog.read(now, entries).filter(log -> log.endsWith(claimedEnd)).orElse(null);
     if (saved != null) {
+      // The disk agrees with the claim, so blame the write that produced this log.
       proof.add(saved.cause());
       claim
           .asks(

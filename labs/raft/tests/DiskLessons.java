@@ -28,7 +28,8 @@ import raft.api.Writer;
  * <p>Each {@code @Lesson} method is a test. It needs no assertions, because the simulator checks
  * Raft's invariants at every message, and {@code await} fails unless all writes complete. {@code
  * write(raft, 1, 2)} starts writes number 1 to 2 at each client, and {@code rule} injects a fault
- * for the matching messages.
+ * for the matching messages: {@code crash(time)} takes their sender down for that time, and {@code
+ * twice(time)} delivers a duplicate that much later.
  */
 @Topic(value = "The disk", title = "Persistence", stage = 4)
 class DiskLessons {
@@ -145,6 +146,7 @@ class DiskLessons {
 
   @Lesson(id = "T25", points = 4, seeds = 9, title = "Persistence, against scripted servers")
   void othersGoOn(@Servers(value = 5, clients = 3) Service<Writer> raft) {
+    // A randomized test, in which s0 runs the student's code and the others are scripted.
     raft.storm(0, HonestRaft::new).withCrashes().play();
   }
 
@@ -170,6 +172,7 @@ class DiskLessons {
       seeds = 1,
       title = "A voter or follower crashes at each write")
   void followerAtEachWrite(@Servers(value = 5, clients = 1) Service<Writer> raft) {
+    // Only s0 runs the student's code. requestVote(n, term) asks it to vote for server n.
     ScriptedLeaders scripted = new ScriptedLeaders(raft);
     // s0 votes in one term, and crashes while it votes in a later one, after a different disk write
     // in each round. Then rival candidates ask for its vote in both terms.
@@ -202,7 +205,7 @@ class DiskLessons {
           () -> {
             scripted.appendStale(conflicting);
             scripted.commit(conflicting == 0 ? 2 : 1);
-            return scripted.missingEntries(0);
+            return scripted.missingEntries(/* leaderCommit= */ 0);
           });
     }
   }

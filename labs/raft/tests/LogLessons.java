@@ -66,8 +66,8 @@ class LogLessons {
 
   @Lesson(id = "T12", points = 4, title = "A lagging follower is needed for a majority")
   void farBehind(@Servers(value = 3, clients = 2) Service<Writer> raft) {
-    int first = firstLeader(raft);
-    cutOff(raft, (first + 1) % 3);
+    int initialLeader = firstLeader(raft);
+    cutOff(raft, (initialLeader + 1) % 3);
     write(raft, 1, 4);
     raft.await();
     // Replies are slow, so the leader has sent more before it gets the first one.
@@ -178,6 +178,7 @@ class LogLessons {
     write(raft, 1, 1);
     raft.await();
     int term = term(raft);
+    // The old leader and c0 are partitioned from all other nodes.
     cutOff(raft, "c0", oldLeader);
     leaderAfter(term, raft);
     raft.client(1).ask(c -> c.write("new"));
