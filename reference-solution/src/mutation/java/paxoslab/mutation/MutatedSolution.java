@@ -32,9 +32,14 @@ import paxoslab.store.Part;
  * solution from the project's tests. Only the code that the assignment asks for is mutated. Some
  * assignments <i>continue</i> the files of an earlier one, as part D continues part A, and their
  * inherited lines are left alone. Sets of files are maps from a file's name to its text.
+ *
+ * <p>An assignment is either a lab, or a part of the Paxos lab, for which {@code lab()} is null.
+ * Part A is the Paxos peer, part B a key-value store on top of it, and part D a peer with a disk.
  */
 final class MutatedSolution {
+  /** Matches the store's files, such as {@code KvServer.java}. */
   private static final String PART_B_FILES = "(Kv\\w+|Op|StateMachine)\\.java";
+
   private static final String STYLES_OF_LABS = "engine/src/test/labs";
   private static final Map<Part, String> STYLES_OF_PAXOS =
       Map.of(
@@ -83,9 +88,8 @@ final class MutatedSolution {
     Map<String, String> inheritedFiles = Map.of();
     if (lab == null) {
       // Parts A and B share a folder. Part B mutates only the store, and the others only the peer.
-      filesToMutate
-          .keySet()
-          .removeIf(file -> file.matches(PART_B_FILES) != (assignment.part() == Part.B));
+      boolean mutatesStore = assignment.part() == Part.B;
+      filesToMutate.keySet().removeIf(file -> file.matches(PART_B_FILES) != mutatesStore);
       if (assignment.part() == Part.D) {
         inheritedFiles = referenceSources(Assignment.of(Part.A), root).files();
       }
@@ -180,6 +184,9 @@ final class MutatedSolution {
     }
   }
 
+  /**
+   * Compiles the sources, and combines them with the consensus protocol that they build on, if any.
+   */
   private Solution compile(Sources changed) {
     return changed.onPeers(
         SolutionCompiler.solution(changed, SolutionCompiler.classes(changed)),

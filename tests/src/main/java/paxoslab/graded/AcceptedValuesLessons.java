@@ -21,8 +21,10 @@ import paxoslab.sim.Verdict;
  *
  * <p>Each {@code @Lesson} is a graded test in virtual time, in which all peers (p0, p1 and so on)
  * run the student's code. A test adds network faults with {@code rule} to force an order of
- * messages, and {@code start(seq, value)} makes a peer propose in instance {@code seq}. The
- * simulator checks Paxos's invariants on every message, so the tests need no assertions.
+ * messages, and {@code start(seq, value)} makes a peer propose in instance {@code seq}. {@code
+ * awaitDecided(seq, n)} waits until n peers know the decision. A value is <i>older</i> or
+ * <i>newer</i> according to the ballot at which it was accepted. The simulator checks Paxos's
+ * invariants on every message, so the tests need no assertions.
  */
 class AcceptedValuesLessons {
   @Lesson(id = "B23")
@@ -79,9 +81,10 @@ class AcceptedValuesLessons {
   }
 
   /**
-   * The same situation for a proposer that calls one peer after another, in either direction. p2
-   * has the older value and the highest ballot. The newer value is at p1 in instance 1, and at p3
-   * in instance 2.
+   * Makes a rejection arrive between two promises even for a proposer that calls one peer after
+   * another, in either direction. That proposer is p4. The rejection comes from p2, which has the
+   * older value but has promised the highest ballot. The newer value, from p0, is at p1 in instance
+   * 1, and at p3 in instance 2.
    */
   private static void rejectionBetweenTwoPromises(Cluster cluster) {
     deliverOnly(cluster, AcceptArgs.class, /* from= */ 2, Set.of());

@@ -35,7 +35,8 @@ import paxoslab.sim.Verdict;
  * <p>Each scripted peer is an acceptor, which replies in {@link HonestServer#answer}, and a
  * proposer, which takes a random step whenever the simulator calls {@link HonestServer#act}. After
  * the random part, {@link #playRareOrders} drives the same peers through fixed message orders.
- * Throughout, {@code seq} is the number of a Paxos instance.
+ * Throughout, {@code seq} is the number of a Paxos instance. In messages, {@code n} is a ballot,
+ * and {@code na} and {@code va} are the accepted ballot and value.
  */
 public final class HonestPeers {
   /**
@@ -223,7 +224,11 @@ public final class HonestPeers {
       sendAndWait(Phase.CHOOSE, receivers);
     }
 
-    /** Does nothing if the round lacks the majority for this phase, as it may in a shrunk run. */
+    /**
+     * Sends a phase's requests to the peers with these indexes, and waits for the replies. Does
+     * nothing if the round lacks the majority for this phase, as it may in a run that is being
+     * shortened for a report.
+     */
     private void sendAndWait(Phase phase, int... receivers) {
       if (allowedPhases().contains(phase) && (phase == Phase.PREPARE || tryAcceptLocally())) {
         for (int receiver : receivers) {

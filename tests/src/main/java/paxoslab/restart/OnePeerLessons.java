@@ -156,6 +156,7 @@ class OnePeerLessons {
   @Lesson(id = "P08")
   void duringSync(@Peers(5) Cluster cluster) {
     // A message takes about as long as a sync, so requests arrive while a handler is syncing.
+    // The latencies are in microseconds, and the list of network faults is empty.
     cluster.channel(new Channel(Latency.uniform(100, 4_000), List.of()));
     for (int seq = 0; seq < 10; seq++) {
       for (int peer = 0; peer < 5; peer++) {
@@ -278,7 +279,7 @@ class OnePeerLessons {
   void acceptorAtEachWrite(@Peers(5) Cluster cluster) {
     // The acceptor p0 recovers from a crash at each of its disk writes for a prepare or an accept.
     // First require a normal decision, because an acceptor that never votes would pass the rest.
-    Iterator<Integer> instances = CrashGroup.instances(1);
+    Iterator<Integer> instances = CrashGroup.instances(/* step= */ 1);
     cluster.peer(0).start(instances.next(), "first");
     cluster.awaitDecided(0, 5);
     cluster.run(seconds(1));
@@ -294,7 +295,8 @@ class OnePeerLessons {
 
   /**
    * p0 accepts a first round's value, and crashes while it handles a later round's request. Further
-   * requests then show what it remembers. The four rounds have ascending ballots.
+   * requests then show what it remembers. The four rounds belong to the scripted p1 to p4, and have
+   * ascending ballots. {@code deliver} sends a round's request to p0.
    *
    * @param phase selects the request during which p0 crashes
    */
@@ -344,7 +346,7 @@ class OnePeerLessons {
   @Lesson(id = "P12", splitFrom = "P04")
   void proposerAtEachWrite(@Peers(3) Cluster cluster) {
     // The proposer p0 crashes at each of its disk writes, and then proposes another value.
-    Iterator<Integer> instances = CrashGroup.instances(1);
+    Iterator<Integer> instances = CrashGroup.instances(/* step= */ 1);
     CrashPoint.each(
         cluster,
         point -> {

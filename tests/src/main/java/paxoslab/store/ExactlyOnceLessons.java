@@ -23,6 +23,10 @@ import paxoslab.sim.Latency;
  * Appends add unique strings (<i>marks</i>), so a later read shows whether one was lost or
  * repeated. The simulator checks linearizability, so the tests need no assertions. {@code added}
  * runs steps that replays of older traces skip.
+ *
+ * <p>{@code read(store, client, key)} completes a get, {@code readAtEach} does so at each listed
+ * server, and {@code mix} starts random operations. The fault {@code twice(time)} delivers a
+ * duplicate that much later.
  */
 class ExactlyOnceLessons {
   @Lesson(id = "M01")
@@ -173,7 +177,7 @@ class ExactlyOnceLessons {
     // Let s0 catch up first, or else it might learn the append while it is still catching up.
     ClientGroup.readAtEach(store, /* client= */ 1, List.of(0), "k");
     store.rule(ClientGroup.reachesOnly(store, /* client= */ 0, /* server= */ 1));
-    store.rule(ClientGroup.hearsLate(0, seconds(5)));
+    store.rule(ClientGroup.hearsLate(/* server= */ 0, seconds(5)));
     store.client(0).append("k", "(late)");
     store.await();
     store.clearRules();

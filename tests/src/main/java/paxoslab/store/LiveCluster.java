@@ -34,8 +34,9 @@ import paxoslab.solution.SolutionRole;
  * as {@code cluster-raft-5}, is saved in the trace, and {@link #withId} recreates the setup from
  * it.
  *
- * <p>In the methods below, {@code lab} is null for the parts of the Paxos lab. A lab {@code
- * needsPeers} if its servers are replicated by a consensus protocol from an earlier lab.
+ * <p>In the methods below, {@code lab} is null for the parts of the Paxos lab: the peer (A), the
+ * key-value store (B), and the peer with a disk (D). A lab {@code needsPeers} if its servers are
+ * replicated by a consensus protocol from an earlier lab.
  *
  * @param servers the number of server nodes, counting each member of a group
  */
@@ -202,8 +203,10 @@ public record LiveCluster(Assignment assignment, int servers) {
     if (lab == null) {
       return true;
     }
-    boolean replicated = lab.kit().needsPeers() || !lab.declaration().leaders().isEmpty();
-    return replicated && lab.declaration().servers().size() == 1;
+    boolean electsLeader = !lab.declaration().leaders().isEmpty();
+    boolean replicated = lab.kit().needsPeers() || electsLeader;
+    boolean hasOneRole = lab.declaration().servers().size() == 1;
+    return replicated && hasOneRole;
   }
 
   /** The test that runs the user's steps. */

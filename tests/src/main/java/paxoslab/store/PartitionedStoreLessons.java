@@ -27,6 +27,9 @@ import paxoslab.sim.Channel;
  * operation, and {@code await} waits for it. Appends add unique strings (<i>marks</i>). The
  * simulator checks linearizability, so the tests need no assertions on results. {@code added} runs
  * steps that replays of older traces skip.
+ *
+ * <p>{@code read(store, client, key)} completes a get, {@code readAtEach} does so at each listed
+ * server, and {@code mix} starts random operations.
  */
 class PartitionedStoreLessons {
   @Lesson(id = "N01")
@@ -161,6 +164,7 @@ class PartitionedStoreLessons {
       ClientGroup.read(store, 1, "k" + round);
       store.clearRules();
     }
+    // Each server must eventually forget the instances below 30.
     store.awaitMin(30);
   }
 
@@ -295,7 +299,7 @@ class PartitionedStoreLessons {
   /** A server begins an instance and can't finish it, so the others must. */
   private static void abandonAnInstance(Store store, int server) {
     store.channel(Channel.reliable());
-    store.rule(ClientGroup.reachesOnly(store, 0, server));
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 0, server));
     store.rule(MessageFilter.requests(AcceptArgs.class).lost());
     store.client(0).append("k", "(abandoned)");
     store.run(seconds(3));
@@ -332,6 +336,7 @@ class PartitionedStoreLessons {
       ClientGroup.read(store, client, "hole");
     }
     int hole = store.highestInstance() + 1;
+    // Drop the prepares of s0 for all instances up to the hole, but not for later ones.
     store.rule(MessageFilter.requests(PrepareArgs.class).from(0).below(hole + 1).lost());
     store.client(1).append("hole", "(stalled)");
     store.run(millis(20));

@@ -45,7 +45,7 @@ class StringTokensTest {
   /** Hosts peers in this JVM, and records what they receive. */
   private static final class Overheard implements HostFactory {
     private final HostFactory peers;
-    private final List<Stimulus> told = new ArrayList<>();
+    private final List<Stimulus> stimuli = new ArrayList<>();
 
     Overheard(Solution solution) {
       peers = new LocalHosts(solution);
@@ -65,7 +65,7 @@ class StringTokensTest {
               new Class<?>[] {Host.class},
               (proxy, method, arguments) -> {
                 if (method.getName().equals("begin")) {
-                  told.add((Stimulus) arguments[1]);
+                  stimuli.add((Stimulus) arguments[1]);
                 }
                 return method.invoke(host, arguments);
               });
@@ -87,7 +87,7 @@ class StringTokensTest {
     Solution good = GoodPeer.solution();
     Overheard peers = new Overheard(good);
     assertThat(play(good, peers, secret, "A01", seed).failure()).isEmpty();
-    return peers.told.stream()
+    return peers.stimuli.stream()
         .filter(Stimulus.Start.class::isInstance)
         .map(s -> ((Value.Text) ((Stimulus.Start) s).value()).text())
         .findFirst()
@@ -108,7 +108,7 @@ class StringTokensTest {
             .map(v -> ((Value.Text) v).text())
             .toList();
     assertThat(given).hasSizeGreaterThan(2);
-    String all = peers.told.toString();
+    String all = peers.stimuli.toString();
     assertThat(all).contains("AcceptArgs").containsPattern("\"~[a-z2-7]{16}\"");
     assertThat(given).noneMatch(text -> all.contains('"' + text + '"'));
   }
@@ -126,8 +126,8 @@ class StringTokensTest {
   @Test
   void peerThatProposesAGuessedValueIsCaught() {
     Solution guesses = GoodPeer.but("Object[] wish = {value};", "Object[] wish = {\"hello\"};");
-    SeedRun told = new LessonRunner(guesses, pool).run(lesson("A01"), 1);
-    assertThat(told.failure()).as("where values are told as they are").isEmpty();
+    SeedRun plainRun = new LessonRunner(guesses, pool).run(lesson("A01"), 1);
+    assertThat(plainRun.failure()).as("where values are told as they are").isEmpty();
 
     Finding failure = play(guesses, "A01").failure().orElseThrow();
     assertThat(failure.rule()).isEqualTo("value-proposed");
@@ -197,9 +197,9 @@ class StringTokensTest {
             List.of(
                 new Value.Scalar(1),
                 new Value.Struct("Op", List.of(new Value.Field("key", new Value.Text("k"))))));
-    Value told = nested.withTexts(tokens::tokenFor);
-    assertThat(told.toString()).matches("\\[1, Op\\[key=\"~[a-z2-7]{16}\"]]");
-    assertThat(told.withTexts(tokens::toParent)).isEqualTo(nested);
+    Value tokenized = nested.withTexts(tokens::tokenFor);
+    assertThat(tokenized.toString()).matches("\\[1, Op\\[key=\"~[a-z2-7]{16}\"]]");
+    assertThat(tokenized.withTexts(tokens::toParent)).isEqualTo(nested);
   }
 
   private static LessonMethod lesson(String id) {

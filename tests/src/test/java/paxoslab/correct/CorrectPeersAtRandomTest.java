@@ -31,7 +31,7 @@ import paxoslab.trace.Finding;
 class CorrectPeersAtRandomTest {
   private static final int RUNS = Integer.getInteger("lab.random.runs", 100);
   private static final Long ONLY = Long.getLong("lab.random.seed");
-  private static final int MOST_TOLD = 5;
+  private static final int MAX_REPORTED_ALARMS = 5;
   private static final int EXPLORED = TestLevel.NIGHTLY ? 200 : 25;
 
   private final CarrierPool pool = new CarrierPool();
@@ -52,7 +52,7 @@ class CorrectPeersAtRandomTest {
     List<String> alarms = new ArrayList<>();
     LongStream seeds = ONLY == null ? LongStream.rangeClosed(1, RUNS) : LongStream.of(ONLY);
     seeds
-        .takeWhile(seed -> alarms.size() < MOST_TOLD)
+        .takeWhile(seed -> alarms.size() < MAX_REPORTED_ALARMS)
         .forEach(
             seed ->
                 RandomRun.play(solution, pool, seed).stream()

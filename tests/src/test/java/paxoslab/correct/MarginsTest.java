@@ -64,7 +64,7 @@ class MarginsTest {
 
   private static LessonMethod test(String id) {
     return GradedSuite.lessons().stream()
-        .filter(one -> one.id().equals(id))
+        .filter(candidate -> candidate.id().equals(id))
         .findAny()
         .orElseThrow();
   }

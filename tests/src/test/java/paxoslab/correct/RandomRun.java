@@ -165,16 +165,16 @@ final class RandomRun implements AutoCloseable {
 
   private void parting() {
     for (int i = 1 + script.nextInt(3); i > 0; i--) {
-      int one = script.nextInt(peers);
-      int other = (one + 1 + script.nextInt(peers - 1)) % peers;
+      int target = script.nextInt(peers);
+      int other = (target + 1 + script.nextInt(peers - 1)) % peers;
       String groups = groups();
       boolean deaf = chance(0.5);
       world.at(
           someTime(),
           switch (script.nextInt(5)) {
-            case 0 -> () -> world.cut(one, other);
-            case 1 -> () -> world.clog(one, other);
-            case 2 -> () -> world.deaf(one, deaf);
+            case 0 -> () -> world.cut(target, other);
+            case 1 -> () -> world.clog(target, other);
+            case 2 -> () -> world.deaf(target, deaf);
             default -> () -> world.partition(groups);
           });
       if (chance(0.5)) {

@@ -263,9 +263,9 @@ class ReasonsTest {
     SeedRun failing = runner.run(lesson, RunOptions.defaults()).firstFailure().orElseThrow();
 
     Trace shortest = runner.shrink(lesson, failing).trace();
-    SeedRun again = new SeedRun(shortest, shortest.events().size(), 0);
+    SeedRun shortestRun = new SeedRun(shortest, shortest.events().size(), 0);
 
-    Finding found = runner.shrink(lesson, again).trace().failure().orElseThrow();
+    Finding found = runner.shrink(lesson, shortestRun).trace().failure().orElseThrow();
     assertThat(found.text()).containsOnlyOnce("It lost that");
     String event = found.text().replaceAll("(?s).*\\(event (\\d+)\\)\\.", "$1");
     assertThat(Explanation.of(found, shortest, new Heading("", "", "", 0)).where())

@@ -101,7 +101,8 @@ class StylesInLaterLabsTest {
 
   private static List<OverALimit> over(String base, String tests, String rule, String... services) {
     return Stream.of(tests.split(" "))
-        .flatMap(test -> Stream.of(services).map(one -> new OverALimit(one, base, test, rule)))
+        .flatMap(
+            test -> Stream.of(services).map(service -> new OverALimit(service, base, test, rule)))
         .toList();
   }
 
@@ -173,7 +174,8 @@ class StylesInLaterLabsTest {
   }
 
   private static List<String> stylesOf(String lab) {
-    Stream<String> others = LabStyles.names().stream().filter(one -> folder(one).equals(lab));
+    Stream<String> others =
+        LabStyles.names().stream().filter(styleName -> folder(styleName).equals(lab));
     return Stream.concat(Stream.of(lab + "/" + REFERENCE), others).toList();
   }
 
@@ -199,7 +201,7 @@ class StylesInLaterLabsTest {
   /** Those of the later labs take seconds each. */
   static Stream<OverALimit> exemptions() {
     return OVER_A_LIMIT.stream()
-        .filter(one -> TestLevel.NIGHTLY || folder(one.service).equals("B"));
+        .filter(candidate -> TestLevel.NIGHTLY || folder(candidate.service).equals("B"));
   }
 
   @Tag("nightly")
@@ -208,7 +210,10 @@ class StylesInLaterLabsTest {
   void exemptedCombinationStillFails(OverALimit known, @TempDir Path folder) throws IOException {
     Setup setup = setup(known.service, known.base, folder);
     LessonMethod test =
-        setup.tests.stream().filter(one -> one.id().equals(known.test)).findFirst().orElseThrow();
+        setup.tests.stream()
+            .filter(candidate -> candidate.id().equals(known.test))
+            .findFirst()
+            .orElseThrow();
 
     assertThat(new LessonRunner(setup.solution, pool).run(test, 1).failure())
         .map(Finding::rule)

@@ -84,7 +84,9 @@ class AimedCyclesTest {
     // The seed's choices don't depend on the run, so no run is needed to find one.
     long seed =
         LongStream.iterate(1, next -> next + 1)
-            .filter(one -> Choices.seeded(one).drawn("swarm/" + name, u -> u < 0.1 ? 1 : 0) != 0)
+            .filter(
+                candidate ->
+                    Choices.seeded(candidate).drawn("swarm/" + name, u -> u < 0.1 ? 1 : 0) != 0)
             .findFirst()
             .orElseThrow();
     Assignment partD = Assignment.of("D", ROOT);
@@ -94,12 +96,12 @@ class AimedCyclesTest {
     List<Choice> skipping = new ArrayList<>(run.choices());
     skipping.add(new Choice("skip/cycle/" + name, 1));
 
-    Trace again = runner.replay(test, run).trace();
+    Trace replayed = runner.replay(test, run).trace();
     Trace without =
         runner.replay(test, new Trace(run.header(), skipping, List.of(), List.of())).trace();
 
     assertThat(run.failure()).isEmpty();
-    assertThat(TraceHash.of(again)).isEqualTo(TraceHash.of(run));
+    assertThat(TraceHash.of(replayed)).isEqualTo(TraceHash.of(run));
     assertThat(without.failure()).isEmpty();
     assertThat(operations(without)).isLessThan(operations(run));
   }

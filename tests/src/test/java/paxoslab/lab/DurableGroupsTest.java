@@ -48,7 +48,10 @@ class DurableGroupsTest {
             correct.kit(),
             forgetful);
     LessonMethod crashes =
-        LessonMethod.of(lab).stream().filter(one -> one.id().equals("W18")).findFirst().get();
+        LessonMethod.of(lab).stream()
+            .filter(candidate -> candidate.id().equals("W18"))
+            .findFirst()
+            .get();
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(SolutionCompiler.compile(servers), pool);
       SeedRun run = runner.run(crashes, RunOptions.defaults()).firstFailure().orElseThrow();

@@ -90,7 +90,10 @@ class WrongConditionTest {
     Part part = Part.valueOf(wrong.part());
     FaultTrial trial = new FaultTrial(correct(part), part.lessons());
     LessonMethod lesson =
-        part.lessons().stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
+        part.lessons().stream()
+            .filter(candidate -> candidate.id().equals(id))
+            .findFirst()
+            .orElseThrow();
     try (CarrierPool pool = new CarrierPool()) {
       LessonResult result =
           new LessonRunner(trial.broken(wrong), pool).run(lesson, new RunOptions(1, null, false));

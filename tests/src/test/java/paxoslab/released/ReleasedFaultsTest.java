@@ -91,7 +91,7 @@ class ReleasedFaultsTest {
         }
       }
     }
-    changed.removeIf(one -> WITHOUT_TARGET.contains(one.toString()));
+    changed.removeIf(candidate -> WITHOUT_TARGET.contains(candidate.toString()));
     return changed;
   }
 

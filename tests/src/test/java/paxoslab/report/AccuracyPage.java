@@ -66,8 +66,9 @@ final class AccuracyPage {
     page.append("|---|---|---|---|---|---|\n");
     page.append(summary("a line", all.stream().filter(row -> !row.omission()).toList()));
     page.append(summary("a missing line", all.stream().filter(Row::omission).toList()));
-    long one = all.stream().filter(row -> row.mistakes() <= 1).count();
-    page.append("\nOf %d faults, %d are told as one mistake.\n".formatted(all.size(), one));
+    long reportedAsOneBug = all.stream().filter(row -> row.mistakes() <= 1).count();
+    page.append(
+        "\nOf %d faults, %d are told as one mistake.\n".formatted(all.size(), reportedAsOneBug));
     byPart.forEach((part, rows) -> page.append(table(part, rows)));
     return page.toString();
   }

@@ -121,14 +121,16 @@ final class ReportAccuracy {
     Finding advice = null;
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(broken, pool);
-      for (LessonMethod lesson : lessons.stream().filter(one -> one.id().equals(id)).toList()) {
+      for (LessonMethod lesson :
+          lessons.stream().filter(candidate -> candidate.id().equals(id)).toList()) {
         for (long seed = 1; seed <= lesson.seeds(); seed++) {
           LessonResult result = runner.run(lesson, new RunOptions(1, seed, false));
           if (!result.passed()) {
             // A short run breaks the same rule at the same line; a long one is searched less.
             boolean isLong = result.firstFailure().orElseThrow().events() > LONG;
-            LessonResult told = isLong ? new FailureShortener().shorten(runner, result) : result;
-            return told.told().flatMap(Trace::failure);
+            LessonResult reported =
+                isLong ? new FailureShortener().shorten(runner, result) : result;
+            return reported.told().flatMap(Trace::failure);
           }
           List<Finding> noticed = result.runs().get(0).advice();
           advice = advice == null && !noticed.isEmpty() ? noticed.get(0) : advice;
