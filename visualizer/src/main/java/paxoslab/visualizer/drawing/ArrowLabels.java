@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.api.ChooseArgs;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -35,6 +37,10 @@ import paxoslab.wire.Value;
  * duplicated or slow. A <i>proof</i> is the list of numbered events that demonstrate a violation.
  * In a <i>worded</i> proof, the violated invariant has supplied a caption for each of them, and
  * labels are reduced to the fields on which the violation depends.
+ *
+ * <p>An arrow's {@code start} and {@code end} are the indexes of the events at which its message is
+ * sent and arrives or is lost; {@code end} is -1 if the run ends first. {@link Phase#OTHER} marks a
+ * message that isn't Paxos's. A <i>lecture</i> is a run that is presented as slides with notes.
  */
 final class ArrowLabels extends DiagramPainter {
   private static final String YES = "yes";
@@ -64,17 +70,20 @@ final class ArrowLabels extends DiagramPainter {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     if (isNotableLoss(arrow)) {
       return lossText(arrow, label);
-    } else if (arrow.copy()) {
+    } else if (isNetworkDuplicate(arrow)) {
       return "duplicate of " + originalName(arrow, label);
-    } else if (!plan.number(arrow).isEmpty()) {
-      return plan.number(arrow); // The request's number, in a run about a repeated operation.
+    }
+    // Only a run about a repeated operation labels a client's request with its id, as in "opId 8".
+    String operationIdLabel = plan.number(arrow);
+    if (!operationIdLabel.isEmpty()) {
+      return operationIdLabel;
     }
     return (isSlow(arrow) ? "slow " : "")
         + (isBareAckInProof(arrow) ? YES : contentText(arrow, label));
   }
 
   private String lossText(Arrow arrow, MessageLabel label) {
-    if (!plan.isOfBar(arrow)) {
+    if (!belongsToOperationBar(arrow)) {
       return (isBareAckInProof(arrow) ? YES : plan.label(arrow)) + ", lost";
     }
     // The message belongs to a client's operation, whose bar already shows its content.
@@ -114,7 +123,7 @@ final class ArrowLabels extends DiagramPainter {
   private boolean isBareAckInProof(Arrow arrow) {
     return plan.isWordedProof()
         && ServerTable.of(timeline).isAck(arrow.start())
-        && Replies.isPlainYes(timeline.carries(arrow.start()));
+        && Replies.isPlainYes(messageSentAt(arrow.start()));
   }
 
   /** Describes a message's content, with only the details that are relevant to this diagram. */
@@ -126,23 +135,33 @@ final class ArrowLabels extends DiagramPainter {
           .collect(Collectors.joining("", label.name(), ""));
     } else if (label.kind() == MessageLabel.Kind.PROMISE && !label.value().isEmpty()) {
       // The request already shows the ballot, so only the reported value is new.
-      return plan.instance(arrow) + "reports " + label.ballot() + " " + label.value();
+      return instancePrefix(arrow) + "reports " + label.ballot() + " " + label.value();
     }
-    // In a proof, an unrelated field in brackets would be mistaken for the cause of the violation.
-    boolean hasIrrelevantRemark =
-        plan.isWordedProof()
-            && !label.remarkFields().isEmpty()
-            && label.remarkFields().stream().noneMatch(this::isViolationField);
+    return isRemarkIrrelevant(label) ? textWithoutRemark(arrow, label) : plan.label(arrow);
+  }
+
+  /**
+   * True if a label in a worded proof ends with fields in parentheses that have nothing to do with
+   * the violation. They would be mistaken for its cause.
+   */
+  private boolean isRemarkIrrelevant(MessageLabel label) {
+    return plan.isWordedProof()
+        && !label.remarkFields().isEmpty()
+        && label.remarkFields().stream().noneMatch(this::isViolationField);
+  }
+
+  /**
+   * The brief label. If the violation depends on terms, a heartbeat adds its own: "... of term 2".
+   */
+  private String textWithoutRemark(Arrow arrow, MessageLabel label) {
     String termField = Roles.of(timeline).epochName();
-    if (hasIrrelevantRemark
-        && label.kind() == MessageLabel.Kind.HEARTBEAT
-        && isViolationField(termField)) {
+    if (label.kind() == MessageLabel.Kind.HEARTBEAT && isViolationField(termField)) {
       return requestFields(arrow)
           .filter(field -> field.name().equals(termField))
           .map(field -> " of " + termField + " " + field.value())
           .collect(Collectors.joining("", label.brief(), ""));
     }
-    return hasIrrelevantRemark ? label.brief() : plan.label(arrow);
+    return label.brief();
   }
 
   /**
@@ -161,18 +180,17 @@ final class ArrowLabels extends DiagramPainter {
    */
   private List<Value.Field> provingFields(Arrow arrow) {
     boolean isInProof = plan.isWordedProof() || plan.proof().numbers().containsKey(arrow.end());
+    if (!isInProof) {
+      return List.of();
+    }
     String termField = Roles.of(timeline).epochName();
     return requestFields(arrow)
-        .filter(
-            field ->
-                isInProof
-                    && violationFields.contains(field.name())
-                    && !field.name().equals(termField))
+        .filter(field -> violationFields.contains(field.name()) && !field.name().equals(termField))
         .toList();
   }
 
   private Stream<Value.Field> requestFields(Arrow arrow) {
-    return timeline.carries(arrow.start()) instanceof LabRequest request
+    return messageSentAt(arrow.start()) instanceof LabRequest request
         ? request.body().fields().stream()
         : Stream.empty();
   }
@@ -186,13 +204,13 @@ final class ArrowLabels extends DiagramPainter {
     boolean isProposerRequest =
         arrow.kind() == Kind.REQUEST
             && (arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT);
-    return isProposerRequest && sketch.isDown() ? timeline.laneName(arrow.from()) + ": " : "";
+    return isProposerRequest && isVerticalDiagram() ? timeline.laneName(arrow.from()) + ": " : "";
   }
 
   /** Shorter labels for a message whose text has no room, the longest first. */
   List<String> shorterTexts(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
-    String brief = isBareAckInProof(arrow) ? YES : plan.instance(arrow) + label.brief();
+    String brief = isBareAckInProof(arrow) ? YES : instancePrefix(arrow) + label.brief();
     // A lab may declare a long label for a phase's request, but the first word names the phase.
     boolean startsWithPhase =
         label.kind() == MessageLabel.Kind.REQUEST && protocol.phase(arrow) != Phase.OTHER;
@@ -205,9 +223,9 @@ final class ArrowLabels extends DiagramPainter {
     long count =
         timeline.arrows().stream()
             .filter(arrow -> arrow.start() >= first.start() && arrow.from() == first.from())
-            .filter(arrow -> arrow.equals(first) || !arrow.copy())
+            .filter(arrow -> arrow.equals(first) || !isNetworkDuplicate(arrow))
             .filter(arrow -> Operations.of(timeline).at(arrow.start()).equals(operation))
-            .takeWhile(next -> next.equals(first) || (next.isLost() && !plan.isKept(next.start())))
+            .takeWhile(next -> next.equals(first) || (next.isLost() && !isInDiagram(next.start())))
             .count();
     return count > 1 ? count + " requests lost" : "to " + timeline.laneName(first.to()) + ", lost";
   }
@@ -220,8 +238,9 @@ final class ArrowLabels extends DiagramPainter {
    * True for a delivered Paxos message that took far longer than the median of the drawn messages.
    */
   private boolean isSlow(Arrow arrow) {
-    boolean late = arrow.isHeard() && flightMicros(arrow) >= Pause.MIN_MICROS;
-    if (!late || arrow.phase() == Phase.OTHER) {
+    boolean tookLong =
+        arrow.outcome() == Arrow.Outcome.DELIVERED && flightMicros(arrow) >= Pause.MIN_MICROS;
+    if (!tookLong || arrow.phase() == Phase.OTHER) {
       return false;
     }
     long[] times =
@@ -239,7 +258,9 @@ final class ArrowLabels extends DiagramPainter {
    * label.
    */
   boolean isDeliveredAtLectureStop(Arrow arrow) {
-    return arrow.isHeard() && !arrow.loopback() && plan.isStop(arrow.end());
+    return arrow.outcome() == Arrow.Outcome.DELIVERED
+        && !arrow.loopback()
+        && plan.isStop(arrow.end());
   }
 
   /** True if a label on this arrow would be unimportant, or would repeat the label of an event. */
@@ -247,16 +268,14 @@ final class ArrowLabels extends DiagramPainter {
     if (plan.isCited(arrow)) {
       return false; // A lecture's note points to this message.
     }
-    // An excerpt contains only relevant messages, even if their receivers don't react to them.
-    boolean isIgnoredReply =
-        arrow.end() >= 0
-            && timeline.isIdle(arrow.end())
-            && !(content instanceof Content.Excerpt)
-            && !arrow.rejected();
+    boolean receiverIgnoresReply = arrow.end() >= 0 && timeline.isIdle(arrow.end());
+    // An excerpt, which shows only the events behind a violation, has no unimportant messages.
+    boolean isUnimportantReply =
+        receiverIgnoresReply && !(content instanceof Content.Excerpt) && !arrow.rejected();
     boolean repeatsDecision = arrow.phase() == Phase.DECIDE && isDecisionLabelledAtSender(arrow);
     boolean isPlainAck =
         MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK && !isNotableLoss(arrow);
-    return isIgnoredReply || repeatsDecision || isPlainAck || isSendLabelEnough(arrow);
+    return isUnimportantReply || repeatsDecision || isPlainAck || isSendLabelEnough(arrow);
   }
 
   /**
@@ -264,9 +283,11 @@ final class ArrowLabels extends DiagramPainter {
    * one.
    */
   private boolean isSendLabelEnough(Arrow arrow) {
+    // In a worded proof, every message matters, except a lost one that belongs to no operation's
+    // bar.
     boolean important =
-        plan.isWordedProof() ? !arrow.isLost() || plan.isOfBar(arrow) : explainsRun(arrow);
-    return !important && provingFields(arrow).isEmpty() && !plan.inShort(arrow.start()).isEmpty();
+        plan.isWordedProof() ? !arrow.isLost() || belongsToOperationBar(arrow) : explainsRun(arrow);
+    return !important && provingFields(arrow).isEmpty() && hasEventLabel(arrow.start());
   }
 
   /**
@@ -274,12 +295,15 @@ final class ArrowLabels extends DiagramPainter {
    * labelled.
    */
   private boolean isDecisionLabelledAtSender(Arrow arrow) {
-    // In a store's run without a lecture, the symbols may have no room for labels.
-    boolean hasRoom = !protocol.relevance().isHidden(arrow) || plan.isSlide();
+    // A key-value store's diagram normally hides Paxos's messages, and may have no room to label
+    // its decisions, except on a slide.
+    boolean isNormallyHidden = protocol.relevance().isHidden(arrow);
+    boolean hasRoom = !isNormallyHidden || plan.isSlide();
     int start = arrow.start();
+    // A decision's symbol shows the value, unless another label takes its place.
     return hasRoom
         && IntStream.rangeClosed(timeline.firstOfStep(start), timeline.lastOfStep(start))
-            .filter(i -> plan.isKept(i) && plan.inShort(i).isEmpty())
+            .filter(i -> isInDiagram(i) && !hasEventLabel(i))
             .mapToObj(timeline::event)
             .anyMatch(
                 event ->
@@ -290,7 +314,7 @@ final class ArrowLabels extends DiagramPainter {
 
   /** True if a message announces the learned value. A buggy peer may announce a different one. */
   private boolean announces(int sent, TraceEvent.Result learned) {
-    return timeline.matter().requestMessage(sent) instanceof ChooseArgs choose
+    return eventMessages().requestMessage(sent) instanceof ChooseArgs choose
         && choose.seq() == learned.seq()
         && Objects.equals(choose.v(), learned.value());
   }
@@ -300,8 +324,8 @@ final class ArrowLabels extends DiagramPainter {
    * notable loss on a slide or in a run with clients.
    */
   boolean explainsRun(Arrow arrow) {
-    boolean missed = isNotableLoss(arrow) && (timeline.hasClients() || plan.isSlide());
-    return missed || timeline.bringsValue(arrow.start());
+    boolean isImportantLoss = isNotableLoss(arrow) && (timeline.hasClients() || plan.isSlide());
+    return isImportantLoss || isPromiseWithValue(arrow);
   }
 
   /**
@@ -309,5 +333,15 @@ final class ArrowLabels extends DiagramPainter {
    */
   private boolean isNotableLoss(Arrow arrow) {
     return arrow.isLost() && (arrow.kind() == Kind.REPLY || timeline.isClient(arrow.from()));
+  }
+
+  /** The request or reply that an event sends; null if it sends none. */
+  private @Nullable Record messageSentAt(int index) {
+    return timeline.carries(index);
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return timeline.matter();
   }
 }

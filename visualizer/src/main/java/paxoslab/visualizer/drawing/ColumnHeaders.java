@@ -21,7 +21,8 @@ import paxoslab.wire.Value;
 /**
  * Draws the header of the vertical diagram for phones, in which time runs down and each node's lane
  * is a column. The header has a table of the servers' state, and below it each lane's name and
- * status. Constants are in pixels at scale 1.
+ * status. In the code, a {@code column} is always one of that table. Constants are in pixels at
+ * scale 1.
  */
 final class ColumnHeaders extends DiagramPainter {
   /** The height of the lanes' names and statuses. */
@@ -53,7 +54,7 @@ final class ColumnHeaders extends DiagramPainter {
   /** The height of the table above the names, at scale 1; 0 if the run has none. */
   static double tableHeight(Timeline run) {
     boolean empty =
-        Protocol.of(run).stateTable(0, -1).headings().isEmpty()
+        Protocol.of(run).stateTable(/* instance= */ 0, /* index= */ -1).headings().isEmpty()
             && ServerTable.of(run).log().isEmpty();
     return empty ? 0 : ROW_HEIGHT * (Math.min(run.peerLanes().size(), MAX_ROWS) + 1) + 8;
   }
@@ -63,11 +64,12 @@ final class ColumnHeaders extends DiagramPainter {
     double tableHeight = page.px(tableHeight(timeline));
     page.box(
         new Box(0, 0, page.frame().width(), tableHeight + page.px(NAMES_HEIGHT - 4)),
-        0,
+        /* arc= */ 0,
         theme.ground());
     drawNames(tableHeight - page.px(8));
-    Font font = page.font(14, false);
-    for (int lane : view.rows() == null ? view.lanes() : List.<Integer>of()) {
+    Font font = plainFont(14);
+    boolean lanesAreReplicaGroups = view.rows() != null;
+    for (int lane : lanesAreReplicaGroups ? List.<Integer>of() : view.lanes()) {
       String status = status(lane);
       if (status != null) {
         Point centre = new Point(view.y(lane), tableHeight + page.px(31));
@@ -89,9 +91,10 @@ final class ColumnHeaders extends DiagramPainter {
       return "crashed";
     } else if (role.leads()) {
       String fullText = "leads " + role.epochName() + " " + role.epoch();
-      return page.width(fullText, page.font(14, false)) <= view.laneHeight() ? fullText : "leads";
+      return page.width(fullText, plainFont(14)) <= view.laneHeight() ? fullText : "leads";
     }
     for (Cut cut : Cut.after(plan.present(), timeline)) {
+      // These are the isolated nodes or, for a one-way cut, its sender and its receiver.
       List<Integer> affectedLanes = cut.named(timeline, any -> true);
       if (cut.isOneWay() && affectedLanes.get(0) == lane) {
         return "can't reach " + timeline.laneName(affectedLanes.get(1));
@@ -103,13 +106,14 @@ final class ColumnHeaders extends DiagramPainter {
   }
 
   private void drawNames(double top) {
-    Font font = page.font(view.laneHeight() < page.px(100) ? 16 : 20, true);
+    Font font = boldFont(view.laneHeight() < page.px(100) ? 16 : 20);
     for (int lane : view.lanes()) {
       Point head = new Point(view.y(lane), top + page.px(20));
       page.centred(head, view.name(lane), font, theme.text());
     }
   }
 
+  /** Draws a row for each server: its name, its cells, and then its log or its disk, if any. */
   private void drawTable() {
     StateTable table = plan.holdings();
     boolean showsLogs = !ServerTable.of(timeline).log().isEmpty();
@@ -140,10 +144,10 @@ final class ColumnHeaders extends DiagramPainter {
           baseline,
           room,
           table.headings().get(column),
-          page.font(14, false),
+          plainFont(14),
           theme.muted());
     }
-    Font small = page.font(14, false);
+    Font small = plainFont(14);
     if (table.hasBallots() && Acceptors.of(timeline).manyInstances()) {
       page.words(0, baseline, "#" + table.instance(), small, theme.second());
     }
@@ -159,7 +163,7 @@ final class ColumnHeaders extends DiagramPainter {
           baseline,
           page.px(NAME_WIDTH - 4),
           timeline.laneName(lane),
-          page.font(15, true),
+          boldFont(15),
           theme.text());
       for (int column = 0; column < columns; column++) {
         drawCell(
@@ -183,13 +187,13 @@ final class ColumnHeaders extends DiagramPainter {
     String saved =
         ReconstructedDisks.of(timeline).at(plan.present(), lane).stream()
             .filter(entry -> entry.durable() instanceof Value.Struct)
-            .flatMap(entry -> protocol.describeDurable(entry, true).stream())
+            .flatMap(entry -> protocol.describeDurable(entry, /* onOneLine= */ true).stream())
             .collect(Collectors.joining("; "));
     return saved.isEmpty() ? StateTable.NOTHING : saved;
   }
 
   /**
-   * The servers that get a row. If there are too many, those with a column in the diagram are
+   * The servers that get a row. If there are too many, those with a lane in the diagram are
    * preferred.
    */
   private List<Integer> tableLanes() {

@@ -1,19 +1,27 @@
 package paxoslab.visualizer.drawing;
 
+import java.util.Optional;
+import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Labels;
+import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Curtain;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
  * Base class of the painters that each draw one part of a space-time diagram. It gives them short
- * names for the most used members of the {@link Plan}.
+ * names for the most used members of the {@link Plan}. Events are given by their index in the
+ * timeline, and {@code plan.present()} is the current event.
  */
 abstract class DiagramPainter {
+  /** The dash length of a solid line. */
+  static final double SOLID = 0;
+
   final Plan plan;
 
   /** Collects the shapes. Its {@code px} method scales a length, and an "ink" is an ARGB colour. */
@@ -47,5 +55,64 @@ abstract class DiagramPainter {
     this.labels = plan.labels();
     this.protocol = Protocol.of(timeline);
     this.palette = new RunPalette(timeline, theme);
+  }
+
+  final Font plainFont(double size) {
+    return sketch.font(size, /* bold= */ false);
+  }
+
+  final Font boldFont(double size) {
+    return sketch.font(size, /* bold= */ true);
+  }
+
+  /** True in the diagram for phones, in which time runs down the page. */
+  final boolean isVerticalDiagram() {
+    return sketch.isDown();
+  }
+
+  /** True if an event was selected for this diagram. It may still be scrolled away or hidden. */
+  final boolean isInDiagram(int index) {
+    return plan.isKept(index);
+  }
+
+  /** True if an event's symbol has a label, such as "voted for s1". */
+  final boolean hasEventLabel(int index) {
+    return !plan.inShort(index).isEmpty();
+  }
+
+  /** True if two events belong to one node's reaction to one stimulus; false if the first is -1. */
+  final boolean areInSameStep(int index, int other) {
+    return plan.isWith(index, other);
+  }
+
+  /** True for a request or reply of a client's operation that is drawn as a bar. */
+  final boolean belongsToOperationBar(Arrow arrow) {
+    return plan.isOfBar(arrow);
+  }
+
+  /** True for a promise that reports an accepted value. */
+  final boolean isPromiseWithValue(Arrow arrow) {
+    return timeline.bringsValue(arrow.start());
+  }
+
+  /**
+   * A prefix such as "#2 " for a message's label; empty unless several Paxos instances are drawn.
+   */
+  final String instancePrefix(Arrow arrow) {
+    return plan.instance(arrow);
+  }
+
+  /** True for the extra copy of a message that the network has duplicated. */
+  static boolean isNetworkDuplicate(Arrow arrow) {
+    return arrow.copy();
+  }
+
+  /** The violation that the diagram explains, if any. */
+  final Optional<Finding> shownViolation() {
+    return plan.focus();
+  }
+
+  final void addToLegend(String note) {
+    plan.notes().add(note);
   }
 }

@@ -19,7 +19,9 @@ import paxoslab.visualizer.playback.state.ShardHistory.Move;
  * the box. The other shards are thin <i>strands</i> above. All boxes use this order, so shards that
  * move together don't cross.
  *
- * <p>Heights are given in units, which are stretched or shrunk to fit the available area.
+ * <p>A {@code lane} is a node's number, and a {@code group} is a position in the history's groups,
+ * or -1 for a client. Heights are given in units, which are stretched or shrunk to fit the
+ * available area.
  */
 final class GroupRows {
   private static final double CLIENT_HEIGHT = 54;
@@ -108,10 +110,11 @@ final class GroupRows {
   }
 
   private double heightInUnits(int group) {
-    int rows = Math.max(objects.get(group).size(), history.rejects(group) ? 1 : 0);
+    // A group whose rejection is drawn gets the height of one band, even if it has no object.
+    int bands = Math.max(objects.get(group).size(), history.rejects(group) ? 1 : 0);
     return 2 * BOX_PADDING
         + thinShards.get(group).size() * THIN_STRAND_SPACING
-        + rows * (BAND_HEIGHT + CAPTION_HEIGHT);
+        + bands * (BAND_HEIGHT + CAPTION_HEIGHT);
   }
 
   /** The bounds of a group's box. */

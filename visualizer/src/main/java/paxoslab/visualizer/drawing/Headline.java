@@ -16,8 +16,10 @@ import paxoslab.visualizer.playback.narration.Slide;
 
 /**
  * Draws the header of a full diagram: the run's title, and a sentence on the violation or else the
- * current event. Below it is a box for each proof step, or for each answer to a question. Constants
- * are in pixels at scale 1.
+ * current event. Below it is a box for each proof step (a numbered event that demonstrates the
+ * violation), or for each answer to a question. While a violation is revealed step by step, the
+ * curtain hides later events, and no number is red until it is open. Constants are in pixels at
+ * scale 1.
  */
 final class Headline extends DiagramPainter {
   private static final double TITLE_BASELINE = 30;
@@ -71,7 +73,7 @@ final class Headline extends DiagramPainter {
             sketch,
             curtain.isOpen()
                 ? slide.boxes()
-                : ProofPoint.listFor(plan.focus().orElseThrow(), timeline));
+                : ProofPoint.listFor(shownViolation().orElseThrow(), timeline));
     for (int i = 0; i < slide.boxes().size(); i++) {
       drawBox(slide, i, bounds.get(i));
     }
@@ -88,20 +90,22 @@ final class Headline extends DiagramPainter {
       remarks.add(describeCurrentEvent());
     }
     String status = String.join(" · ", remarks);
-    Font font = sketch.font(14, false);
+    Font font = plainFont(14);
     double margin = sketch.px(DiagramSizes.LEFT_MARGIN);
     double baseline = sketch.px(TITLE_BASELINE);
     double statusLeft = sketch.frame().width() - margin - sketch.width(status, font);
     sketch.words(statusLeft, baseline, status, font, theme.muted());
 
     Header header = timeline.trace().header();
-    String ranWith = timeline.trace().played().map(" · "::concat).orElse("");
-    String title = (header.scenario() + "  " + header.title()).strip() + ranWith;
+    // For example, " · The test acts as s1, s2".
+    String scriptedServers = timeline.trace().played().map(" · "::concat).orElse("");
+    String title = (header.scenario() + "  " + header.title()).strip() + scriptedServers;
     sketch.fitted(margin, baseline, statusLeft - margin - font.size(), title, font, theme.second());
   }
 
   private boolean omitsMessagesOrTimers() {
-    return plan.routes().size() < timeline.arrows().size()
+    int drawnMessageCount = plan.routes().size();
+    return drawnMessageCount < timeline.arrows().size()
         || IntStream.range(0, timeline.size())
             .filter(i -> timeline.event(i) instanceof TraceEvent.Timer)
             .anyMatch(i -> !plan.isInKeptStep(i) || !view.shows(i));
@@ -115,10 +119,10 @@ final class Headline extends DiagramPainter {
 
   /** Writes the sentence on one line, shrinking the font as needed, or else on two. */
   private void drawSentence(String text, double left, double room, int ink) {
-    Font font = sketch.font(MAX_FONT_SIZE, true);
+    Font font = boldFont(MAX_FONT_SIZE);
     List<String> lines = sketch.lines(text, font, room);
     for (double size = MAX_FONT_SIZE - 2; lines.size() > 1 && size >= MIN_FONT_SIZE; size -= 2) {
-      font = sketch.font(size, true);
+      font = boldFont(size);
       lines = sketch.lines(text, font, room);
     }
     // Two lines of the smallest letters just fit between the title and the boxes.
@@ -134,12 +138,12 @@ final class Headline extends DiagramPainter {
   private static List<String> wrapCaption(Sketch sketch, String text, double boxWidth) {
     return sketch.lines(
         text,
-        sketch.font(BOX_FONT_SIZE, false),
+        sketch.font(BOX_FONT_SIZE, /* bold= */ false),
         boxWidth - sketch.px(3 * PADDING + 2 * DISC_RADIUS));
   }
 
   /**
-   * Distributes the numbered boxes evenly over rows. An unnumbered box holds a long explanation,
+   * Distributes the numbered boxes evenly over rows. A box with number 0 holds a long explanation,
    * and gets its own row.
    */
   private static List<List<ProofPoint>> rows(List<ProofPoint> boxes) {
@@ -187,16 +191,16 @@ final class Headline extends DiagramPainter {
     double middle = box.y() + box.height() / 2;
     boolean isCorrectAnswer = slide.correctChoice() == position + 1;
     sketch.frame(
-        box, isCorrectAnswer ? 3 : 1.5, 0, isCorrectAnswer ? theme.text() : theme.border());
+        box, isCorrectAnswer ? 3 : 1.5, SOLID, isCorrectAnswer ? theme.text() : theme.border());
 
-    Font font = sketch.font(BOX_FONT_SIZE, false);
+    Font font = plainFont(BOX_FONT_SIZE);
     Point numberCentre = new Point(box.x() + sketch.px(PADDING + DISC_RADIUS), middle);
     if (slide.kind() != Slide.Kind.STATEMENT) {
       sketch.centred(numberCentre, point.number() + ".", font, theme.second());
     } else if (point.number() > 0) {
       boolean isPartOfBug =
           curtain.isOpen()
-              && plan.focus()
+              && shownViolation()
                   .filter(
                       violation ->
                           ProofPoint.wrongStepFilter(violation, timeline).test(point.index()))

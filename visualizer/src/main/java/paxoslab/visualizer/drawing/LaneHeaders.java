@@ -84,7 +84,12 @@ final class LaneHeaders extends DiagramPainter {
   private final int instance;
 
   private final StateTable table;
+
+  /**
+   * The event whose state the table shows. At a violation, it may differ from the current event.
+   */
   private final TableMoment moment;
+
   private final int columnCount;
   final LogBoxes logBoxes;
 
@@ -97,17 +102,23 @@ final class LaneHeaders extends DiagramPainter {
     this.width = width;
     this.table = plan.holdings();
     this.instance = table.instance();
-    Finding violation = plan.hidesFuture() ? null : plan.focus().orElse(null);
+    // The curtain is closed while a violation is revealed step by step. A what-if is a run in which
+    // the user chooses what happens to a message.
+    boolean mustShowCurrentEvent = !curtain.isOpen() || plan.isWhatIf();
+    Finding violation = plan.hidesFuture() ? null : shownViolation().orElse(null);
     this.moment =
-        curtain.isOpen() && !plan.isWhatIf()
-            ? TableMoment.choose(timeline, plan.present(), content, table, violation)
-            : TableMoment.current(plan.present());
+        mustShowCurrentEvent
+            ? TableMoment.current(plan.present())
+            : TableMoment.choose(timeline, plan.present(), content, table, violation);
 
-    // If votes are irrelevant to the violation, the logs replace all columns but the first.
-    double logWidth = width > sketch.px(GROUP_NAME_WIDTH) ? logColumnWidth(sketch, timeline) : 0;
+    double logWidth = hasRoomForTable() ? logColumnWidth(sketch, timeline) : 0;
+    // If a violation's captioned proof doesn't depend on votes, the logs replace all columns but
+    // the first.
     boolean needsVotes =
         !plan.isWordedProof()
-            || plan.focus().filter(found -> found.facts().fields().contains("vote")).isPresent();
+            || shownViolation()
+                .filter(found -> found.facts().fields().contains("vote"))
+                .isPresent();
     int allColumns = table.headings().size();
     this.columnCount = logWidth > 0 && !needsVotes ? Math.min(1, allColumns) : allColumns;
     this.logsLeft = width - logWidth - sketch.px(COLUMN_WIDTH * (allColumns - columnCount));
@@ -116,7 +127,7 @@ final class LaneHeaders extends DiagramPainter {
 
   /** Returns the width of the headers, which is the same at every event of a run. */
   static double width(Sketch sketch, Timeline timeline) {
-    StateTable table = Protocol.of(timeline).stateTable(0, -1);
+    StateTable table = Protocol.of(timeline).stateTable(/* instance= */ 0, /* index= */ -1);
     int columns = table.headings().size();
     if (isNarrow(sketch) || columns == 0) {
       return namesOnlyWidth(sketch, timeline);
@@ -143,7 +154,7 @@ final class LaneHeaders extends DiagramPainter {
                         + " at "
                         + Math.max(10, accept.n()))
             .distinct()
-            .mapToDouble(text -> sketch.width(text, sketch.font(16, true)))
+            .mapToDouble(text -> sketch.width(text, sketch.font(16, /* bold= */ true)))
             .reduce(sketch.px(COLUMN_WIDTH + LANE_OVERLAP), Math::max);
     double width =
         sketch.px(DiagramSizes.LEFT_MARGIN + NAME_WIDTH + COLUMN_WIDTH + LANE_OVERLAP) + widestVote;
@@ -184,9 +195,10 @@ final class LaneHeaders extends DiagramPainter {
     double top = view.area().y() - sketch.px(DiagramSizes.TOP_MARGIN);
     double height = view.area().bottom() + sketch.px(DiagramSizes.RULER_HEIGHT) - top;
     double left = view.area().x() - sketch.px(10);
-    sketch.box(new Box(0, top, left, height), 0, theme.ground());
+    sketch.box(new Box(0, top, left, height), /* arc= */ 0, theme.ground());
     double right = view.area().right() + sketch.px(10);
-    sketch.box(new Box(right, top, sketch.frame().width() - right, height), 0, theme.ground());
+    sketch.box(
+        new Box(right, top, sketch.frame().width() - right, height), /* arc= */ 0, theme.ground());
 
     // A replay's caption may mention any node, so small names are better than missing ones.
     double minFontSize = plan.isReplay() ? 8 : sketch.px(14);
@@ -202,7 +214,7 @@ final class LaneHeaders extends DiagramPainter {
       if (needsHeadings && showsState(lane)) {
         drawHeadings(baseline - Math.max(sketch.px(34), fontSize * 1.7));
         if (moment.legendNote() != null) {
-          plan.notes().add(moment.legendNote());
+          addToLegend(moment.legendNote());
         }
         needsHeadings = false;
       }
@@ -210,8 +222,13 @@ final class LaneHeaders extends DiagramPainter {
     }
   }
 
+  /** False if the headers are only wide enough for names. */
+  private boolean hasRoomForTable() {
+    return width > sketch.px(GROUP_NAME_WIDTH);
+  }
+
   private boolean showsState(int lane) {
-    return width > sketch.px(GROUP_NAME_WIDTH) && !timeline.isClient(lane);
+    return hasRoomForTable() && !timeline.isClient(lane);
   }
 
   private boolean hasRoomForDetails() {
@@ -226,7 +243,7 @@ final class LaneHeaders extends DiagramPainter {
   }
 
   private void drawHeadings(double preferredBaseline) {
-    Font font = sketch.font(14, false);
+    Font font = plainFont(14);
     // Near the top edge, the headings move closer to their columns.
     double baseline = Math.max(font.size(), preferredBaseline);
     if (baseline > preferredBaseline + font.size() || hasOnlyStatuses()) {
@@ -270,7 +287,8 @@ final class LaneHeaders extends DiagramPainter {
   private void drawCells(int lane, double baseline) {
     // A new term appears as soon as its message arrives, but the vote only once it is written.
     // At a violation, include the writes that follow, so that the two cells agree.
-    boolean includesWrites = plan.focus().isPresent() && view.ribbon() > 0;
+    boolean hasTerms = view.ribbon() > 0;
+    boolean includesWrites = shownViolation().isPresent() && hasTerms;
     int index =
         includesWrites
             ? ReconstructedDisks.of(timeline).afterWrites(plan.present())
@@ -278,7 +296,7 @@ final class LaneHeaders extends DiagramPainter {
     for (int i = 0; i < columnCount; i++) {
       String cell = table.at(index, lane, i);
       if (cell.equals(StateTable.UNKNOWN)) {
-        plan.notes().add(StateTable.UNKNOWN + ": unknown");
+        addToLegend(StateTable.UNKNOWN + ": unknown");
       }
       boolean changed =
           table.changes(plan.present(), lane, i) && cell.equals(table.at(plan.present(), lane, i));
@@ -309,7 +327,8 @@ final class LaneHeaders extends DiagramPainter {
   private void drawRow(int lane, double baseline, double fontSize) {
     double left = sketch.px(DiagramSizes.LEFT_MARGIN);
     double room = (showsState(lane) ? cellsLeft : width) - left - sketch.px(4);
-    sketch.fitted(left, baseline, room, view.name(lane), new Font(fontSize, true), theme.text());
+    sketch.fitted(
+        left, baseline, room, view.name(lane), new Font(fontSize, /* bold= */ true), theme.text());
 
     double subtitleBaseline = baseline + sketch.px(plan.isSlide() ? 20 : 22);
     nextBaseline = subtitleBaseline;
@@ -326,21 +345,22 @@ final class LaneHeaders extends DiagramPainter {
       drawInstanceOutcome(lane, status, subtitleBaseline);
       drawDetail(
           ForgettingTracker.of(timeline).describeStatus(latestIndex(), lane),
-          sketch.font(14, false),
+          plainFont(14),
           theme.text());
     }
     if (logsLeft < width) {
       logBoxes.draw(lane, baseline);
     }
-    if (hasRoomForDetails() && plan.present() >= protocol.listsDiskFrom(lane, plan::isKept)) {
+    if (hasRoomForDetails() && plan.present() >= protocol.listsDiskFrom(lane, this::isInDiagram)) {
       if (needsCrashedSubtitle && nextBaseline == subtitleBaseline) {
         nextBaseline += sketch.px(LINE_HEIGHT); // The tag "disk" would overwrite the subtitle.
       }
       drawStorage(lane);
     } else if (hasRoomForDetails() && !isDown(lane) && plan.isDiagnosis()) {
+      // The reader may be looking for a bug, so show the writes that no message has revealed yet.
       String writesSinceLastSend =
           ReconstructedDisks.of(timeline).describeUnsentChanges(moment.index(), lane);
-      drawTaggedDetail("wrote", writesSinceLastSend, sketch.font(14, false), theme.text());
+      drawTaggedDetail("wrote", writesSinceLastSend, plainFont(14), theme.text());
     }
   }
 
@@ -356,6 +376,9 @@ final class LaneHeaders extends DiagramPainter {
         && (plan.isReplay() ? protocol.isDown(index, lane) : timeline.killedAt(lane) <= index);
   }
 
+  /**
+   * Where a lane's room for detail lines ends. The last lane must stay clear of what is below it.
+   */
   private double bottomOfRow(int lane) {
     double bottom = view.y(lane) + view.laneHeight() / 2 + sketch.px(MAX_OVERHANG);
     double lastLaneOverhang = MAX_OVERHANG;
@@ -368,11 +391,12 @@ final class LaneHeaders extends DiagramPainter {
   /** Writes "crashed", "client" or the size of a replica group directly below the name. */
   private void drawSubtitle(int lane, boolean crashed) {
     double left = sketch.px(DiagramSizes.LEFT_MARGIN);
-    Font font = sketch.font(14, false);
-    Group group = view.rows() == null ? null : timeline.group(lane).orElse(null);
+    Font font = plainFont(14);
+    boolean lanesAreReplicaGroups = view.rows() != null;
+    Group group = lanesAreReplicaGroups ? timeline.group(lane).orElse(null) : null;
     // A subtitle must not touch the heading of the row of values below the lanes.
-    boolean crowded =
-        plan.hasObject() && view.laneHeight() < sketch.px(MIN_LANE_HEIGHT_ABOVE_VALUE_ROW);
+    boolean hasValueRow = plan.hasObject();
+    boolean crowded = hasValueRow && view.laneHeight() < sketch.px(MIN_LANE_HEIGHT_ABOVE_VALUE_ROW);
     if (group != null) {
       String servers = group.nodes().size() + " servers";
       sketch.fitted(left, nextBaseline, width - left, servers, font, theme.second());
@@ -385,10 +409,11 @@ final class LaneHeaders extends DiagramPainter {
     if (status == null) {
       drawCells(lane, baseline);
     } else if (table instanceof StateTable.DoneAndMin && hasRoomForDetails()) {
+      // These cells show done() and min(), which a status of a single instance doesn't replace.
       drawCells(lane, baseline);
-      drawDetail(status.text(), sketch.font(14, true), status.ink());
+      drawDetail(status.text(), boldFont(14), status.ink());
     } else {
-      Font font = sketch.font(15, true);
+      Font font = boldFont(15);
       sketch.fitted(cellsLeft, baseline, width - cellsLeft, status.text(), font, status.ink());
     }
   }
@@ -399,11 +424,12 @@ final class LaneHeaders extends DiagramPainter {
    */
   private void drawInstanceOutcome(int lane, @Nullable RowStatus status, double subtitleBaseline) {
     AcceptorState state = Acceptors.of(timeline).at(latestIndex(), instance, lane);
-    boolean hasOutcome =
+    boolean isLearnedOrForgotten =
         state.chosen() != null || (state.fate() == Fate.FORGOTTEN && status == null);
-    boolean spansInstances =
+    boolean tableSpansInstances =
         table instanceof StateTable.DoneAndMin && Acceptors.of(timeline).manyInstances();
-    if (!hasOutcome || spansInstances || !hasRoomForDetails() || plan.isOutcome()) {
+    boolean comparesRuns = plan.isOutcome();
+    if (!isLearnedOrForgotten || tableSpansInstances || !hasRoomForDetails() || comparesRuns) {
       return;
     }
     String text =
@@ -418,8 +444,7 @@ final class LaneHeaders extends DiagramPainter {
         isDown(lane) && nextBaseline == subtitleBaseline
             ? cellsLeft
             : sketch.px(DiagramSizes.LEFT_MARGIN);
-    sketch.fitted(
-        x, nextBaseline, width - x, text, sketch.font(14, true), plan.chosenInk(instance));
+    sketch.fitted(x, nextBaseline, width - x, text, boldFont(14), plan.chosenInk(instance));
     nextBaseline += sketch.px(LINE_HEIGHT);
   }
 
@@ -430,8 +455,8 @@ final class LaneHeaders extends DiagramPainter {
   /** Lists the contents of a peer's store and disk, as far as there is room. */
   private void drawStorage(int lane) {
     int maxLines = (int) Math.ceil((baselineLimit - nextBaseline) / sketch.px(LINE_HEIGHT));
-    boolean wide = logsLeft < width;
-    List<StorageLine> lines = StorageLine.forPeer(plan, table, moment.index(), lane, wide);
+    boolean hasLogColumn = logsLeft < width;
+    List<StorageLine> lines = StorageLine.forPeer(plan, table, moment.index(), lane, hasLogColumn);
     for (StorageLine line : StorageLine.truncate(lines, maxLines)) {
       int ink = line.muted() ? theme.muted() : theme.text();
       drawTaggedDetail(line.tag(), line.text(), sketch.font(14, line.bold()), ink);

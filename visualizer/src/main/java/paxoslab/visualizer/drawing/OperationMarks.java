@@ -74,7 +74,7 @@ final class OperationMarks extends DiagramPainter {
   /** Draws a line from an operation that was executed more than once to each execution. */
   private void drawRepeatedExecutions(ClientOperation operation) {
     for (int index : ServerStores.of(timeline).repeatedDecisions(operation)) {
-      if (!plan.isHidden(index) && plan.isKept(index) && view.shows(index)) {
+      if (!plan.isHidden(index) && isInDiagram(index) && view.shows(index)) {
         Point execution = view.at(index, timeline.lane(index));
         Box box = bounds(operation);
         Point bar =
@@ -98,8 +98,9 @@ final class OperationMarks extends DiagramPainter {
   }
 
   private boolean isInView(ClientOperation operation) {
+    boolean clientHasLane = !view.isFolded(operation.client());
     return !plan.isHidden(operation.call())
-        && !view.isFolded(operation.client())
+        && clientHasLane
         && view.shows(operation.call(), endIndex(operation));
   }
 
@@ -109,11 +110,11 @@ final class OperationMarks extends DiagramPainter {
       return false;
     }
     // Without its bar, a client would seem idle at an event of its operation.
-    boolean open = operation.call() < plan.present() && !isCompleted(operation);
-    return (plan.isReplay() && open)
-        || plan.isKept(operation.call())
+    boolean isInProgress = operation.call() < plan.present() && !isCompleted(operation);
+    return (plan.isReplay() && isInProgress)
+        || isInDiagram(operation.call())
         || IntStream.rangeClosed(operation.call(), endIndex(operation))
-            .anyMatch(i -> plan.isKept(i) && timeline.lane(i) == operation.client());
+            .anyMatch(i -> isInDiagram(i) && timeline.lane(i) == operation.client());
   }
 
   private boolean isCompleted(ClientOperation operation) {
@@ -188,7 +189,7 @@ final class OperationMarks extends DiagramPainter {
             || plan.hasDisc(operation.call())
             || (hasDiscAtResult && isImmediate(operation));
 
-    Font font = sketch.font(15, false);
+    Font font = plainFont(15);
     String label = operation.text(MAX_VALUE_CHARS);
     double textLeft =
         bounds.x() + sketch.px(PADDING + (hasDiscAtCall ? DiagramSizes.DISC_RADIUS : 0));
@@ -217,12 +218,12 @@ final class OperationMarks extends DiagramPainter {
 
   private void drawOutline(Box box, ClientOperation operation) {
     boolean completed = showsResult(operation);
-    double dash = completed ? 0 : 4;
+    double dash = completed ? SOLID : 4;
     if (isWrong(operation) && curtain.isOpen()) {
-      sketch.box(box, 4, theme.ground());
+      sketch.box(box, /* arc= */ 4, theme.ground());
       sketch.frame(box, 3, dash, theme.violation());
     } else {
-      sketch.box(box, 4, theme.now());
+      sketch.box(box, /* arc= */ 4, theme.now());
       sketch.frame(box, 1, dash, completed ? theme.lane() : theme.muted());
     }
   }
@@ -234,7 +235,7 @@ final class OperationMarks extends DiagramPainter {
   private void drawTexts(
       ClientOperation operation, String label, Font font, double left, double right) {
     boolean completed = isCompleted(operation);
-    Font bold = sketch.font(15, true);
+    Font bold = boldFont(15);
     String status;
     double statusRight;
     if (completed) {
@@ -300,7 +301,7 @@ final class OperationMarks extends DiagramPainter {
     String result = ObjectHistory.resultText(timeline, operation);
     String text = operation.text(MAX_VALUE_CHARS) + (result.equals(NO_RESULT) ? "" : result);
     double margins = 4 * PADDING + 2 * DiagramSizes.DISC_RADIUS;
-    double textWidth = measure.width(text, new Font(15 * scale, true));
+    double textWidth = measure.width(text, new Font(15 * scale, /* bold= */ true));
     return Math.min(MAX_LABEL_WIDTH * scale, textWidth) + margins * scale;
   }
 

@@ -37,6 +37,9 @@ import paxoslab.visualizer.playback.state.WrongValue;
 final class ShardMarks extends DiagramPainter {
   private static final int SEGMENTS_PER_BEND = 24;
 
+  /** The priority of the label of a move that involves no object, when labels compete for room. */
+  private static final double MINOR_MOVE_RANK = 10;
+
   private final ShardHistory shards;
   private final GroupRows rows;
   private final ShardStrands strands;
@@ -61,7 +64,7 @@ final class ShardMarks extends DiagramPainter {
   void drawGroups() {
     for (int group = 0; group < shards.groups().size(); group++) {
       if (rows.isShown(group)) {
-        sketch.frame(rows.box(group), 1, 0, theme.border());
+        sketch.frame(rows.box(group), /* width= */ 1, SOLID, theme.border());
       }
     }
     for (int shard = 0; shard < shards.declaration().count(); shard++) {
@@ -99,9 +102,9 @@ final class ShardMarks extends DiagramPainter {
   private void drawThinStrand(int shard) {
     int ink = theme.faint(theme.muted(), 0.3);
     for (List<Point> line : centreLines(shard, group -> rows.y(shard, group))) {
-      sketch.add(new Mark.Path(line, rows.strandWidth(), 0, ink));
+      sketch.add(new Mark.Path(line, rows.strandWidth(), SOLID, ink));
       // Labels avoid the strand, except in the vertical diagram, which has no other room for them.
-      if (!sketch.isDown()) {
+      if (!isVerticalDiagram()) {
         labels.line(line);
       }
     }
@@ -156,8 +159,8 @@ final class ShardMarks extends DiagramPainter {
     Collections.reverse(outline);
     outline.addAll(0, top);
     sketch.add(new Mark.Area(outline, theme.now()));
-    sketch.add(new Mark.Path(top, sketch.px(1.5), 0, theme.muted()));
-    sketch.add(new Mark.Path(bottom, sketch.px(1.5), 0, theme.muted()));
+    sketch.add(new Mark.Path(top, sketch.px(1.5), SOLID, theme.muted()));
+    sketch.add(new Mark.Path(bottom, sketch.px(1.5), SOLID, theme.muted()));
     labels.line(middle);
   }
 
@@ -174,8 +177,8 @@ final class ShardMarks extends DiagramPainter {
       }
       if (period.wrong() && curtain.isOpen()) {
         Box box = new Box(period.left(), y - half, width, 2 * half);
-        sketch.box(box, 0, theme.faint(theme.violation(), 0.25));
-        sketch.frame(box, 3, 0, theme.violation());
+        sketch.box(box, /* arc= */ 0, theme.faint(theme.violation(), 0.25));
+        sketch.frame(box, /* width= */ 3, SOLID, theme.violation());
       } else if (curtain.reveals(period.from())) {
         sketch.line(
             new Point(period.left(), y - half),
@@ -221,13 +224,13 @@ final class ShardMarks extends DiagramPainter {
   }
 
   private void drawValueLabel(String object, ValuePeriod period, List<ValuePeriod> periods) {
-    Font font = sketch.font(18, true);
+    Font font = boldFont(18);
     BandLabel label = chooseLabel(object, period, periods, font);
     double y = rows.y(object, period.group());
     int normalInk = period.value().isEmpty() ? theme.second() : theme.text();
     boolean isRed = period.wrong() && curtain.isOpen();
     int ink = fadeIfFuture(period.from(), isRed ? theme.words(theme.violation()) : normalInk);
-    if (sketch.isDown()) {
+    if (isVerticalDiagram()) {
       writeAcrossBand(label, period, y, ink);
     } else {
       writeAlongBand(label, period, y, font, ink);
@@ -235,7 +238,7 @@ final class ShardMarks extends DiagramPainter {
   }
 
   private void writeAcrossBand(BandLabel label, ValuePeriod period, double y, int ink) {
-    Font font = sketch.font(14, true);
+    Font font = boldFont(14);
     if (period.width() >= font.size()) {
       Point centre =
           new Point(
@@ -282,6 +285,7 @@ final class ShardMarks extends DiagramPainter {
    */
   private boolean isReported(String object, ValuePeriod period) {
     int until = plan.isHidden(period.until()) ? plan.present() + 1 : period.until();
+    // The events at which a group rejects a stalled client are part of a violation's evidence.
     boolean rejected =
         plan.findings().stream()
             .flatMapToInt(shards::rejections)
@@ -348,7 +352,7 @@ final class ShardMarks extends DiagramPainter {
 
   /** Writes a label such as "shard 8" below an object's band, where it begins or arrives. */
   private void labelShardNumber(String object) {
-    Font font = sketch.font(14, false);
+    Font font = plainFont(14);
     String text = shards.declaration().word() + " " + shards.shardOf(object);
     double right = sketch.px(10) + sketch.width(text, font) / 2;
     double down = rows.bandHeight() / 2 + Math.min(font.size() * 0.8, rows.captionHeight() / 2);
@@ -357,7 +361,7 @@ final class ShardMarks extends DiagramPainter {
     for (Bend bend : strands.bends(shards.shardOf(object))) {
       places.add(new Point(bend.right() + right, rows.y(object, bend.move().to()) + down));
     }
-    labels.near(places, text, font, theme.second(), 0);
+    labels.near(places, text, font, theme.second(), /* rank= */ 0);
   }
 
   private void labelMove(Move move) {
@@ -384,7 +388,8 @@ final class ShardMarks extends DiagramPainter {
   }
 
   /**
-   * Labels a move with the operations that it loses, or else with its sender, shards and receiver.
+   * Labels a move with the executed operations that it fails to report to the receiver, or else
+   * with its sender, shards and receiver.
    */
   private void labelBend(Move move, Font font) {
     Optional<String> loss = describeLostOperations(move);
@@ -392,7 +397,7 @@ final class ShardMarks extends DiagramPainter {
     int ink = fadeIfFuture(move.leaves(), loss.isPresent() ? theme.text() : theme.second());
     double left = view.clamp(view.x(move.leaves()));
     double senderY = rows.box(move.from()).bottom() - font.size();
-    if (sketch.isDown()) {
+    if (isVerticalDiagram()) {
       ShardProofMarks.labelBelow(plan, new Point(left, senderY), text, font, ink);
       return;
     }
@@ -407,7 +412,7 @@ final class ShardMarks extends DiagramPainter {
     boolean lectureCitesArrival = loss.isEmpty() && plan.cited().contains(move.arrives());
     List<Point> candidates =
         lectureCitesArrival ? List.of(after, before) : List.of(before, after, inside);
-    labels.over(candidates, text, font, ink, movesObject(move) ? Labels.PROOF : 10);
+    labels.over(candidates, text, font, ink, movesObject(move) ? Labels.PROOF : MINOR_MOVE_RANK);
   }
 
   private boolean movesObject(Move move) {
@@ -421,7 +426,7 @@ final class ShardMarks extends DiagramPainter {
   private Optional<String> describeLostOperations(Move move) {
     boolean isAlreadyExplained =
         wrongValue.filter(wrong -> wrong.index() == move.leaves()).isPresent()
-            || !plan.inShort(move.leaves()).isEmpty();
+            || hasEventLabel(move.leaves());
     if (!movesObject(move) || isAlreadyExplained) {
       return Optional.empty();
     }

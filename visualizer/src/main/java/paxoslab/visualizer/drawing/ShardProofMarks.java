@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Reply;
@@ -22,8 +23,11 @@ import paxoslab.visualizer.playback.state.WrongValue;
 /**
  * Draws the arrows and captions that explain a violation in a shard diagram: a wrong value and its
  * cause, rejected requests, or groups that wait for each other. They go on top of {@link
- * ShardMarks}, which draws each <i>object</i> (a key that the violation concerns) as a wide strand
+ * ShardMarks}, which draws each <i>object</i> (a key that the violation concerns) as a wide band
  * through the groups that own it.
+ *
+ * <p>While a violation is revealed step by step, the curtain hides each mark until its event, or
+ * the violation, is reached. An event is <i>cited</i> if a lecturer's note points to it.
  */
 final class ShardProofMarks extends DiagramPainter {
   /** The end of a caption that lies at a given x coordinate. */
@@ -46,7 +50,8 @@ final class ShardProofMarks extends DiagramPainter {
   void draw(Optional<WrongValue> wrongValue) {
     curtain.drawAtViolation(() -> wrongValue.ifPresent(this::drawWrongValue));
     int wrongValueIndex = wrongValue.map(WrongValue::index).orElse(-1);
-    plan.told().keySet().stream()
+    Set<Integer> captionedEvents = plan.told().keySet();
+    captionedEvents.stream()
         .filter(index -> index != wrongValueIndex)
         .forEach(index -> curtain.drawFrom(index, () -> drawRead(index)));
     plan.cited().stream()
@@ -81,9 +86,10 @@ final class ShardProofMarks extends DiagramPainter {
   private void drawWrongValue(WrongValue wrong) {
     double half = rows.bandHeight() / 2;
     double y = rows.y(wrong.object(), wrong.group()) - half;
-    if (wrong.client() >= 0) {
+    boolean reachedClient = wrong.client() >= 0;
+    if (reachedClient) {
       Point from = new Point(view.x(wrong.index()), view.y(wrong.client()));
-      drawRedArrow(from, new Point(from.x(), y), 0);
+      drawRedArrow(from, new Point(from.x(), y), SOLID);
     } else {
       drawRedCaption(
           wrong.caption(), view.x(wrong.index()), Alignment.LEFT, wrong.object(), wrong.group());
@@ -92,7 +98,7 @@ final class ShardProofMarks extends DiagramPainter {
     if (lateMove != null) {
       Point start =
           new Point(view.x(lateMove.leaves()), rows.y(wrong.object(), lateMove.from()) + half);
-      drawRedArrow(start, new Point(view.x(lateMove.arrives()), y), 6);
+      drawRedArrow(start, new Point(view.x(lateMove.arrives()), y), /* dash= */ 6);
     }
   }
 
@@ -115,20 +121,21 @@ final class ShardProofMarks extends DiagramPainter {
 
   /** Draws a reply to a client that a lecture points to: its loss, or the value that was read. */
   private void drawCitedReply(Arrow reply) {
-    Point strand = view.at(reply.start(), reply.from());
-    Font font = sketch.font(15, true);
+    Point start = view.at(reply.start(), reply.from());
+    Font font = boldFont(15);
+    boolean isMarkedOnThisSlide = plan.topic().contains(reply.start());
     if (reply.isLost()) {
-      Point end = new Point(strand.x() + sketch.px(36), (strand.y() + view.y(reply.to())) / 2);
-      sketch.line(strand, end, 2, theme.text());
+      Point end = new Point(start.x() + sketch.px(36), (start.y() + view.y(reply.to())) / 2);
+      sketch.line(start, end, 2, theme.text());
       sketch.add(new Mark.Cross(end, sketch.px(7), sketch.px(3), theme.text()));
       labels.at(
           end, sketch.px(10), LabelSide.AFTER, "reply lost", font, theme.text(), Labels.CITED);
-      plan.routes().add(new Route(reply, List.of(strand, end)));
-    } else if (plan.topic().contains(reply.start())
+      plan.routes().add(new Route(reply, List.of(start, end)));
+    } else if (isMarkedOnThisSlide
         && shards.effects().stream().noneMatch(effect -> effect.index() == reply.start())) {
       drawRead(reply.start());
-      labelBelow(plan, strand.plus(0, rows.bandHeight()), "read", font, theme.text());
-      plan.routes().add(new Route(reply, List.of(strand, view.at(reply.start(), reply.to()))));
+      labelBelow(plan, start.plus(0, rows.bandHeight()), "read", font, theme.text());
+      plan.routes().add(new Route(reply, List.of(start, view.at(reply.start(), reply.to()))));
     }
   }
 
@@ -141,16 +148,16 @@ final class ShardProofMarks extends DiagramPainter {
         plan,
         at.plus(0, sketch.px(5)),
         captions.describeReceived(index),
-        sketch.font(15, true),
+        boldFont(15),
         theme.text());
   }
 
-  /** Writes a label below the edge of an object's strand. */
+  /** Writes a label below the edge of an object's band. */
   static void labelBelow(Plan plan, Point edge, String text, Font font, int ink) {
     GroupRows rows = plan.view().rows();
     if (rows != null && plan.sketch().isDown()) {
-      // Time runs down, so there is room only across the strands.
-      Font small = plan.sketch().font(14, true);
+      // Time runs down, so there is room only across the bands.
+      Font small = plan.sketch().font(14, /* bold= */ true);
       double half = plan.sketch().width(text, small) / 2;
       Point at =
           new Point(
@@ -181,7 +188,7 @@ final class ShardProofMarks extends DiagramPainter {
 
   private void drawRequest(int client, int index) {
     Point from = new Point(view.x(index), view.y(client) + sketch.px(20));
-    drawRedArrow(from, view.at(index, timeline.lane(index)), 0);
+    drawRedArrow(from, view.at(index, timeline.lane(index)), SOLID);
   }
 
   /** Draws an operation that holds one object while another group denies it the second. */
@@ -192,7 +199,7 @@ final class ShardProofMarks extends DiagramPainter {
         double from = rows.y(heldObject, wait.from());
         double to = rows.y(wait.object(), wait.to());
         double half = Math.signum(to - from) * rows.bandHeight() / 2;
-        drawRedArrow(new Point(x, from + half), new Point(x, to - half), 0);
+        drawRedArrow(new Point(x, from + half), new Point(x, to - half), SOLID);
         drawRedCaption(
             captions.describeWait(wait),
             x - sketch.px(10),
@@ -208,11 +215,11 @@ final class ShardProofMarks extends DiagramPainter {
     labels.line(List.of(from, tip));
   }
 
-  /** Writes a red caption below a strand. */
+  /** Writes a red caption below an object's band. */
   private void drawRedCaption(
       String text, double at, Alignment alignment, String object, int group) {
-    Font font = sketch.font(15, true);
-    if (sketch.isDown()) {
+    Font font = boldFont(15);
+    if (isVerticalDiagram()) {
       labelBelow(plan, new Point(at, rows.y(object, group)), text, font, theme.violation());
       return;
     }

@@ -40,7 +40,9 @@ import paxoslab.visualizer.playback.state.ShardHistory;
  *       and otherwise scrolls with the current event.
  * </ul>
  *
- * <p>Events are given by index, and {@code present} is always the current event.
+ * <p>Events are given by index, and {@code present} is always the current event. An <i>excerpt</i>
+ * is a selection of a run's events. A viewport's {@code leastZoom} is the zoom at which all of its
+ * axis is visible.
  */
 final class ViewportChooser {
 
@@ -59,13 +61,16 @@ final class ViewportChooser {
   /** The columns that a phone needs before and after a slide's events, together. */
   private static final double PHONE_MARGIN_COLUMNS = 3;
 
+  /** A what-if with more servers than this omits those that are not involved. */
+  private static final int MAX_UNCROWDED_SERVERS = 3;
+
   private final Timeline timeline;
   private final LabelSpacing labelSpacing;
 
   /** The axis of the whole run, computed on first use. */
   private @Nullable Axis wholeAxis;
 
-  // Most of a layout stays the same from one event to the next.
+  // Most of a layout stays the same from one event to the next. Each key lists a result's inputs.
   private final Memo<List<Object>, Axis> partialAxes = new Memo<>();
   private final Memo<List<Object>, Viewport> widenedViews = new Memo<>();
   private final Memo<List<Object>, Viewport> lectureViews = new Memo<>();
@@ -76,17 +81,18 @@ final class ViewportChooser {
     this.labelSpacing = new LabelSpacing(timeline, measure);
   }
 
-  /** Returns the viewport that shows the content in the area {@code lanes}. */
-  Viewport view(DrawingOptions options, Box lanes, int present, Content content) {
+  /** Returns the viewport that shows the content in the area {@code area}. */
+  Viewport view(DrawingOptions options, Box area, int present, Content content) {
     if (content instanceof Content.Replay step) {
       List<Integer> unusedLanes =
           IntStream.range(0, timeline.laneNames().size())
               .filter(lane -> !step.lanes().contains(lane))
               .boxed()
               .toList();
-      return Viewport.of(step.axis(), lanes, options.scale(), 0, 0).without(unusedLanes);
+      return Viewport.of(step.axis(), area, options.scale(), /* middle= */ 0, /* zoom= */ 0)
+          .without(unusedLanes);
     }
-    Viewport view = viewOfLanes(options, lanes, present, content);
+    Viewport view = viewOfLanes(options, area, present, content);
     ShardHistory shards =
         content instanceof Content.WhatIf ? null : ShardHistory.of(timeline).orElse(null);
     if (shards == null) {
@@ -94,16 +100,16 @@ final class ViewportChooser {
     }
     double scale = options.scale();
     return view.grouped(
-        groupRows.get(List.of(lanes, scale), () -> new GroupRows(shards, lanes, scale)));
+        groupRows.get(List.of(area, scale), () -> new GroupRows(shards, area, scale)));
   }
 
   /** Returns a viewport with a lane for each node, before a sharded run merges them into groups. */
-  private Viewport viewOfLanes(DrawingOptions options, Box lanes, int present, Content content) {
+  private Viewport viewOfLanes(DrawingOptions options, Box area, int present, Content content) {
     if (content instanceof Content.WhatIf whatIf) {
-      return whatIfView(options, lanes, whatIf.layout(), whatIf.events());
+      return whatIfView(options, area, whatIf.layout(), whatIf.events());
     }
     Axis axis = axisFor(content, present);
-    Viewport view = Viewport.of(axis, lanes, options.scale(), axis.at(present), options.zoom());
+    Viewport view = Viewport.of(axis, area, options.scale(), axis.at(present), options.zoom());
     return content instanceof Content.Lecture lecture
         ? fitLecture(view, options, present, lecture)
         : fitRun(view, options, present, content);
@@ -146,12 +152,14 @@ final class ViewportChooser {
         (marks == null ? numberedEvents(present) : marks).stream().reduce(present, Math::min);
     double columns = axis.at(present) - axis.at(first) + PHONE_MARGIN_COLUMNS;
     double fittingWidth = view.area().width() / columns / view.scale();
+    // In columns of Viewport.DENSE or less, messages can't be told apart.
     double columnWidth =
         fittingWidth > Viewport.DENSE
             ? Math.min(fittingWidth, PHONE_COLUMN_WIDTH)
             : PHONE_COLUMN_WIDTH;
-    double zoom = columnWidth * view.scale() / view.readable();
-    return Viewport.of(axis, view.area(), view.scale(), 0, zoom).endingAt(present);
+    double widthAtZoomOne = view.readable();
+    double zoom = columnWidth * view.scale() / widthAtZoomOne;
+    return Viewport.of(axis, view.area(), view.scale(), /* middle= */ 0, zoom).endingAt(present);
   }
 
   /**
@@ -195,10 +203,10 @@ final class ViewportChooser {
   /**
    * Returns the viewport of a what-if. Its lanes are never reordered, so that runs can be compared.
    */
-  private Viewport whatIfView(
-      DrawingOptions options, Box lanes, WhatIfLayout layout, BitSet drawn) {
+  private Viewport whatIfView(DrawingOptions options, Box area, WhatIfLayout layout, BitSet drawn) {
     Viewport view =
-        Viewport.of(layout.axis(), lanes, options.scale(), layout.middle(), options.zoom());
+        Viewport.of(layout.axis(), area, options.scale(), layout.middle(), options.zoom());
+    // The outcome of a choice is always shown whole.
     double minZoom = layout.isOutcome() ? 0 : MIN_ZOOM_TO_FIT_WHAT_IF;
     view = zoomOutIfLegible(view, options, minZoom).inPlainOrder();
     if (layout.chosenSend() < 0) {
@@ -213,7 +221,9 @@ final class ViewportChooser {
    */
   private List<Integer> omittedServers(int chosenSend, BitSet drawn) {
     List<Integer> omitted = new ArrayList<>(Protocol.of(timeline).relevance().optionalServers());
-    boolean crowded = omitted.size() > 3 || EventSelection.of(timeline).proofSteps().isPresent();
+    boolean crowded =
+        omitted.size() > MAX_UNCROWDED_SERVERS
+            || EventSelection.of(timeline).proofSteps().isPresent();
     List<Integer> bystanders = crowded ? EventSelection.of(timeline).bystanders(drawn) : List.of();
     omitted.removeIf(lane -> !bystanders.contains(lane) && timeline.killedAt(lane) > chosenSend);
     omitted.removeAll(drawn.stream().map(timeline::lane).boxed().toList());
@@ -330,6 +340,6 @@ final class ViewportChooser {
     Axis axis = WhatIfColumns.forOutcome(timeline, whole.events(), Set.of()).axis();
     var noChoice = new WhatIfLayout.Choice(/* asks= */ false, /* manual= */ false, List.of());
     WhatIfLayout layout = new WhatIfLayout(axis, /* middle= */ 0, /* message= */ -1, noChoice);
-    return new Content.WhatIf(whole.events(), labelled ? List.of() : null, layout);
+    return new Content.WhatIf(whole.events(), /* marks= */ labelled ? List.of() : null, layout);
   }
 }

@@ -1,12 +1,12 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Labels;
@@ -16,6 +16,7 @@ import paxoslab.visualizer.drawing.canvas.Polyline;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -41,7 +42,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
   /** The radius around a send event that its label leaves free. */
   private final double symbolRadius;
 
-  private final BitSet proposals = timeline.where(Call.class::isInstance);
+  private final int applicationCallCount = timeline.where(Call.class::isInstance).cardinality();
 
   /** Messages of one ballot with the same text share one label. */
   private final Map<ArrowLabel, List<Polyline>> linesByLabel = new LinkedHashMap<>();
@@ -62,9 +63,9 @@ final class WhatIfArrowLabels extends DiagramPainter {
   WhatIfArrowLabels(Plan plan, WhatIfLayout layout) {
     super(plan);
     this.layout = layout;
-    this.font = sketch.font(plan.isOutcome() ? 14 : 15, false);
+    this.font = plainFont(plan.isOutcome() ? 14 : 15);
     this.symbolRadius = Math.max(sketch.px(WhatIfArrows.CROSS_RADIUS), view.ribbon() / 2);
-    this.boldFont = sketch.font(16, true);
+    this.boldFont = boldFont(16);
   }
 
   /** Places the labels that {@link #labelArrow} has collected. */
@@ -83,7 +84,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
     boolean promiseAtSender =
         manual && message.kind() == MessageLabel.Kind.PROMISE && !message.value().isEmpty();
     boolean requestAtSender =
-        label.canLabelAtSender() && !sketch.isDown() && (manual || plan.isOutcome());
+        label.canLabelAtSender() && !isVerticalDiagram() && (manual || plan.isOutcome());
     if (requestAtSender && manual && start.y() > view.y(0) && start.y() < lowest.end().y()) {
       // The sender has lanes on both sides, so neither side is free of arrows.
       labels.ahead(start, label.text(), font, label.ink(), label.rank());
@@ -116,7 +117,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
 
   /** Labels a message along a line, unless the label would be redundant. */
   void labelArrow(Arrow arrow, Polyline line) {
-    if (WhatIfArrows.isHighlighted(arrow, plan)) {
+    if (WhatIfArrows.isChosen(arrow, plan)) {
       labelChosen(arrow, line);
       return;
     } else if (isLabelRedundant(arrow)) {
@@ -125,7 +126,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
     boolean expectsResult = arrow.kind() == Kind.REQUEST && arrow.phase() != Phase.DECIDE;
     boolean sendHasLabel =
         layout.steps().turningPoints().keySet().stream()
-            .anyMatch(index -> plan.isWith(index, arrow.start()));
+            .anyMatch(index -> areInSameStep(index, arrow.start()));
     if (manual && expectsResult && sendHasLabel) {
       return;
     }
@@ -134,7 +135,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
 
   /** Labels a message that arrives after the user has delayed it. */
   void labelDelayed(Arrow arrow, Polyline line) {
-    if (WhatIfArrows.isHighlighted(arrow, plan)) {
+    if (WhatIfArrows.isChosen(arrow, plan)) {
       labelChosen(arrow, line);
     } else {
       collect(arrow, line, text(arrow) + ", late", /* canLabelAtSender= */ false, IMPORTANT_RANK);
@@ -143,7 +144,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
 
   private void collect(
       Arrow arrow, Polyline line, String text, boolean canLabelAtSender, double rank) {
-    int ballot = timeline.matter().ballot(arrow.start());
+    int ballot = eventMessages().ballot(arrow.start());
     // A label in its message's colour isn't mistaken for a neighbour's.
     int ink = theme.words(palette.arrowInk(arrow));
     ArrowLabel label =
@@ -152,8 +153,8 @@ final class WhatIfArrowLabels extends DiagramPainter {
   }
 
   private double rank(Arrow arrow) {
-    if (timeline.bringsValue(arrow.start())
-        || arrow.copy()
+    if (isPromiseWithValue(arrow)
+        || isNetworkDuplicate(arrow)
         || (plan.isOutcome() && accompaniesChosenMessage(arrow))) {
       return IMPORTANT_RANK;
     }
@@ -163,7 +164,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
 
   /**
    * True if a message is routine, or is described elsewhere: at the chosen message, at a numbered
-   * step, at a rejection, or on the bar of a client's operation.
+   * step, by the word "rejects" on its sender's lane, or on the bar of a client's operation.
    */
   private boolean isLabelRedundant(Arrow arrow) {
     return isRoutine(arrow)
@@ -174,37 +175,45 @@ final class WhatIfArrowLabels extends DiagramPainter {
         || plan.isInBar(arrow);
   }
 
-  /** True for a nearby message with the same content as the one that the user decides about. */
+  /**
+   * True for a message with the same content as the one that the user decides about, if it is near
+   * that one: sent in the same step, or else still in flight (in a manual run) or an earlier
+   * request (in other runs).
+   */
   private boolean repeatsChosenMessage(Arrow arrow) {
     int send = arrow.start();
     int chosenSend = manual ? layout.pendingSend() : layout.chosenSend();
     boolean isInFlight = arrow.end() < 0;
     boolean isEarlierRequest = send < chosenSend && arrow.kind() == Kind.REQUEST;
     boolean isNearby =
-        plan.isWith(chosenSend, send)
+        areInSameStep(chosenSend, send)
             || (chosenSend >= 0 && (manual ? isInFlight : isEarlierRequest));
     return isNearby
-        && !arrow.copy()
-        && Objects.equals(timeline.carries(chosenSend), timeline.carries(send));
+        && !isNetworkDuplicate(arrow)
+        && Objects.equals(messageSentAt(chosenSend), messageSentAt(send));
   }
 
   private boolean isRoutine(Arrow arrow) {
-    if (manual && arrow.phase() == Phase.DECIDE && arrow.isHeard()) {
+    if (manual && arrow.phase() == Phase.DECIDE && arrow.outcome() == Arrow.Outcome.DELIVERED) {
       return true;
     }
-    // A vote has a dot. Only a manual run with a single proposal has room to label it as well.
+    // A vote is already drawn as a dot. Only a manual run with a single proposal has room to label
+    // it as well.
     boolean isPlainPaxosReply =
         arrow.kind() == Kind.REPLY
             && arrow.phase() != Phase.OTHER
-            && !timeline.bringsValue(arrow.start())
+            && !isPromiseWithValue(arrow)
             && !reportsNothing(arrow);
-    return isPlainPaxosReply && (!manual || proposals.cardinality() > 1);
+    return isPlainPaxosReply && (!manual || applicationCallCount > 1);
   }
 
-  /** Labels the chosen message at its send, unless a client's bar already names it. */
+  /**
+   * Labels the chosen message, unless it is a duplicate, or a numbered step or a client's bar
+   * already names it.
+   */
   void labelChosen(Arrow arrow, Polyline line) {
-    boolean isAlreadyNamed = isNamedAtNumber(arrow);
-    if (!arrow.copy() && !isAlreadyNamed && (!plan.isOfBar(arrow) || arrow.kind() == Kind.REPLY)) {
+    boolean isNamedOnBar = belongsToOperationBar(arrow) && arrow.kind() == Kind.REQUEST;
+    if (!isNetworkDuplicate(arrow) && !isNamedAtNumber(arrow) && !isNamedOnBar) {
       Point start = view.at(arrow.start(), arrow.from());
       LabelSide side = view.y(arrow.to()) < start.y() ? LabelSide.BELOW : LabelSide.ABOVE;
       List<Polyline> lines = List.of(line);
@@ -227,31 +236,31 @@ final class WhatIfArrowLabels extends DiagramPainter {
   /** True if the numbered step that sends a message already has its label. */
   private boolean isNamedAtNumber(Arrow arrow) {
     StepLabel same = new StepLabel(StepLabel.Kind.MESSAGE, MessageLabel.of(arrow, timeline).text());
-    boolean hasDifferentText = arrow.copy() || arrow.kind() == Kind.REPLY;
+    boolean hasDifferentText = isNetworkDuplicate(arrow) || arrow.kind() == Kind.REPLY;
     return !hasDifferentText && plan.labelsAtNumber(arrow.start()).anyMatch(same::equals);
   }
 
   /** True for a promise that reports no value and arrives at a numbered step of an outcome. */
   private boolean reportsNothing(Arrow arrow) {
     boolean isOtherMessageInOutcome =
-        plan.isOutcome() && !plan.isManual() && !WhatIfArrows.isHighlighted(arrow, plan);
+        plan.isOutcome() && !plan.isManual() && !WhatIfArrows.isChosen(arrow, plan);
     boolean isPromise =
         arrow.phase() == Phase.PREPARE && arrow.kind() == Kind.REPLY && !arrow.rejected();
     return isOtherMessageInOutcome
         && isPromise
-        && !timeline.bringsValue(arrow.start())
-        && arrow.isHeard()
+        && !isPromiseWithValue(arrow)
+        && arrow.outcome() == Arrow.Outcome.DELIVERED
         && plan.isNumbered(arrow.end());
   }
 
   private boolean answersHeartbeat(Arrow reply) {
-    Record request = timeline.carries(timeline.matter().requestIndex(reply.start()));
+    Record request = messageSentAt(eventMessages().requestIndex(reply.start()));
     return request != null && ServerTable.of(timeline).isHeartbeat(request);
   }
 
   /** True for another message with the same sender, receiver and step as the chosen one. */
   private boolean accompaniesChosenMessage(Arrow arrow) {
-    return plan.isWith(layout.chosenSend(), arrow.start())
+    return areInSameStep(layout.chosenSend(), arrow.start())
         && timeline
             .arrows()
             .leaving(layout.chosenSend())
@@ -259,13 +268,15 @@ final class WhatIfArrowLabels extends DiagramPainter {
   }
 
   String text(Arrow arrow) {
-    return arrow.copy() ? protocol.duplicateLabel(originalText(arrow)) : originalText(arrow);
+    return isNetworkDuplicate(arrow)
+        ? protocol.duplicateLabel(originalText(arrow))
+        : originalText(arrow);
   }
 
   private String originalText(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     // The label of a promise may be placed at another lane, so it names its sender.
-    String sender = plan.instance(arrow) + timeline.laneName(arrow.from());
+    String sender = instancePrefix(arrow) + timeline.laneName(arrow.from());
     if (ServerTable.of(timeline).isAck(arrow.start())) {
       return answersHeartbeat(arrow) ? "heartbeat ack" : "ack";
     } else if (reportsNothing(arrow)) {
@@ -277,9 +288,19 @@ final class WhatIfArrowLabels extends DiagramPainter {
           label.value().isEmpty()
               ? plan.label(arrow)
               : sender + " reports " + label.value() + " at " + label.ballot();
-      case REJECTION -> plan.instance(arrow) + protocol.rejectionLabel(label);
+      case REJECTION -> instancePrefix(arrow) + protocol.rejectionLabel(label);
       case HEARTBEAT -> label.brief();
       default -> plan.label(arrow);
     };
+  }
+
+  /** The request or reply that an event sends; null if it sends none. */
+  private @Nullable Record messageSentAt(int index) {
+    return timeline.carries(index);
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return timeline.matter();
   }
 }

@@ -26,18 +26,27 @@ import paxoslab.visualizer.playback.state.ServerTable;
 /**
  * Draws the message arrows of a <i>what-if</i>, a run in which the user drops, delays or duplicates
  * one <i>chosen</i> message. Its <i>outcome</i> diagram shows the consequences as numbered steps.
- * In a <i>manual</i> run, the user decides about every message.
+ * In a <i>manual</i> run, the user decides about every message in turn, so none counts as chosen.
+ * The message that the user is being asked about is {@code layout.pendingSend()}.
  *
  * <p>The chosen message is thick, and has a question mark until the user decides. A delivered
  * message is a solid arrow, and one in flight is dashed. A lost message ends at a cross, and a
  * delayed one at a clock. A message that is overtaken by others <i>waits</i> on a dotted track
  * beside its sender's lane, because a straight arrow would cross them all.
  *
- * <p>Lengths are in pixels at scale 1, unless they are in columns of the time axis.
+ * <p>An arrow's {@code start} and {@code end} are the indexes of the events at which its message is
+ * sent and arrives or is lost; {@code end} is -1 if the run ends first. Lengths are in pixels at
+ * scale 1, unless they are in columns of the time axis.
  */
 final class WhatIfArrows extends DiagramPainter {
   /** The distance of the first waiting message from its lane. Each further one adds half of it. */
   static final double TRACK_OFFSET = 14;
+
+  /** The length of the line for a reply in flight that can no longer make a difference. */
+  private static final double STUB_LENGTH = 42;
+
+  /** The horizontal extent of the arrow of a message that arrives after all drawn events. */
+  private static final double LAST_ARRIVAL_WIDTH = 28;
 
   /** The fraction of the last gap between lanes that an undelivered arrow stops short by. */
   private static final double STOP_SHORT_FRACTION = 0.4;
@@ -75,7 +84,7 @@ final class WhatIfArrows extends DiagramPainter {
 
   void draw() {
     int scrolledOutCount = 0;
-    double edge = view.area().x() + view.columnWidth(); // Left of it, only an arrowhead fits.
+    // A folded node has no lane in this diagram.
     Predicate<Arrow> drawn =
         arrow -> isDrawn(arrow.start()) && !arrow.loopback() && !view.isFolded(arrow.to());
     List<Arrow> arrows = timeline.arrows().stream().filter(drawn).toList();
@@ -83,10 +92,11 @@ final class WhatIfArrows extends DiagramPainter {
         arrows.stream().filter(arrow -> arrow.start() != layout.pendingSend()).toList()) {
       if (!isDrawn(arrow.end())) {
         drawInFlight(arrow);
-      } else if (!view.shows(arrow.end())
-          || (!view.shows(arrow.start()) && view.x(arrow.end()) < edge)) {
+      } else if (isScrolledOut(arrow)) {
         scrolledOutCount++;
-      } else if (arrow.isHeard() || (isChosen(arrow) && !arrow.isLost())) {
+      } else if (arrow.outcome() == Arrow.Outcome.DELIVERED
+          || (isChosen(arrow) && !arrow.isLost())) {
+        // The chosen message reaches its receiver's lane even if nobody waits for it any longer.
         drawDelivered(arrow);
       } else {
         drawStopped(arrow);
@@ -102,6 +112,13 @@ final class WhatIfArrows extends DiagramPainter {
     }
   }
 
+  /** True if a message's end is out of sight, or if little more than its arrowhead is visible. */
+  private boolean isScrolledOut(Arrow arrow) {
+    double firstColumnEnd = view.area().x() + view.columnWidth();
+    return !view.shows(arrow.end())
+        || (!view.shows(arrow.start()) && view.x(arrow.end()) < firstColumnEnd);
+  }
+
   private void drawScrolledOutNote(int count) {
     String text = "◂ " + count + " earlier message" + (count == 1 ? "" : "s");
     Font font = arrowLabels.font;
@@ -111,29 +128,27 @@ final class WhatIfArrows extends DiagramPainter {
   }
 
   private boolean isDrawn(int index) {
-    return index >= 0 && plan.isKept(index) && !plan.isHidden(index);
+    return index >= 0 && isInDiagram(index) && !plan.isHidden(index);
   }
 
   private boolean isChosen(Arrow arrow) {
-    return isHighlighted(arrow, plan);
+    return isChosen(arrow, plan);
   }
 
-  /**
-   * True for the chosen message. A manual run has no single chosen message, and highlights none.
-   */
-  static boolean isHighlighted(Arrow arrow, Plan plan) {
+  /** True for the chosen message and its duplicate. Always false in a manual run. */
+  static boolean isChosen(Arrow arrow, Plan plan) {
     return plan.isChosen(arrow) && !plan.isManual();
   }
 
-  /** True if the user has delayed the message. */
-  private boolean isLate(Arrow arrow) {
+  private boolean isDelayedByUser(Arrow arrow) {
     return layout.choice() != null && layout.choice().late().contains(arrow.start());
   }
 
   private int ink(Arrow arrow) {
     boolean highlighted = isChosen(arrow) || arrow.start() == layout.pendingSend();
     int ink = highlighted ? theme.text() : palette.arrowInk(arrow);
-    // Fade surplus votes, and any loss that could be mistaken for the one that the user chose.
+    // Fade votes beyond a majority, and any loss that could be mistaken for the one that the user
+    // chose.
     boolean isFinishedPaxosMessage =
         arrow.phase() != Phase.OTHER && !arrow.rejected() && isDrawn(arrow.end());
     boolean isSurplus = isFinishedPaxosMessage && ReplyCounts.isSurplusReply(timeline, arrow);
@@ -144,20 +159,23 @@ final class WhatIfArrows extends DiagramPainter {
 
   /** Draws the message that the user must decide about, with a question mark on its arrow. */
   private void drawQuestion(Arrow arrow) {
-    double columnsAhead = layout.middle() - view.axis().at(plan.present());
+    double arrivalColumn = layout.middle();
+    double columnsAhead = arrivalColumn - view.axis().at(plan.present());
     Point to = view.at(plan.present(), arrow.to()).plus(columnsAhead * view.columnWidth(), 0);
-    Point from = departurePoint(arrow, to.x());
-    Polyline line = drawArrow(arrow, from, tip(arrow, from, to, 0), 3, 6);
+    Point from = drawWaitIfNeeded(arrow, to.x());
+    Polyline line =
+        drawArrow(
+            arrow, from, tip(arrow, from, to, /* radius= */ 0), /* width= */ 3, /* dash= */ 6);
     // Put the question mark where a broadcast's arrows are far apart: away from the requester.
-    double share = Math.min(0.5, view.laneHeight() / 2 / Math.abs(to.y() - from.y()));
-    Point best = to.toward(from, arrow.kind() == Kind.REPLY ? 1 - share : share);
+    double fraction = Math.min(0.5, view.laneHeight() / 2 / Math.abs(to.y() - from.y()));
+    Point best = to.toward(from, arrow.kind() == Kind.REPLY ? 1 - fraction : fraction);
     double discRadius = sketch.px(DiagramSizes.DISC_RADIUS);
     Stream<Point> places = Stream.of(best, to.toward(from, 0.7), to.toward(from, 0.3));
     Predicate<Point> clear = at -> labels.isClear(Box.around(at, 2 * discRadius, discRadius), line);
     Point questionMark = places.filter(clear).findFirst().orElse(best);
     sketch.disc(questionMark, "?", DiagramSizes.DISC_RADIUS, theme.text());
     labels.reserve(Box.around(questionMark, 2 * discRadius, 2 * discRadius));
-    Font large = sketch.font(18, true);
+    Font large = boldFont(18);
     // The higher rank lets a label cover arrows, which in a manual run would hide the arrowhead.
     double rank = manual ? IMPORTANT_RANK + 1 : 2 * IMPORTANT_RANK;
     double labelDistance = manual ? discRadius : 1.8 * discRadius;
@@ -176,42 +194,42 @@ final class WhatIfArrows extends DiagramPainter {
   /** Draws a message whose arrival or loss isn't among the drawn events, if it is worth showing. */
   private void drawInFlight(Arrow arrow) {
     int send = arrow.start();
-    if (isChosen(arrow) && !arrow.copy()) {
+    if (isChosen(arrow) && !isNetworkDuplicate(arrow)) {
       switch (plan.whatIfSteps().fate()) {
         case ARRIVES_LAST -> drawArrivalAfterLastStep(arrow);
         case LOST, LATE -> drawStopped(arrow);
-        case ARRIVES, TWICE -> drawPending(arrow);
+        case ARRIVES, TWICE -> drawDashed(arrow);
       }
     } else if (manual) {
       drawInFlightInManualRun(arrow);
     } else if (!plan.isOutcome()
-        && (ServerTable.of(timeline).asksForVote(send) || timeline.bringsValue(send))) {
-      drawPending(arrow); // This message may determine how the run continues.
+        && (ServerTable.of(timeline).asksForVote(send) || isPromiseWithValue(arrow))) {
+      drawDashed(arrow); // This message may determine how the run continues.
     }
   }
 
   private void drawInFlightInManualRun(Arrow arrow) {
     boolean onlyAcksDecision =
-        arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isLate(arrow);
+        arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isDelayedByUser(arrow);
     boolean wouldCrowdProof = !plan.findings().isEmpty();
     if (onlyAcksDecision || wouldCrowdProof || !view.shows(arrow.start())) {
       return;
     }
-    if (isLate(arrow) && arrow.end() < 0) {
+    if (isDelayedByUser(arrow) && arrow.end() < 0) {
       drawStopped(arrow);
     } else if (ReplyCounts.isSurplusReply(timeline, arrow)) {
       // Whether it arrives makes no difference, so a short stub is enough.
       Point from = view.at(arrow.start(), arrow.from());
       Point to = shortOf(arrow, from, from.x() + view.columnWidth());
-      Point tip = from.toward(to, sketch.px(3 * TRACK_OFFSET) / from.distance(to));
+      Point tip = from.toward(to, sketch.px(STUB_LENGTH) / from.distance(to));
       sketch.line(from, tip, 1.5, theme.muted());
     } else {
-      drawPending(arrow);
+      drawDashed(arrow);
     }
   }
 
   /** Draws a dashed arrow that points at its receiver without reaching it. */
-  private void drawPending(Arrow arrow) {
+  private void drawDashed(Arrow arrow) {
     Point from = view.at(arrow.start(), arrow.from());
     Point to = shortOf(arrow, from, from.x() + view.columnWidth());
     Polyline line = drawArrow(arrow, from, to, /* width= */ 2, /* dash= */ 4);
@@ -222,13 +240,13 @@ final class WhatIfArrows extends DiagramPainter {
   private void drawArrivalAfterLastStep(Arrow arrow) {
     double discRadius = sketch.px(DiagramSizes.DISC_RADIUS);
     Point end = new Point(view.area().right() - discRadius, view.y(arrow.to()));
-    Wait wait = drawWait(arrow, end.x() - sketch.px(2 * TRACK_OFFSET));
+    Wait wait = drawWait(arrow, end.x() - sketch.px(LAST_ARRIVAL_WIDTH));
     drawArrow(
         arrow,
         wait.end(),
         Sketch.back(end, wait.end().angleTo(end), discRadius),
         lineWidth(arrow),
-        0);
+        SOLID);
     drawClock(wait.end());
     String number = "" + (plan.evidence().size() + 1);
     sketch.disc(end, number, DiagramSizes.DISC_RADIUS, theme.text());
@@ -239,19 +257,23 @@ final class WhatIfArrows extends DiagramPainter {
     arrowLabels.labelChosen(arrow, wait.line());
   }
 
-  /** Draws a lost message ending at a cross, or a delayed one ending at a clock. */
+  /**
+   * Draws a message that stops short of its receiver. It ends at a clock if it is delayed or its
+   * caller has already timed out, and at a cross if it is lost or its receiver is down.
+   */
   private void drawStopped(Arrow arrow) {
     boolean lost = arrow.isLost() || (isChosen(arrow) && plan.whatIfSteps().fate() == Fate.LOST);
-    boolean late = !isDrawn(arrow.end()) && !lost;
-    double endX = view.x(arrow.start()) + columnsToStop(arrow, late) * view.columnWidth();
+    boolean delayed = !isDrawn(arrow.end()) && !lost;
+    double endX = view.x(arrow.start()) + columnsToStop(arrow, delayed) * view.columnWidth();
     if (isDrawn(arrow.end())) {
       endX = Math.max(view.x(arrow.end()), endX);
     }
-    boolean partitioned = !late && Route.isCut(arrow, timeline);
-    Point from = departurePoint(arrow, partitioned || late ? 0 : endX);
+    boolean partitioned = !delayed && Route.isCut(arrow, timeline);
+    // A partitioned or delayed message needs no track, so its arrival is given as x = 0.
+    Point from = drawWaitIfNeeded(arrow, partitioned || delayed ? 0 : endX);
     Point to = partitioned ? Route.of(arrow, view).end() : shortOf(arrow, from, endX);
-    sketch.dashed(from, to, lineWidth(arrow), late ? 4 : 0, ink(arrow));
-    if (late) {
+    sketch.dashed(from, to, lineWidth(arrow), /* dash= */ delayed ? 4 : SOLID, ink(arrow));
+    if (delayed) {
       drawClock(to);
       arrowLabels.labelFate(to, LabelSide.AFTER, "late, to " + timeline.laneName(arrow.to()));
     } else if (!lost && Route.isTooLate(arrow, timeline)) {
@@ -281,7 +303,7 @@ final class WhatIfArrows extends DiagramPainter {
       arrowLabels.labelFate(at, LabelSide.AFTER, fate);
     } else if (plan.isOutcome()
         && arrow.isLost()
-        && plan.isWith(layout.chosenSend(), arrow.start())) {
+        && areInSameStep(layout.chosenSend(), arrow.start())) {
       // It was sent together with the chosen message, so name its receiver to tell the two apart.
       String text = "lost, to " + timeline.laneName(arrow.to());
       labels.at(at, size, LabelSide.AFTER, text, arrowLabels.font, theme.second(), IMPORTANT_RANK);
@@ -292,9 +314,9 @@ final class WhatIfArrows extends DiagramPainter {
    * The distance in columns from the send of a lost or delayed message to the end of its arrow.
    * Except in a manual run, its path diverges from the delivered messages' paths.
    */
-  private double columnsToStop(Arrow arrow, boolean late) {
+  private double columnsToStop(Arrow arrow, boolean delayed) {
     if (manual) {
-      return late ? TO_CLOCK : 1;
+      return delayed ? TO_CLOCK : 1;
     }
     boolean isToNextLane =
         Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
@@ -317,11 +339,11 @@ final class WhatIfArrows extends DiagramPainter {
   private void drawDelivered(Arrow arrow) {
     boolean numbered = plan.isNumbered(arrow.end());
     Point lane = view.at(arrow.end(), arrow.to());
-    Point from = departurePoint(arrow, lane.x());
+    Point from = drawWaitIfNeeded(arrow, lane.x());
     Point tip =
         tip(arrow, from, lane, numbered ? DiagramSizes.DISC_RADIUS : WhatIfMarks.VOTE_RADIUS);
-    Polyline line = lineToLabel(arrow, drawArrow(arrow, from, tip, lineWidth(arrow), 0));
-    if (isLate(arrow)) {
+    Polyline line = lineToLabel(arrow, drawArrow(arrow, from, tip, lineWidth(arrow), SOLID));
+    if (isDelayedByUser(arrow)) {
       arrowLabels.labelDelayed(arrow, line);
     } else {
       arrowLabels.labelArrow(arrow, line);
@@ -332,9 +354,11 @@ final class WhatIfArrows extends DiagramPainter {
         arrowLabels.labelFate(from, LabelSide.AFTER, "1 s late");
       }
     }
-    boolean copy = arrow.copy() && isChosen(arrow);
-    if ((copy || !arrow.isHeard()) && !numbered && !timeline.isClient(arrow.to())) {
-      arrowLabels.labelFate(lane, LabelSide.ABOVE, copy ? "duplicate" : "too late");
+    boolean isChosenDuplicate = isNetworkDuplicate(arrow) && isChosen(arrow);
+    if ((isChosenDuplicate || arrow.outcome() != Arrow.Outcome.DELIVERED)
+        && !numbered
+        && !timeline.isClient(arrow.to())) {
+      arrowLabels.labelFate(lane, LabelSide.ABOVE, isChosenDuplicate ? "duplicate" : "too late");
     }
   }
 
@@ -345,7 +369,7 @@ final class WhatIfArrows extends DiagramPainter {
     return arrow.kind() == Kind.REQUEST ? REQUEST_WIDTH : REPLY_WIDTH;
   }
 
-  /** Draws a line with an arrowhead. A dash length of 0 gives a solid line. */
+  /** Draws a line with an arrowhead. */
   private Polyline drawArrow(Arrow arrow, Point from, Point tip, double width, double dash) {
     double angle = from.angleTo(tip);
     sketch.dashed(from, Sketch.back(tip, angle, sketch.px(width)), width, dash, ink(arrow));
@@ -396,11 +420,13 @@ final class WhatIfArrows extends DiagramPainter {
    * Draws a message's wait if it needs one, and returns the point from which it goes straight to
    * its receiver.
    */
-  private Point departurePoint(Arrow arrow, double arrivalX) {
+  private Point drawWaitIfNeeded(Arrow arrow, double arrivalX) {
     Point start = view.at(arrow.start(), arrow.from());
     // In the outcome of a what-if, a wait would be mistaken for the delay that the user chose.
-    boolean straight = plan.isOutcome() && !plan.isManual() && !arrow.isDelayed(timeline);
-    straight |= arrivalX - start.x() <= WhatIfColumns.MAX_DIRECT_FLIGHT * view.columnWidth();
+    boolean waitWouldMislead = plan.isOutcome() && !manual && !arrow.isDelayed(timeline);
+    boolean arrivesSoon =
+        arrivalX - start.x() <= WhatIfColumns.MAX_DIRECT_FLIGHT * view.columnWidth();
+    boolean straight = waitWouldMislead || arrivesSoon;
     return straight ? start : drawWait(arrow, view.clamp(arrivalX - view.columnWidth() / 2)).end();
   }
 

@@ -578,7 +578,7 @@ final class DiagramAudit {
   private int nodeAt(double y) {
     int lane =
         view.lanes().stream()
-            .min(Comparator.comparingDouble(one -> Math.abs(view.y(one) - y)))
+            .min(Comparator.comparingDouble(candidate -> Math.abs(view.y(candidate) - y)))
             .orElse(-1);
     return lane >= 0 && layout.y(lane).isPresent() ? lane : -1;
   }

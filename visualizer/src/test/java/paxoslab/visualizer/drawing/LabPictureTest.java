@@ -67,11 +67,11 @@ class LabPictureTest {
   void aWideDiagramShowsEachLogInItsServersRow() throws IOException {
     List<Mark.Words> words = draw(run("raft", "figure-8b-early-commit")).marks(Mark.Words.class);
     Mark.Words entry =
-        words.stream().filter(one -> one.text().equals("term 2: new")).findFirst().get();
+        words.stream().filter(word -> word.text().equals("term 2: new")).findFirst().get();
     assertThat(words)
-        .filteredOn(one -> one.text().equals("s0") && one.left().x() < entry.left().x())
+        .filteredOn(word -> word.text().equals("s0") && word.left().x() < entry.left().x())
         .isNotEmpty()
-        .allMatch(one -> Math.abs(one.left().y() - entry.left().y()) < entry.font().size() / 2);
+        .allMatch(word -> Math.abs(word.left().y() - entry.left().y()) < entry.font().size() / 2);
   }
 
   @Test
@@ -152,8 +152,8 @@ class LabPictureTest {
     assertThat(ObjectHistory.of(run).values())
         .extracting(ObjectHistory.Version::value)
         .containsExactly("", "5", "8", "13", "14");
-    ObjectHistory.Version again = ObjectHistory.of(run).repeatedWrite().orElseThrow();
-    assertThat(run.lastOfStep(again.from()))
+    ObjectHistory.Version repetition = ObjectHistory.of(run).repeatedWrite().orElseThrow();
+    assertThat(run.lastOfStep(repetition.from()))
         .as("where the duplicate arrives")
         .isEqualTo(run.lastOfStep(13));
     assertThat(texts(draw(run)))
@@ -357,7 +357,8 @@ class LabPictureTest {
     Finding found = run.findings().get(0);
     TraceEvent heard =
         run.events().stream()
-            .filter(event -> event instanceof TraceEvent.DeliverReply its && its.from() == 0)
+            .filter(
+                event -> event instanceof TraceEvent.DeliverReply delivery && delivery.from() == 0)
             .filter(event -> event.peer() == 3)
             .findFirst()
             .orElseThrow();
@@ -411,11 +412,12 @@ class LabPictureTest {
             .map(w -> w.left().y())
             .toList();
     assertThat(words)
-        .filteredOn(one -> one.text().matches("term \\d"))
+        .filteredOn(word -> word.text().matches("term \\d"))
         .hasSizeGreaterThan(3)
         .allMatch(
-            one ->
-                lanes.stream().anyMatch(y -> Math.abs(y - one.left().y()) < one.font().size() / 3));
+            word ->
+                lanes.stream()
+                    .anyMatch(y -> Math.abs(y - word.left().y()) < word.font().size() / 3));
   }
 
   @Test

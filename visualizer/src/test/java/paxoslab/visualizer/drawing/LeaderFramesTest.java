@@ -101,11 +101,11 @@ class LeaderFramesTest {
     int leads = send(0, 1, "AcceptArgs", 3);
     events.add(new TraceEvent.Kill(leads + 1, leads + 1, 0));
     events.add(new TraceEvent.Restart(leads + 2, leads + 2, 0, false));
-    int again = send(0, 1, "AcceptArgs", 3);
+    int laterRequest = send(0, 1, "AcceptArgs", 3);
     ServerTable table = ServerTable.of(run());
 
     assertThat(table.votesLabel(leads, 0)).contains("s1");
-    assertThat(table.votesLabel(again, 0)).isEmpty();
+    assertThat(table.votesLabel(laterRequest, 0)).isEmpty();
   }
 
   @Test

@@ -28,8 +28,9 @@ class LogBoxesTest {
     Labs.tryLoad("raft", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8b-early-commit.jsonl");
     Trace run = TraceFile.open(file).trace();
-    Finding its = run.findings().get(0);
-    Finding other = its.saying(verdict).at(its.at() - earlier, accused).shownBy(List.of(), null);
+    Finding original = run.findings().get(0);
+    Finding other =
+        original.saying(verdict).at(original.at() - earlier, accused).shownBy(List.of(), null);
     Timeline timeline =
         new Timeline(new Trace(run.header(), run.choices(), run.events(), List.of(other)));
     return new Diagram(timeline, (text, font) -> text.length() * font.size() * 0.5)

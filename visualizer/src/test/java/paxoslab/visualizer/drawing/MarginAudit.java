@@ -67,16 +67,16 @@ final class MarginAudit {
   }
 
   Set<String> problems() {
-    for (Mark.Words one : words) {
-      String text = one.text();
+    for (Mark.Words word : words) {
+      String text = word.text();
       require(!NESTED_CLASS.matcher(text).find(), "value: '%s' has a binary class name", text);
       require(!text.matches("stopped.*|.*\\(stopped.*"), "crash: '%s' isn't a report's word", text);
-      if (one.left().y() > layout.drawing().height() - LEGEND) {
+      if (word.left().y() > layout.drawing().height() - LEGEND) {
         require(view.dense() || isDrawn(text), "legend: '%s' is not drawn", text);
-      } else if (one.left().y() > view.area().bottom() && TIME.matcher(text).matches()) {
-        checkTick(one);
-      } else if (one.left().x() < layout.left()) {
-        checkCell(one);
+      } else if (word.left().y() > view.area().bottom() && TIME.matcher(text).matches()) {
+        checkTick(word);
+      } else if (word.left().x() < layout.left()) {
+        checkCell(word);
       }
     }
     layout.labels().forEach(this::checkCaption);

@@ -44,7 +44,7 @@ class MarginsTest {
 
   private static Mark.Words word(Drawing drawing, String text) {
     List<Mark.Words> words = drawing.marks(Mark.Words.class);
-    return words.stream().filter(one -> one.text().equals(text)).findFirst().orElseThrow();
+    return words.stream().filter(word -> word.text().equals(text)).findFirst().orElseThrow();
   }
 
   @Test

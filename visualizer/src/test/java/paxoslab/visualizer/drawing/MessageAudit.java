@@ -131,10 +131,10 @@ final class MessageAudit {
         Point at = view.at(i, kill.peer());
         boolean cross =
             layout.drawing().marks(Mark.Cross.class).stream()
-                .anyMatch(one -> one.centre().distance(at) < 1);
+                .anyMatch(symbol -> symbol.centre().distance(at) < 1);
         boolean disc =
             layout.drawing().marks(Mark.Disc.class).stream()
-                .anyMatch(one -> one.centre().distance(at) < 1);
+                .anyMatch(symbol -> symbol.centre().distance(at) < 1);
         if (!cross && !disc) {
           problems.add("crash: event %d is not drawn".formatted(kill.id()));
         }

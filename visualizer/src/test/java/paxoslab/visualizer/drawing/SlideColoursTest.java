@@ -161,8 +161,8 @@ class SlideColoursTest {
     return new Color(mixed[0], mixed[1], mixed[2]).getRGB();
   }
 
-  private static double contrast(int one, int other) {
-    double ratio = (luminance(one) + 0.05) / (luminance(other) + 0.05);
+  private static double contrast(int first, int second) {
+    double ratio = (luminance(first) + 0.05) / (luminance(second) + 0.05);
     return Math.max(ratio, 1 / ratio);
   }
 

@@ -50,10 +50,15 @@ class WhatIfArrowsTest {
 
   private void choose(Kind end, String message) {
     var waiting = run.optionsAt(run.lastStep()).waiting().stream();
-    var found = waiting.filter(one -> one.text().equals(message)).findFirst().orElseThrow();
+    var found =
+        waiting.filter(candidate -> candidate.text().equals(message)).findFirst().orElseThrow();
     run =
         live.branchFrom(
-            run, found.fates().stream().filter(one -> one.kind() == end).findFirst().orElseThrow());
+            run,
+            found.fates().stream()
+                .filter(option -> option.kind() == end)
+                .findFirst()
+                .orElseThrow());
   }
 
   private List<Mark.Words> words(int columns) {
@@ -83,7 +88,7 @@ class WhatIfArrowsTest {
   }
 
   private Mark.Words word(String text) {
-    return words(12).stream().filter(one -> one.text().equals(text)).findFirst().orElseThrow();
+    return words(12).stream().filter(word -> word.text().equals(text)).findFirst().orElseThrow();
   }
 
   @Test
@@ -137,7 +142,7 @@ class WhatIfArrowsTest {
 
   @Test
   void messagesThatAreOutOfSightAreCounted() {
-    assertThat(words(12)).noneMatch(one -> one.text().contains("earlier"));
-    assertThat(words(4)).anyMatch(one -> one.text().matches("◂ \\d earlier messages"));
+    assertThat(words(12)).noneMatch(word -> word.text().contains("earlier"));
+    assertThat(words(4)).anyMatch(word -> word.text().matches("◂ \\d earlier messages"));
   }
 }

@@ -22,6 +22,11 @@ sealed interface LabelAnchor {
   /** The gap between a label beside its message and any other message. */
   double OTHER_ARROW_GAP = 10;
 
+  // The side of a line on which a label lies, as a factor for its distance from the line.
+  int ABOVE_LINE = 1;
+  int ON_LINE = 0;
+  int BELOW_LINE = -1;
+
   /**
    * The positions to try along a line, as fractions of its length: from the middle outwards, in two
    * passes.
@@ -53,7 +58,7 @@ sealed interface LabelAnchor {
    */
   record Spot(Point centre, Point target, @Nullable Polyline line, boolean covers) {
     static Spot at(Point centre, boolean covers) {
-      return new Spot(centre, centre, null, covers);
+      return new Spot(centre, centre, /* line= */ null, covers);
     }
   }
 
@@ -73,7 +78,7 @@ sealed interface LabelAnchor {
       Stream<Spot> around =
           preferred.directions().stream().map(direction -> around(direction, size, area));
       return Stream.concat(
-          around, Stream.concat(beside(lines, size, area), along(lines, 0, size, area)));
+          around, Stream.concat(beside(lines, size, area), along(lines, ON_LINE, size, area)));
     }
 
     private Spot around(LabelSide.Direction direction, Box size, Area area) {
@@ -120,7 +125,7 @@ sealed interface LabelAnchor {
     @Override
     public Stream<Spot> spots(Box size, Area area) {
       return Stream.concat(
-          along(lines, 0, size, area), centres.stream().map(at -> Spot.at(at, covers)));
+          along(lines, ON_LINE, size, area), centres.stream().map(at -> Spot.at(at, covers)));
     }
   }
 
@@ -138,7 +143,7 @@ sealed interface LabelAnchor {
       List<Polyline> longEnough =
           others.stream().filter(line -> line.isLongEnoughFor(size, area.scale())).toList();
       Stream<Spot> beside = Stream.concat(beside(others, size, area), beside(loops, size, area));
-      return Stream.concat(along(longEnough, 0, size, area), beside);
+      return Stream.concat(along(longEnough, ON_LINE, size, area), beside);
     }
   }
 
@@ -192,10 +197,13 @@ sealed interface LabelAnchor {
   }
 
   private static Stream<Spot> beside(List<Polyline> lines, Box size, Area area) {
-    return Stream.concat(along(lines, 1, size, area), along(lines, -1, size, area));
+    return Stream.concat(
+        along(lines, ABOVE_LINE, size, area), along(lines, BELOW_LINE, size, area));
   }
 
-  /** The candidates above some lines if the side is 1, below them if -1, on them if 0. */
+  /**
+   * The candidates on one side of some lines. Each fraction is tried on all lines before the next.
+   */
   private static Stream<Spot> along(List<Polyline> lines, int side, Box size, Area area) {
     return IntStream.range(0, LINE_FRACTIONS.size() * lines.size())
         .mapToObj(
@@ -210,11 +218,15 @@ sealed interface LabelAnchor {
 
   private static Spot along(Polyline line, double fraction, int side, Box size, Area area) {
     Polyline.Spot on = line.spot(fraction);
-    // Beside a slanted line, the label's corner must clear the line.
+    // Beside a slanted line, the label's corner must clear the line. The vector (right, down) is
+    // perpendicular to it.
     Box room = size.grown(area.px(MARGIN));
     double corner = (Math.abs(on.right()) * room.width() + Math.abs(on.down()) * room.height()) / 2;
     double offset = side * (corner + area.px(SYMBOL_GAP - MARGIN));
     return new Spot(
-        on.at().plus(on.right() * offset, on.down() * offset), on.at(), line, side == 0);
+        on.at().plus(on.right() * offset, on.down() * offset),
+        on.at(),
+        line,
+        /* covers= */ side == ON_LINE);
   }
 }

@@ -21,7 +21,8 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
  * <p>An ordinary label that finds no room is left out. Depending on its rank, an important label
  * has further options: it may move away and point to its target with a thin <i>leader line</i>, use
  * a shorter fallback text, or cover other arrows. All important labels are settled before the
- * ordinary ones.
+ * ordinary ones. A horizontal or vertical line is taken to be a node's lane or a partition's
+ * boundary, and any other line a message's arrow.
  *
  * <p>A method whose name starts with {@code try} records the placement and returns true if it
  * succeeds.
@@ -76,7 +77,7 @@ final class LabelSearch {
     Label orElse(String shorter, LabelAnchor at) {
       Label next =
           fallback == null
-              ? new Label(shorter, font, rank, at, null)
+              ? new Label(shorter, font, rank, at, /* fallback= */ null)
               : fallback.orElse(shorter, at);
       return new Label(text, font, rank, anchor, next);
     }
@@ -320,13 +321,16 @@ final class LabelSearch {
     } else if (ownLine == null) {
       return true;
     }
-    boolean hidesArrowhead =
-        box.grown(area.px(LabelAnchor.MARGIN)).isCutBy(ownLine.end(), ownLine.end());
+    boolean hidesArrowhead = contains(box.grown(area.px(LabelAnchor.MARGIN)), ownLine.end());
     if (hidesArrowhead || touchesEdge(box)) {
       return false;
     }
     return spot.covers()
         || lines.stream().noneMatch(line -> misleads(line, block.label(), spot, box));
+  }
+
+  private static boolean contains(Box box, Point point) {
+    return box.isCutBy(point, point);
   }
 
   private boolean touchesEdge(Box box) {
@@ -381,7 +385,8 @@ final class LabelSearch {
     List<TextBlock> blocks = wrappings(index);
     // Search in circles around the targets. Each circle is half a row wider than the last.
     for (int step = DIRECTIONS; step <= 2 * MAX_LEADER_ROWS * DIRECTIONS; step++) {
-      double distance = step / DIRECTIONS * label.font().size() * LINE_SPACING / 2;
+      int circle = step / DIRECTIONS;
+      double distance = circle * label.font().size() * LINE_SPACING / 2;
       double angle = 2 * Math.PI * (0.25 + (double) step / DIRECTIONS);
       for (Point at : targets) {
         for (TextBlock block : blocks) {
@@ -414,7 +419,7 @@ final class LabelSearch {
     boolean free =
         lanes.noneMatch(lane -> lane.isCrossedBy(from, edge))
             && occupied.stream()
-                .noneMatch(other -> !other.isCutBy(target, target) && other.isCutBy(from, edge));
+                .noneMatch(other -> !contains(other, target) && other.isCutBy(from, edge));
     if (free) {
       lines.add(Polyline.of(List.of(target, edge)));
       occupy(block, box, target, /* covers= */ false, List.of(from, edge));

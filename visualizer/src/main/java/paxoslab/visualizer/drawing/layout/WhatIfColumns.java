@@ -24,10 +24,11 @@ import paxoslab.visualizer.playback.state.Roles;
  * that leave together arrive together.
  *
  * <p>A <i>step</i> is a stimulus at a node with the node's immediate reaction, and is identified
- * here by the index of its first drawn event. The constructor visits the steps in order and puts
- * each as far left as possible: after its node's previous step, after the send of its message, and
- * with room for labels. Positions and distances are in columns, and a message usually takes one
- * column.
+ * here by the index of its first drawn event, or by its {@link #stepId}. The constructor visits the
+ * steps in order and puts each as far left as possible: after its node's previous step, after the
+ * send of its message, and with room for labels. Positions and distances are in columns, and a
+ * message usually takes one column. A <i>pause</i> is a long time without drawn events, which is
+ * marked by a symbol.
  */
 public final class WhatIfColumns {
   /** A message that takes more columns than this has waited, and arrives in its own column. */
@@ -76,18 +77,16 @@ public final class WhatIfColumns {
   /** True if the lanes show terms or views, whose labels need room. */
   private final boolean hasTerms;
 
-  /**
-   * The {@linkplain Timeline#column timeline columns} of the steps that have a number and a label.
-   */
-  private final Set<Integer> numberedColumns;
+  /** The ids of the steps that have a number and a label. */
+  private final Set<Integer> numberedStepIds;
 
-  /** The timeline columns of the {@linkplain #origin origins} of those steps. */
-  private final Set<Integer> numberedOrigins = new HashSet<>();
+  /** The ids of the {@linkplain #origin origins} of those steps. */
+  private final Set<Integer> numberedOriginIds = new HashSet<>();
 
   private final List<Pause> pauses;
 
-  /** The result: the position of each timeline column. */
-  private final double[] middles;
+  /** The result of the layout. */
+  private final double[] positionByStepId;
 
   /** For each lane, the position of its latest step. */
   private final Map<Integer, Double> lastPositions = new HashMap<>();
@@ -119,13 +118,13 @@ public final class WhatIfColumns {
     this.outcome = choice == null;
     this.hasTerms = !Roles.of(run).epochName().isEmpty();
     List<Integer> numberedEvents = marked.stream().filter(i -> i < run.size()).toList();
-    this.numberedColumns = numberedEvents.stream().map(run::column).collect(Collectors.toSet());
-    numberedEvents.forEach(i -> numberedOrigins.add(run.column(origin(run.firstOfStep(i)))));
+    this.numberedStepIds = numberedEvents.stream().map(this::stepId).collect(Collectors.toSet());
+    numberedEvents.forEach(i -> numberedOriginIds.add(stepId(origin(run.firstOfStep(i)))));
     this.pauses =
         Pause.find(drawn, run, Pause.Detail.MANY).stream()
             .filter(pause -> !outcome || pause.micros(run) >= MIN_OUTCOME_PAUSE_MICROS)
             .toList();
-    this.middles = new double[run.columnCount()];
+    this.positionByStepId = new double[run.columnCount()];
     placeAllSteps();
   }
 
@@ -144,7 +143,7 @@ public final class WhatIfColumns {
       // Skipped events need positions too, because they may start a term or heal a partition.
       if (previous >= 0) {
         double between = gap > 0 && !manual ? rightmost + gap / 2 : position(previous);
-        Arrays.fill(middles, run.column(previous) + 1, run.column(step), between);
+        Arrays.fill(positionByStepId, stepId(previous) + 1, stepId(step), between);
       }
       // Only in an outcome may a step be placed left of an earlier one.
       if (gap > 0 || !outcome) {
@@ -153,20 +152,25 @@ public final class WhatIfColumns {
       place(step, incoming);
       previous = step;
     }
-    Arrays.fill(middles, previous < 0 ? 0 : run.column(previous) + 1, middles.length, rightmost);
+    Arrays.fill(
+        positionByStepId,
+        previous < 0 ? 0 : stepId(previous) + 1,
+        positionByStepId.length,
+        rightmost);
     minPosition = rightmost;
   }
 
   public Axis axis() {
+    // Leave room for the label of a missed deadline.
     double end = rightmost + (MissedDeadline.durationText(run).isEmpty() ? 0 : NUMBERED_WIDTH);
-    return new Axis(run, middles, Math.max(end, minLength), pauses);
+    return new Axis(run, positionByStepId, Math.max(end, minLength), pauses);
   }
 
   /** The axis with only the last columns visible, unless some steps are numbered. */
   public Axis axisOfLastColumns(int columns) {
     return axis()
         .withLeadingRoom(
-            numberedColumns.isEmpty() ? -Math.max(0, Math.ceil(rightmost - columns)) : 0);
+            numberedStepIds.isEmpty() ? -Math.max(0, Math.ceil(rightmost - columns)) : 0);
   }
 
   /** Returns how far right of the last step a message would arrive if it were delivered next. */
@@ -176,6 +180,8 @@ public final class WhatIfColumns {
 
   /**
    * Returns how far a step must lie right of all earlier ones; 0 if it may share their position.
+   *
+   * @param previous the previous drawn step; -1 for none
    */
   private double gapBefore(int step, @Nullable Arrow incoming, int previous) {
     boolean isCall = run.event(step) instanceof TraceEvent.Call;
@@ -186,7 +192,7 @@ public final class WhatIfColumns {
       return isCall || hasTerms ? 1 : STEP_GAP;
     } else if (pauses.stream().anyMatch(pause -> pause.after() == step)) {
       return PAUSE_WIDTH;
-    } else if (manual && isCall && numberedColumns.isEmpty()) {
+    } else if (manual && isCall && numberedStepIds.isEmpty()) {
       return PROPOSAL_GAP;
     }
     boolean isLater = run.time(step) - run.time(previous) >= Milestone.SIMULTANEOUS_MICROS;
@@ -203,7 +209,7 @@ public final class WhatIfColumns {
     } else if (incoming == null || takesRoomAtReceiver(incoming)) {
       position = claimPositionOnLane(step, incoming);
     }
-    middles[run.column(step)] = position;
+    positionByStepId[stepId(step)] = position;
     rightmost = Math.max(rightmost, position);
     if (outcome && incoming != null && incoming.isLost()) {
       double crossPosition = position(incoming.start()) + 1;
@@ -226,7 +232,7 @@ public final class WhatIfColumns {
   private double claimPositionOnLane(int step, @Nullable Arrow incoming) {
     int lane = incoming == null ? run.lane(step) : incoming.to();
     boolean rejects = outcome && incoming != null && incoming.refusal(run).isPresent();
-    boolean hasLabel = rejects || isNumbered(step) || numberedOrigins.contains(run.column(step));
+    boolean hasLabel = rejects || isNumbered(step) || numberedOriginIds.contains(stepId(step));
     double afterCause =
         incoming == null ? afterLast(lastPositions, lane, STEP_GAP) : arrivalPosition(incoming);
     double clearOfLabel =
@@ -288,7 +294,7 @@ public final class WhatIfColumns {
   }
 
   private boolean isNumbered(int index) {
-    return numberedColumns.contains(run.column(index));
+    return numberedStepIds.contains(stepId(index));
   }
 
   private double arrivalPosition(Arrow message) {
@@ -316,7 +322,12 @@ public final class WhatIfColumns {
     return positions.getOrDefault(lane, -gap) + gap;
   }
 
+  /** The sequence number of an event's step among all steps of the run, drawn or not. */
+  private int stepId(int index) {
+    return run.column(index);
+  }
+
   private double position(int index) {
-    return middles[run.column(index)];
+    return positionByStepId[stepId(index)];
   }
 }
