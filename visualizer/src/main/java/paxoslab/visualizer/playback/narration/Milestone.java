@@ -191,6 +191,7 @@ public record Milestone(
     String label =
         returned.map(value -> ValueLabel.format(value, MAX_VALUE_LENGTH, run)).orElse("");
     if (result.isStores()) {
+      // A client's operation completes.
       var operationKey = new Key(Kind.CLIENT_RESULT, result.peer(), result.seq());
       String sentence =
           node + " gets " + (returned.isEmpty() ? "its reply" : "the result " + label);
@@ -228,14 +229,16 @@ public record Milestone(
 
   /** The last decision of a run, such as {@code "a" is chosen}. */
   public static Optional<String> describeLastDecision(Timeline run) {
-    return decisions(run, 0).stream().reduce((earlier, later) -> later).map(Milestone::sentence);
+    return decisions(run, /* defaultInstance= */ 0).stream()
+        .reduce((earlier, later) -> later)
+        .map(Milestone::sentence);
   }
 
   /**
    * True if a run has exactly two decisions, and they are different values for the same instance.
    */
   public static boolean choosesTwice(Timeline run) {
-    List<Milestone> chosen = decisions(run, 0);
+    List<Milestone> chosen = decisions(run, /* defaultInstance= */ 0);
     return chosen.size() == 2 && chosen.get(0).key.equals(chosen.get(1).key);
   }
 
@@ -274,6 +277,7 @@ public record Milestone(
       }
     }
     all.sort(Comparator.comparingInt(Milestone::index));
+    // Keep the earliest milestone for each pair of an instance and a value.
     Set<List<Object>> seen = new HashSet<>();
     return all.stream()
         .filter(milestone -> seen.add(List.of(milestone.key, milestone.outcome)))

@@ -14,6 +14,7 @@ import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ClientOperation;
@@ -25,6 +26,10 @@ import paxoslab.visualizer.playback.state.Operations;
  * violation's <i>evidence</i> lists all events that prove it, and its <i>key events</i> ({@link
  * Finding#marks}) are those among them that a reader must see. A <i>proof step</i> is a list of
  * event indexes that share a diagram column, because they are one node's reaction to one stimulus.
+ *
+ * <p>A {@link Finding} refers to events by id, which {@code timeline.indexOf} converts to an index.
+ * It was detected at the event {@code at}, and blames the node {@code peer} and the source line
+ * {@code where}.
  */
 record ProofSteps(Finding finding, Timeline timeline) {
   /**
@@ -71,8 +76,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
    */
   private TreeMap<Integer, String> defaultCaptions(String reason) {
     // Don't blame a missing event on the node that happened to act last.
-    boolean testExpectedEvent =
-        finding.rule().equals(Rules.LESSON.id()) || finding.facts().waited() > 0;
+    boolean isTestAssertion = finding.rule().equals(Rules.LESSON.id());
+    boolean testExpectedEvent = isTestAssertion || missedDeadline();
     boolean eventIsMissing =
         isLivenessViolation(finding) || (testExpectedEvent && finding.evidence().isEmpty());
     int detectedAt = eventIsMissing || isAtOtherNode() ? NO_EVENT : timeline.indexOf(finding.at());
@@ -99,6 +104,11 @@ record ProofSteps(Finding finding, Timeline timeline) {
     return captions;
   }
 
+  /** True if the test waited in vain for something. */
+  private boolean missedDeadline() {
+    return finding.facts().waited() > 0;
+  }
+
   /** Adds the violation's reason, at the detecting event if it is already true there. */
   private void addFinalCaption(TreeMap<Integer, String> captions, int detectedAt, String reason) {
     if (detectedAt != NO_EVENT && failsAfterResult(detectedAt)) {
@@ -109,7 +119,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
     } else {
       captions.put(detectedAt, reason);
     }
-    captions.remove(NO_EVENT, "");
+    captions.remove(NO_EVENT, ""); // An empty reason needs no caption.
   }
 
   /**
@@ -119,8 +129,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
   private boolean isDetectedAfter(int index) {
     boolean concernsResult =
         finding.kind() == Finding.Kind.WRONG_ANSWER || finding.kind() == Finding.Kind.REPEATED;
-    boolean later =
-        finding.facts().waited() > 0 || timeline.time(timeline.size() - 1) > timeline.time(index);
+    boolean later = missedDeadline() || timeline.time(timeline.size() - 1) > timeline.time(index);
     return later
         && !concernsResult
         && timeline.trace().failure().filter(finding::equals).isPresent();
@@ -134,7 +143,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
   private boolean failsAfterResult(int index) {
     return LineLabel.isTaskViolation(finding)
         && timeline.event(index) instanceof TraceEvent.Result result
-        && !result.isStores();
+        && !Operations.isCallOrResult(result);
   }
 
   /** True if a node's violation is attached to the latest event of a different node. */
@@ -155,7 +164,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
     boolean answered =
         finding.evidence().stream()
             .map(timeline::indexOf)
-            .anyMatch(i -> i > last && timeline.matter().requestIndex(i) == last);
+            .anyMatch(i -> i > last && eventMessages().requestIndex(i) == last);
     return finding.marks().isEmpty() && !answered;
   }
 
@@ -176,6 +185,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
             () -> new FindingText(finding, timeline).forDiagram(new Captions(timeline).at(index)));
   }
 
+  /** True if a step contains a key event, unless the step begins with the arrival of a reply. */
   private boolean hasKeyEvent(List<Integer> step) {
     return !(timeline.event(step.get(0)) instanceof TraceEvent.DeliverReply)
         && step.stream().anyMatch(i -> finding.marks().contains(timeline.event(i).id()));
@@ -218,5 +228,10 @@ record ProofSteps(Finding finding, Timeline timeline) {
    */
   private static boolean isLivenessViolation(Finding finding) {
     return finding.kind() == Finding.Kind.PROGRESS && !finding.evidence().isEmpty();
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return timeline.matter();
   }
 }

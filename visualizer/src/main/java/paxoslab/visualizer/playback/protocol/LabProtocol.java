@@ -172,7 +172,7 @@ final class LabProtocol extends Protocol {
             .ifPresent(
                 operation ->
                     labels.put(
-                        ValueText.encode(request.body().unqualified(), ""),
+                        ValueText.encode(request.body().unqualified(), /* defaultPackage= */ ""),
                         operation.text(MAX_VALUE_LENGTH)));
       }
     }
@@ -199,8 +199,8 @@ final class LabProtocol extends Protocol {
     }
     return Optional.of(
         log.hasSlots()
-            ? new LogTerms("slot", 1, "accepted", "learned", epochName)
-            : new LogTerms("index", 1, "stored", "committed", epochName));
+            ? new LogTerms("slot", /* firstPosition= */ 1, "accepted", "learned", epochName)
+            : new LogTerms("index", /* firstPosition= */ 1, "stored", "committed", epochName));
   }
 
   @Override
@@ -251,6 +251,7 @@ final class LabProtocol extends Protocol {
       return List.of();
     }
     String name = file.durable() instanceof Value.Scalar ? file.name() + " " : "";
+    // A record reads like "current term 1, voted for nobody", so a comma separates its fields.
     return List.of((name + Brief.parts(file.durable())).split(onOneLine ? "\n" : ", "));
   }
 
@@ -292,7 +293,8 @@ final class LabProtocol extends Protocol {
   @Override
   public Optional<String> hiddenMessagesName() {
     // A diagram of shards draws each group as one lane, and so hides the messages within groups.
-    boolean canHide = run.isUnfolded() || ShardHistory.of(run).isPresent();
+    boolean userExpandedGroups = run.isUnfolded();
+    boolean canHide = userExpandedGroups || ShardHistory.of(run).isPresent();
     return canHide ? Optional.of("Servers") : Optional.empty();
   }
 

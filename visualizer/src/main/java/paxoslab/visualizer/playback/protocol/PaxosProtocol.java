@@ -18,6 +18,7 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
 import paxoslab.api.Fate;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -43,7 +44,8 @@ import paxoslab.wire.Value;
  * na}, {@code va}).
  *
  * <p>An {@code index} is an event's position in the timeline, and a {@code lane} is a node's
- * number.
+ * number. A missing ballot or instance is -1. The simplified protocols that introduce Paxos in
+ * lectures have no ballots at all.
  */
 abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, StoreProtocol {
   /** Higher instances get no cell, because a test may start an instance with any number. */
@@ -57,8 +59,10 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   /** The indexes of the first report of each decision. */
   private final BitSet firstDecisionReports = new BitSet();
 
-  /** By lane and instance, the indexes at which the peer acknowledges a decision. */
-  private final Map<List<Integer>, List<Integer>> decisionAcks = new HashMap<>();
+  private record PeerInstance(int lane, int instance) {}
+
+  /** The indexes at which a peer acknowledges the decision of an instance. */
+  private final Map<PeerInstance, List<Integer>> decisionAcks = new HashMap<>();
 
   /** The indexes of all crashes and restarts. */
   private final BitSet crashes;
@@ -71,7 +75,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     hasSingleInstance =
         !run.hasClients()
             && IntStream.range(0, run.size())
-                .filter(i -> isStart(run.event(i)) || run.carries(i) != null)
+                .filter(i -> isStart(run.event(i)) || messageSentAt(i) != null)
                 .allMatch(i -> Acceptors.of(run).instance(i) <= 0);
     crashes = run.where(Origins::isCrashOrRestart);
     Set<Integer> decidedInstances = new HashSet<>();
@@ -82,9 +86,9 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
       } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
         firstDecisionReports.set(i, decidedInstances.add(result.seq()));
       } else if (event instanceof TraceEvent.Reply
-          && run.matter().requestMessage(i) instanceof ChooseArgs choose) {
+          && eventMessages().requestMessage(i) instanceof ChooseArgs choose) {
         decisionAcks
-            .computeIfAbsent(List.of(run.lane(i), choose.seq()), any -> new ArrayList<>())
+            .computeIfAbsent(new PeerInstance(run.lane(i), choose.seq()), any -> new ArrayList<>())
             .add(i);
       }
     }
@@ -133,10 +137,10 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     } else if (instance < ForgettingTracker.of(run).min(index, lane)) {
       return state.answered(Fate.FORGOTTEN, null);
     }
-    for (int reply : decisionAcks.getOrDefault(List.of(lane, instance), List.of())) {
+    for (int reply : decisionAcks.getOrDefault(new PeerInstance(lane, instance), List.of())) {
       if (reply <= index
           && crashes.stream().noneMatch(i -> reply < i && i <= index && run.lane(i) == lane)) {
-        return state.answered(Fate.CHOSEN, run.matter().value(reply));
+        return state.answered(Fate.CHOSEN, eventMessages().value(reply));
       }
     }
     return state;
@@ -194,7 +198,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   private @Nullable Object lastProposed(int index, int lane, TraceEvent.Call start) {
     for (int i = index; run.event(i).id() > start.id(); i--) {
       if (run.lane(i) == lane
-          && run.carries(i) instanceof AcceptArgs accept
+          && messageSentAt(i) instanceof AcceptArgs accept
           && accept.seq() == start.seq()) {
         return accept.v();
       }
@@ -208,9 +212,10 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
 
   @Override
   public final Optional<LogTerms> logTerms() {
-    String number = run.hasBallots() ? "ballot" : "";
+    String epochName = run.hasBallots() ? "ballot" : "";
+    String positionName = hasSingleInstance ? "" : "instance";
     return Optional.of(
-        new LogTerms(hasSingleInstance ? "" : "instance", 0, "accepted", "learned", number));
+        new LogTerms(positionName, /* firstPosition= */ 0, "accepted", "learned", epochName));
   }
 
   @Override
@@ -230,9 +235,9 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   }
 
   /**
-   * Describes a file on a peer's disk. If the run has several instances and the file's name ends
-   * with a number, the text includes that part of the name, because it probably identifies the
-   * instance.
+   * Describes a file on a peer's disk, as in {@code promised 3, nothing accepted}. If the run has
+   * several instances and the file's name ends with a number, the text includes that part of the
+   * name, because it probably identifies the instance.
    */
   private String describeFile(String name, Value value) {
     if (!Acceptors.of(run).manyInstances() || !name.matches(".*\\d")) {
@@ -271,5 +276,15 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
               .formatted(name, valueLabel(result.value()), result.seq()));
     }
     return Optional.empty();
+  }
+
+  /** The request or reply that an event sends; null if it sends none. */
+  private @Nullable Record messageSentAt(int index) {
+    return run.carries(index);
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return run.matter();
   }
 }

@@ -39,7 +39,9 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * </ul>
  *
  * <p>{@link #forViolation} and {@link #forLecture} use the largest selection that fits on a slide.
- * The run's protocol adjusts the selections through its {@link Relevance}.
+ * The run's protocol adjusts the selections through its {@link Relevance}. A violation's {@link
+ * Evidence} lists the events that prove it. Its proof is <i>step-by-step</i> if the violated
+ * invariant has supplied captions for them.
  *
  * <p>A selection is a set of event indexes, which the caller may modify. A <i>lane</i> is a node's
  * line in the diagram. A <i>column</i> holds one step: a stimulus and the node's immediate reaction
@@ -275,15 +277,18 @@ public final class EventSelection {
   public BitSet minimalFor(Collection<Integer> events) {
     BitSet kept = withOperations(events);
     events.forEach(index -> kept.set(timeline.firstOfStep(index), index + 1));
+    // Add the messages that leave these events or arrive at a kept one.
     Arrows arrows = timeline.arrows();
     kept.or(
         arrows.events(
-            arrow -> events.contains(arrow.start()) || (arrow.isHeard() && kept.get(arrow.end()))));
+            arrow ->
+                events.contains(arrow.start())
+                    || (arrow.outcome() == Arrow.Outcome.DELIVERED && kept.get(arrow.end()))));
     return withCrashes(withRequests(kept));
   }
 
   private BitSet withCrashes(BitSet events) {
-    return ProofEvents.withCrashes(events, List.of(), timeline);
+    return ProofEvents.withCrashes(events, /* omittedLanes= */ List.of(), timeline);
   }
 
   /** Removes the clients' events and messages from {@code kept}, except the captioned events. */

@@ -29,7 +29,8 @@ import paxoslab.visualizer.playback.state.ShardHistory;
  * captioned steps, their messages, and a little context. A <i>step</i> is one node's reaction to
  * one stimulus, and takes one column of the diagram. Most methods add to or remove from {@code
  * kept}, the indexes of the events to draw; {@code last} is the diagram's last event, and a lane is
- * a node's number.
+ * a node's number. An arrow is a message, and {@code arrows().events(filter)} gives the events at
+ * both ends of the matching ones.
  */
 final class ProofEvents {
   /** With more lanes than this, a small diagram has no room for the step captions. */
@@ -51,6 +52,8 @@ final class ProofEvents {
     }
     int first = run.firstOfStep(steps.first());
     int last = run.lastOfStep(Math.max(steps.last(), run.indexOf(finding)));
+    // The map gives each evidence event the number of its captioned step, or 0 if it has no
+    // caption.
     var captioned = proof.numbers().entrySet().stream().filter(event -> event.getValue() > 0);
     BitSet kept = withMessages(captioned.map(Map.Entry::getKey).toList(), last, run);
     // Uncaptioned evidence, such as a reply that a leader counts, needs only its own message.
@@ -62,9 +65,9 @@ final class ProofEvents {
       focusOnRepeatedDeliveries(kept, steps, finding.peer(), last, run);
     } else {
       // An earlier reply to a client needs the reply that its server was waiting for.
-      var woken =
+      var stepsThatReplyToClients =
           steps.headSet(steps.last()).stream().filter(run::answersClient).map(run::firstOfStep);
-      kept.or(withMessages(woken.toList(), last, run));
+      kept.or(withMessages(stepsThatReplyToClients.toList(), last, run));
     }
     // Without these events, a server would become leader for no visible reason.
     Roles.of(run).leadershipStarts(run).filter(i -> i > first && i < last).forEach(kept::set);
@@ -155,7 +158,8 @@ final class ProofEvents {
     for (int index : proof.numbers().keySet().stream().filter(kept::get).toList()) {
       IntStream ends = IntStream.of(index, run.sent(index), run.matter().requestIndex(index));
       ends.filter(i -> i >= 0).map(run::lane).forEach(involved::add);
-      boolean receiverMatters = run.isClient(run.lane(index)) || index == kept.length() - 1;
+      boolean isLastEvent = index == kept.length() - 1;
+      boolean receiverMatters = run.isClient(run.lane(index)) || isLastEvent;
       if (receiverMatters) {
         run.arrows().leaving(index).forEach(sent -> involved.add(sent.to()));
       }
@@ -204,7 +208,7 @@ final class ProofEvents {
       boolean endsInTime = arrow.end() >= 0 && arrow.end() <= last;
       if (!(isOwn || inBroadcast) || !endsInTime || arrow.copy()) {
         return false;
-      } else if (arrow.isHeard()) {
+      } else if (arrow.outcome() == Arrow.Outcome.DELIVERED) {
         return true;
       }
       // A lost message can only explain a later step, and only if the diagram is about it or its
@@ -225,7 +229,9 @@ final class ProofEvents {
       List<Arrow> copies =
           run.arrows()
               .leaving(requestSend)
-              .filter(arrow -> arrow.isHeard() && arrow.end() < reply.start())
+              .filter(
+                  arrow ->
+                      arrow.outcome() == Arrow.Outcome.DELIVERED && arrow.end() < reply.start())
               .toList();
       // If the request was duplicated, prefer the copy that triggered this reply.
       int handledArrival = copies.size() > 1 ? Origins.trigger(run, reply.start()) : -1;

@@ -25,7 +25,8 @@ import paxoslab.wire.Value;
  * Selects the replication events that a diagram needs: the writes of the entries that it mentions,
  * and the messages that changed a log. All sets contain event indexes. The <i>focus events</i> are
  * those that the diagram is meant to explain. A log has <i>slots</i> if it is filled in any order,
- * as in Multi-Paxos.
+ * as in Multi-Paxos. An arrow is a message from the event {@code start} to the event {@code end},
+ * and {@code arrows().events(filter)} gives both events of the matching ones.
  */
 record ReplicationEvents(Timeline timeline) {
   /**
@@ -72,12 +73,15 @@ record ReplicationEvents(Timeline timeline) {
       }
     }
     BitSet writes = new BitSet();
-    Set<List<Object>> written = new HashSet<>();
+    record ServerEntry(int lane, String entry) {}
+    Set<ServerEntry> written = new HashSet<>();
     for (int i = 0; i < last && !namedEntries.isEmpty(); i++) {
       LogHistory.Update update = ServerTable.of(timeline).log().updateAt(i, timeline.lane(i));
       boolean adds =
           update.action() == LogHistory.Action.ADDS && namedEntries.contains(update.entry());
-      writes.set(i, adds && written.add(List.of(timeline.lane(i), update.entry())));
+      if (adds && written.add(new ServerEntry(timeline.lane(i), update.entry()))) {
+        writes.set(i);
+      }
     }
     return writes;
   }
@@ -103,7 +107,7 @@ record ReplicationEvents(Timeline timeline) {
     Predicate<Arrow> changesSlot =
         arrow ->
             log.hasSlots()
-                && arrow.isHeard()
+                && isDelivered(arrow)
                 && arrow.kind() == Arrow.Kind.REQUEST
                 && log.updateAt(arrow.end(), arrow.to()).action() != LogHistory.Action.NONE;
     Predicate<Arrow> ended = arrow -> !arrow.loopback() && arrow.end() >= 0 && arrow.end() <= last;
@@ -134,7 +138,7 @@ record ReplicationEvents(Timeline timeline) {
     boolean isServerRequest =
         arrow.kind() == Arrow.Kind.REQUEST && arrow.end() >= 0 && !arrow.isOfClient(timeline);
     boolean changesNothing =
-        !arrow.isHeard()
+        !isDelivered(arrow)
             || ServerTable.of(timeline).log().updateAt(arrow.end(), arrow.to()).action()
                 == LogHistory.Action.NONE;
     return isServerRequest
@@ -164,7 +168,8 @@ record ReplicationEvents(Timeline timeline) {
         timeline
             .arrows()
             .events(
-                arrow -> arrow.kind() == Arrow.Kind.REPLY && arrow.isHeard() && filter.test(arrow));
+                arrow ->
+                    arrow.kind() == Arrow.Kind.REPLY && isDelivered(arrow) && filter.test(arrow));
     // A reply's cause is the arrival of its request; an arrival has none.
     int[] handled = events.stream().map(timeline::cause).filter(i -> i >= 0).toArray();
     IntStream.of(handled).forEach(events::set);
@@ -185,13 +190,13 @@ record ReplicationEvents(Timeline timeline) {
         : timeline
             .arrows()
             .events(
-                arrow -> arrow.isHeard() && arrow.end() < shown.length() && matters.test(arrow));
+                arrow -> isDelivered(arrow) && arrow.end() < shown.length() && matters.test(arrow));
   }
 
   private boolean raisesTerm(Arrow arrow, BitSet shown) {
-    int step = shown.nextSetBit(timeline.firstOfStep(arrow.start()));
-    return step <= timeline.lastOfStep(arrow.start())
-        && Roles.of(timeline).epochRises(arrow.end(), arrow.to());
+    int nextShown = shown.nextSetBit(timeline.firstOfStep(arrow.start()));
+    boolean isSentInShownStep = nextShown <= timeline.lastOfStep(arrow.start());
+    return isSentInShownStep && Roles.of(timeline).epochRises(arrow.end(), arrow.to());
   }
 
   private boolean completesOperation(Arrow arrow, BitSet shown) {
@@ -207,5 +212,9 @@ record ReplicationEvents(Timeline timeline) {
   private boolean answersClient(int arrival, BitSet shown) {
     IntStream step = IntStream.rangeClosed(arrival, timeline.lastOfStep(arrival));
     return step.filter(shown::get).anyMatch(timeline::answersClient);
+  }
+
+  private static boolean isDelivered(Arrow arrow) {
+    return arrow.isHeard();
   }
 }

@@ -202,7 +202,9 @@ final class ViolationDiagramEvents {
    */
   private void removeOwnVotes(BitSet events) {
     for (Arrow request : events.stream().boxed().flatMap(run.arrows()::leaving).toList()) {
-      if (!request.loopback() || !request.isHeard() || run.peerLanes().size() == 1) {
+      if (!request.loopback()
+          || request.outcome() != Arrow.Outcome.DELIVERED
+          || run.peerLanes().size() == 1) {
         continue;
       }
       TraceEvent.Reply reply = run.answer(request.end()).orElse(null);

@@ -15,26 +15,30 @@ import paxoslab.wire.Place;
 /**
  * A short excerpt of a student's code, which the visualizer shows beside a step of a run. The code
  * is not parsed: regular expressions split it into statements, and pick those that lead to the
- * step's line.
+ * step's line. Line numbers count from 1.
  */
 public record Snippet(List<Row> rows) {
   private static final int MAX_SCREEN_LINES = 13;
 
   private static final int MAX_EARLIER_STATEMENTS = 2;
 
+  /** Matches the start of a block, such as a loop or an else branch. */
   private static final String CONTROL_STATEMENT =
       "(\\}? ?else|if|for|while|do|try|switch|synchronized)\\b.*";
 
+  /** Matches the start of an if or an else-if. */
   private static final String CONDITION = "(\\}? ?else )?if\\b.*";
 
+  /** Matches {@code return reply;}, but not {@code return null;}. */
   private static final String RETURN_OF_VARIABLE = "return (?!true|false|null)[a-z]\\w*;";
 
   /** An empty line, or one of a comment. */
   private static final String NO_CODE = "(?s)\\*?|(//|/\\*|\\* |\\*/).*";
 
+  /** A lower-case word that isn't a call: {@code a} and {@code b} in {@code a.max(b)}. */
   private static final Pattern VARIABLE = Pattern.compile("\\b[a-z]\\w*\\b(?!\\()");
 
-  /** An assignment or an initialized declaration. Group 1 is the variable. */
+  /** An assignment such as {@code n += 1;} or {@code int n = 0;}. Group 1 is the variable. */
   private static final Pattern ASSIGNMENT =
       Pattern.compile("[\\w<>\\[\\], .?]*?\\b(\\w+) [-+*/|&]?= .*");
 
@@ -74,25 +78,7 @@ public record Snippet(List<Row> rows) {
     }
     int before = (int) all.stream().takeWhile(statement -> statement.last() < line.line()).count();
     int target = Math.min(before, all.size() - 1);
-    TreeSet<Integer> shown = new TreeSet<>(Set.of(target));
-    Set<String> used = new HashSet<>(variablesIn(all.get(target).text()));
-    int indent = all.get(target).indent();
-    for (int i = target - 1;
-        i >= 0 && !all.get(i).opensDeclaration() && shown.size() <= MAX_EARLIER_STATEMENTS;
-        i--) {
-      Statement statement = all.get(i);
-      Matcher assignment = ASSIGNMENT.matcher(statement.text());
-      boolean isEnclosingCondition =
-          statement.indent() < indent && statement.text().matches(CONDITION);
-      indent = Math.min(indent, statement.indent());
-      if (isEnclosingCondition
-          || (statement.indent() == indent
-              && assignment.matches()
-              && used.contains(assignment.group(1)))) {
-        shown.add(i);
-        used.addAll(variablesIn(statement.text()));
-      }
-    }
+    TreeSet<Integer> shown = withDependencies(all, target);
     boolean isFirstInMethod = target > 0 && all.get(target - 1).opensDeclaration();
     if (isFirstInMethod && target + 1 < all.size() && all.get(target + 1).text().equals("}")) {
       // Show a one-statement method whole, because missing code has no line of its own.
@@ -106,6 +92,34 @@ public record Snippet(List<Row> rows) {
       shown.add(i);
     }
     return toSnippet(all, line, target, shown);
+  }
+
+  /**
+   * The positions in {@code all} of the target, and of the nearest conditions and assignments on
+   * which it depends.
+   */
+  private static TreeSet<Integer> withDependencies(List<Statement> all, int target) {
+    TreeSet<Integer> shown = new TreeSet<>(Set.of(target));
+    Set<String> used = new HashSet<>(variablesIn(all.get(target).text()));
+    int indent = all.get(target).indent();
+    for (int i = target - 1;
+        i >= 0 && !all.get(i).opensDeclaration() && shown.size() <= MAX_EARLIER_STATEMENTS;
+        i--) {
+      Statement statement = all.get(i);
+      Matcher assignment = ASSIGNMENT.matcher(statement.text());
+      boolean isEnclosingCondition =
+          statement.indent() < indent && statement.text().matches(CONDITION);
+      indent = Math.min(indent, statement.indent());
+      boolean assignsUsedVariable =
+          statement.indent() == indent
+              && assignment.matches()
+              && used.contains(assignment.group(1));
+      if (isEnclosingCondition || assignsUsedVariable) {
+        shown.add(i);
+        used.addAll(variablesIn(statement.text()));
+      }
+    }
+    return shown;
   }
 
   /** The last line of a callback chained to a line's call; else the line's own number. */
@@ -131,6 +145,9 @@ public record Snippet(List<Row> rows) {
     return VARIABLE.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
   }
 
+  /**
+   * Splits a file into statements, without comments. A wrapped statement is joined into one line.
+   */
   private static List<Statement> statements(RunSources code, String file) {
     List<String> lines = code.files().getOrDefault(file, List.of());
     List<Statement> all = new ArrayList<>();
@@ -145,10 +162,12 @@ public record Snippet(List<Row> rows) {
       if (text.isEmpty()) {
         first = i;
       } else if (!text.toString().endsWith("(") && !withoutComment.matches("[.)].*")) {
-        text.append(' ');
+        text.append(' '); // No space follows "(", or precedes "." or ")".
       }
       text.append(withoutComment);
-      if (withoutComment.matches("@\\w+|.*[;{}:]") || i == lines.size() - 1) {
+      // An annotation such as @Override counts as a statement.
+      boolean endsStatement = withoutComment.matches("@\\w+|.*[;{}:]");
+      if (endsStatement || i == lines.size() - 1) {
         all.add(new Statement(first + 1, i + 1, indent(lines.get(first)), text.toString()));
         text.setLength(0);
       }
@@ -198,7 +217,11 @@ public record Snippet(List<Row> rows) {
       boolean marked = blame.firstLine().line() <= number && number <= blame.lastLineNumber();
       rows.add(
           new Row(
-              number, line.length() - line.stripLeading().length(), line.strip(), marked, false));
+              number,
+              line.length() - line.stripLeading().length(),
+              line.strip(),
+              marked,
+              /* gap= */ false));
     }
     return new Snippet(rows);
   }
@@ -212,7 +235,7 @@ public record Snippet(List<Row> rows) {
     for (int number : shown) {
       String line = file.get(number - 1);
       boolean gap = !rows.isEmpty() && !numbers.contains(number - 1);
-      rows.add(new Row(number, indent(line) - minIndent, line.strip(), true, gap));
+      rows.add(new Row(number, indent(line) - minIndent, line.strip(), /* marked= */ true, gap));
     }
     return new Snippet(rows);
   }

@@ -31,6 +31,8 @@ public sealed class LogHistory permits SlotLog {
   /** Limits the log positions taken from messages, because a buggy server may send any number. */
   static final int MAX_ENTRIES = 10_000;
 
+  private static final int NO_EPOCH = -1;
+
   private final String name;
   private final String epochName;
   private final ChangingValues<Integer, List<Entry>> logs = new ChangingValues<>(List.of());
@@ -54,7 +56,7 @@ public sealed class LogHistory permits SlotLog {
    * @param chosen true if the server knows that this slot is chosen; only a {@link SlotLog} sets it
    */
   public record Entry(String text, int epoch, Value value, boolean chosen) {
-    static final Entry HOLE = new Entry("hole", -1, new Value.Nil(), false);
+    static final Entry HOLE = new Entry("hole", NO_EPOCH, new Value.Nil(), /* chosen= */ false);
 
     /** True for an empty slot, or for an entry in a snapshot that the trace never showed. */
     public boolean isHole() {
@@ -105,6 +107,7 @@ public sealed class LogHistory permits SlotLog {
   public String describe(int index, int lane) {
     List<String> items = new ArrayList<>();
     int snapshotLength = snapshotLength(index, lane);
+    // The snapshot's last entry stands for the snapshot, and supplies its term.
     List<Entry> entries = at(index, lane).stream().skip(Math.max(0, snapshotLength - 1)).toList();
     for (int i = 0; i < entries.size(); i++) {
       Entry entry = entries.get(i);
@@ -179,11 +182,15 @@ public sealed class LogHistory permits SlotLog {
   private Entry toEntry(Value value) {
     if (!(value instanceof Value.Struct record)) {
       return new Entry(
-          value instanceof Value.Text string ? string.text() : Brief.of(value), -1, value, false);
+          value instanceof Value.Text string ? string.text() : Brief.of(value),
+          NO_EPOCH,
+          value,
+          /* chosen= */ false);
     }
     String text =
         Records.stringFields(record).stream().findFirst().orElseGet(() -> Brief.of(record));
-    return new Entry(text, Records.intField(record, epochName).orElse(-1), value, false);
+    return new Entry(
+        text, Records.intField(record, epochName).orElse(NO_EPOCH), value, /* chosen= */ false);
   }
 
   /** The number of a server's entries that are only in its snapshot, right after an event. */
@@ -203,7 +210,7 @@ public sealed class LogHistory permits SlotLog {
         .filter(other -> other != lane && snapshotLength(index, other) >= count)
         .findFirst()
         .map(other -> at(index, other).stream().limit(count).map(Entry::value).toList())
-        .ifPresent(entries -> put(index, lane, lane, 0, entries));
+        .ifPresent(entries -> put(index, lane, /* source= */ lane, /* before= */ 0, entries));
     // The trace may never have shown the entries that the snapshot covers.
     set(index, lane, paddedCopy(index, lane, count));
     snapshotLengths.set(index, lane, Math.max(0, count));

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.lab.LabelTemplates;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Value;
@@ -30,7 +31,7 @@ import paxoslab.wire.Value;
  * number.
  */
 final class LogInference {
-  // The groups of Sentences.COLUMN that name a request's fields.
+  // The groups of LabelTemplates.COLUMN that name a request's fields.
   private static final int ENTRIES_GROUP = 2;
   private static final int PREVIOUS_INDEX_GROUP = 4;
   private static final int COMMIT_INDEX_GROUP = 5;
@@ -128,7 +129,7 @@ final class LogInference {
     boolean isScripted = scriptedServers.contains(timeline.laneName(sender));
     SentEntries sent = entriesIn((Record) send.msg());
     if (sent != null && !timeline.isClient(sender)) {
-      inferEntries(index, sender, sender, sent);
+      inferEntries(index, sender, /* source= */ sender, sent);
       // A scripted server sends stale requests on purpose, so they don't lower its commit index.
       int minCommit = isScripted ? log.commitIndex(index, sender) : Integer.MIN_VALUE;
       sent.committed()
@@ -143,7 +144,7 @@ final class LogInference {
 
   /** A reply to a client may show that the operation's entry is committed. */
   private void onSuccessfulReply(int index, TraceEvent.Reply reply) {
-    Value.Struct request = Records.body((Record) timeline.matter().requestMessage(index));
+    Value.Struct request = Records.body((Record) eventMessages().requestMessage(index));
     if (request != null && timeline.isClient(reply.to())) {
       int term = Roles.of(timeline).at(index, reply.from()).epoch();
       RequestedOperation.id(request)
@@ -166,7 +167,7 @@ final class LogInference {
    * because the server may reply to a client before it sends that acknowledgement.
    */
   private void onEntriesDelivered(int index, TraceEvent.Deliver delivery) {
-    SentEntries sent = entriesIn(timeline.carries(timeline.sent(index)));
+    SentEntries sent = entriesIn(messageSentAt(timeline.sent(index)));
     if (sent != null && timeline.answer(index).filter(r -> Replies.isOk(r.msg())).isPresent()) {
       inferEntries(index, delivery.to(), delivery.from(), sent);
       // The server's entries beyond the request's last one may be stale.
@@ -183,7 +184,7 @@ final class LogInference {
     if (scriptedServers.contains(timeline.laneName(delivery.to())) && sent >= 0) {
       Roles roles = Roles.of(timeline);
       boolean stale = roles.epochOfMessage(sent, timeline) < roles.at(index, delivery.to()).epoch();
-      snapshotLength(Records.body(timeline.carries(sent)))
+      snapshotLength(Records.body(messageSentAt(sent)))
           .filter(count -> !stale && count > log.at(index, delivery.to()).size())
           .ifPresent(count -> log.recordSnapshot(index, delivery.to(), count));
     }
@@ -256,5 +257,15 @@ final class LogInference {
         .flatMap(Optional::stream)
         .filter(count -> count <= Math.max(LogHistory.MAX_ENTRIES, timeline.size()))
         .max(Integer::compare);
+  }
+
+  /** The request or reply that an event sends; null if it sends none. */
+  private @Nullable Record messageSentAt(int index) {
+    return timeline.carries(index);
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return timeline.matter();
   }
 }

@@ -24,7 +24,8 @@ import paxoslab.wire.Value;
  * knows that this write and all earlier ones are chosen.
  *
  * <p>For the store on Paxos, the values are computed from the chosen operations. In other labs,
- * they are the results that the writes returned, checked against a {@link SerialReplay}.
+ * they are the results that the writes returned, checked against a {@link SerialReplay}, which
+ * executes the operations one at a time.
  *
  * @param name the object's name; "" if the service has only one
  * @param values the values in order; empty if the results don't reveal them
@@ -41,7 +42,7 @@ public record ObjectHistory(String name, List<Version> values) {
   public record Version(
       String value, int from, @Nullable ClientOperation writer, boolean isRepeat) {
     private static Version initial(String value) {
-      return new Version(value, -1, null, false);
+      return new Version(value, /* from= */ -1, /* writer= */ null, /* isRepeat= */ false);
     }
   }
 
@@ -60,6 +61,7 @@ public record ObjectHistory(String name, List<Version> values) {
     List<Version> effects = new ArrayList<>(repetition.stream().toList());
     // Only the store on Paxos has a single log that orders all writes.
     boolean fromLog = timeline.isPaxos();
+    // Maps each operation as its client requested it to the operation as it was logged.
     Map<ClientOperation, ClientOperation> logged =
         fromLog ? ServerStores.of(timeline).operationsInLogOrder() : Map.of();
     List<ClientOperation> writes = writesInOrder(key, logged.keySet(), timeline);
@@ -74,7 +76,7 @@ public record ObjectHistory(String name, List<Version> values) {
         written = logged.getOrDefault(operation, operation).applyTo(written);
         from = Math.max(from, replay.effectIndex(operation));
         String value = fromLog ? Wording.quoted(written, Integer.MAX_VALUE) : result;
-        effects.add(new Version(value, from, operation, false));
+        effects.add(new Version(value, from, operation, /* isRepeat= */ false));
       }
     }
     List<Version> values = distinctInOrder(fromLog ? "\"\"" : "", effects);

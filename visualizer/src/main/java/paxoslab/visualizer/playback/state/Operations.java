@@ -20,6 +20,7 @@ import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.LabRequest;
@@ -80,6 +81,7 @@ public final class Operations {
     ProposalMatcher matcher = new ProposalMatcher(timeline, bySend, byId);
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
+      // A server proposes a value by calling Paxos's start().
       Value proposed =
           event instanceof Call call && call.op().equals("start") ? call.value() : null;
       if (proposed != null && encodedIn(proposed).isEmpty()) {
@@ -110,11 +112,11 @@ public final class Operations {
             call.op(),
             objects.get(0),
             objects,
-            stringValue(call.value()),
-            result == null ? "" : stringValue(result.value()),
+            /* written= */ stringValue(call.value()),
+            /* read= */ result == null ? "" : stringValue(result.value()),
             timeline.indexOf(call.id()),
             result == null ? -1 : timeline.indexOf(result.id()),
-            timeline.isPaxos() ? "" : operationLabel(call, sendsWithId, objects));
+            /* label= */ timeline.isPaxos() ? "" : operationLabel(call, sendsWithId, objects));
     all.add(operation);
     for (Send send : sendsWithId) {
       RequestedOperation requested =
@@ -148,7 +150,8 @@ public final class Operations {
         first instanceof LabRequest request ? RecordLabels.label(request.body()) : Optional.empty();
     String label = declaredLabel.orElseGet(() -> StoreText.call(call));
     for (String object : objects) {
-      // If the first argument is already the unquoted name, a quoted match is the written value.
+      // If the first argument is already the unquoted name, as in put(k, "k"), a quoted match is
+      // the written value.
       String inCall = "\\w+\\(" + Pattern.quote(object) + "[,)].*";
       boolean keepsQuotes = object.isEmpty() || object.contains(" ") || label.matches(inCall);
       label = keepsQuotes ? label : label.replace('"' + object + '"', object);
@@ -226,7 +229,7 @@ public final class Operations {
 
   /** The label for a request that reaches the store on Paxos after its operation is chosen. */
   public Optional<String> alreadyChosenLabel(int index) {
-    RequestedOperation requested = bySend.get(timeline.matter().requestIndex(index));
+    RequestedOperation requested = bySend.get(eventMessages().requestIndex(index));
     if (requested == null || !timeline.isPaxos() || !(timeline.event(index) instanceof Deliver)) {
       return Optional.empty();
     }
@@ -282,9 +285,9 @@ public final class Operations {
           .filter(operation -> operation.call() == index || operation.result() == index)
           .findFirst();
     }
-    RequestedOperation sent = bySend.get(timeline.matter().requestIndex(index));
+    RequestedOperation sent = bySend.get(eventMessages().requestIndex(index));
     return Optional.ofNullable(sent)
-        .or(() -> encodedIn(timeline.matter().value(index)).stream().findFirst())
+        .or(() -> encodedIn(eventMessages().value(index)).stream().findFirst())
         .map(RequestedOperation::operation);
   }
 
@@ -323,6 +326,11 @@ public final class Operations {
 
   /** True if the event is about an instance rather than about a client's request. */
   public boolean concernsInstance(int index) {
-    return timeline.matter().instance(index) >= 0;
+    return eventMessages().instance(index) >= 0;
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return timeline.matter();
   }
 }

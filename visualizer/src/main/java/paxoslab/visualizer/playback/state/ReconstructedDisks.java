@@ -35,7 +35,8 @@ import paxoslab.wire.Value;
  * number.
  */
 public final class ReconstructedDisks {
-  private static final Entry ABSENT = new Entry("", null, null, -1);
+  private static final Entry ABSENT =
+      new Entry(/* name= */ "", /* durable= */ null, /* unsynced= */ null, /* changedAt= */ -1);
 
   /** A description of a list shows only this many of its last items. */
   private static final int MAX_LIST_ITEMS = 3;
@@ -86,6 +87,7 @@ public final class ReconstructedDisks {
           updateEntry(index, name, entries.at(index, name).durable());
         }
       } else if (event.name() != null) {
+        // Only a write or a deletion names a file.
         unsyncedWrites.add(event);
         updateEntry(index, event.name(), entries.at(index, event.name()).durable());
       }

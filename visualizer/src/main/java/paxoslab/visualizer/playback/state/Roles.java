@@ -51,8 +51,10 @@ public final class Roles {
   /** The epochs that each step sends or writes, by the index of the event that begins the step. */
   private final Map<Integer, Set<Integer>> epochsByStep = new HashMap<>();
 
-  /** For each pair of a server's name and a role, the index of its last message in that role. */
-  private final Map<List<Object>, Integer> lastMessageInRole = new HashMap<>();
+  private record ServerRole(String server, Role role) {}
+
+  /** The index of the last message that a server sends in a role. */
+  private final Map<ServerRole, Integer> lastMessageInRole = new HashMap<>();
 
   /** The names of the servers that the test controls with a script, as far as the scan has seen. */
   private final Set<String> scriptedServers = new HashSet<>();
@@ -84,7 +86,7 @@ public final class Roles {
   }
 
   /** A role other than the leader's, such as {@code backup}, in one view. */
-  private record SecondaryRole(String title, int number) {
+  private record SecondaryRole(String title, int epoch) {
     static final SecondaryRole NONE = new SecondaryRole("", -1);
   }
 
@@ -107,9 +109,9 @@ public final class Roles {
         continue;
       }
       String name = timeline.laneName(timeline.lane(i));
-      Role role = leaderFields.roleAfter(Role.NONE, name, name, message);
+      Role role = leaderFields.roleAfter(Role.NONE, name, /* sender= */ name, message);
       if (role.epoch() >= 0) {
-        lastMessageInRole.putIfAbsent(List.of(name, role), i);
+        lastMessageInRole.putIfAbsent(new ServerRole(name, role), i);
         sentEpochs.put(i, new Value.Scalar(role.epoch()));
         recordEpoch(Origins.trigger(timeline, i), role.epoch());
         firstEpochName = role.epochName();
@@ -128,12 +130,13 @@ public final class Roles {
 
   private void computeRoles(Timeline timeline) {
     Map<Integer, Integer> requestByTimer = firstRequestByTimer(timeline);
-    Map<Integer, Integer> writes = epochWrites(timeline);
-    writes.forEach(this::recordEpoch);
-    Map<Integer, Integer> onDisk = new HashMap<>();
+    Map<Integer, Integer> writtenEpochByIndex = epochWrites(timeline);
+    writtenEpochByIndex.forEach(this::recordEpoch);
+    Map<Integer, Integer> savedEpochByLane = new HashMap<>();
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
       int lane = timeline.lane(i);
+      boolean isDropOrDuplication = Timeline.isOnTheWay(event);
       if (event instanceof TraceEvent.Kill) {
         roles.set(i, lane, Role.NONE);
         secondaryRoles.set(i, lane, SecondaryRole.NONE);
@@ -141,18 +144,18 @@ public final class Roles {
         scriptedServers.addAll(note.scripted());
       } else if (lane >= 0
           && !timeline.isClient(lane)
-          && !(Timeline.isOnTheWay(event) || event instanceof TraceEvent.Timeout)) {
+          && !(isDropOrDuplication || event instanceof TraceEvent.Timeout)) {
         onMessage(timeline, i, requestByTimer.getOrDefault(i, i));
       }
-      Integer epoch = writes.get(i);
+      Integer epoch = writtenEpochByIndex.get(i);
       if (epoch != null) {
         // A write may lag behind the server's messages, so it lowers the epoch only if it
         // overwrites a higher one on the disk.
-        boolean overwritesHigher = epoch < onDisk.getOrDefault(lane, -1);
+        boolean overwritesHigher = epoch < savedEpochByLane.getOrDefault(lane, -1);
         if (overwritesHigher || epoch > at(i, lane).epoch()) {
           roles.set(i, lane, Role.follower(epochName, epoch));
         }
-        onDisk.put(lane, epoch);
+        savedEpochByLane.put(lane, epoch);
       }
     }
   }
@@ -164,7 +167,8 @@ public final class Roles {
    *     index}
    */
   private void onMessage(Timeline timeline, int index, int sendIndex) {
-    int sent = timeline.carries(sendIndex) != null ? sendIndex : timeline.sent(index);
+    boolean sendsMessage = timeline.carries(sendIndex) != null;
+    int sent = sendsMessage ? sendIndex : timeline.sent(index);
     if (sent < 0) {
       return;
     }
@@ -172,6 +176,7 @@ public final class Roles {
     String sender = timeline.laneName(timeline.lane(sent));
     String name = timeline.laneName(lane);
     Record message = timeline.carries(sent);
+    // The role that the message implies, with and without regard to the server's current role.
     Role updated = leaderFields.roleAfter(at(index, lane), name, sender, message);
     Role inMessage = leaderFields.roleAfter(Role.NONE, name, sender, message);
     leaderFields
@@ -195,7 +200,8 @@ public final class Roles {
     Role current = at(index, lane);
     // Interrupting a leadership that continues later would look like a second election.
     boolean keepsLeading =
-        current.leads() && lastMessageInRole.getOrDefault(List.of(name, current), -1) > index;
+        current.leads()
+            && lastMessageInRole.getOrDefault(new ServerRole(name, current), -1) > index;
     if (adopts(timeline, index, expected.epoch())) {
       roles.set(
           index, lane, keepsLeading && expected.epoch() == current.epoch() ? current : expected);
@@ -219,7 +225,8 @@ public final class Roles {
     if (confirmed != null || savedEpoch != null) {
       return confirmed != null && confirmed.contains(epoch);
     }
-    return leaderFields.namesLeader(timeline.carries(timeline.sent(arrival)))
+    Record received = timeline.carries(timeline.sent(arrival));
+    return leaderFields.namesLeader(received)
         ? !Replies.isRejected(arrival, timeline)
         : timeline.answer(arrival).filter(reply -> Replies.isPlainYes(reply.msg())).isPresent();
   }
@@ -309,11 +316,12 @@ public final class Roles {
   public String title(int index, int lane) {
     Role role = at(index, lane);
     if (role.leads()) {
+      // "primary of view 3" becomes "primary".
       return role.leaderTitle()
           .replaceFirst("( of)? " + Pattern.quote(role.epochName() + " " + role.epoch()) + "$", "");
     }
     SecondaryRole secondary = secondaryRoles.at(index, lane);
-    return secondary.number() == role.epoch() ? secondary.title() : "";
+    return secondary.epoch() == role.epoch() ? secondary.title() : "";
   }
 
   /**
@@ -322,6 +330,7 @@ public final class Roles {
    * the disk.
    */
   public int epochOfMessage(int sent, Timeline timeline) {
+    // The servers' names affect only who leads, so they are left empty.
     int inMessage = leaderFields.roleAfter(Role.NONE, "", "", timeline.carries(sent)).epoch();
     return inMessage >= 0 ? inMessage : at(sent, timeline.lane(sent)).epoch();
   }
@@ -343,7 +352,7 @@ public final class Roles {
   }
 
   private static boolean endsSetup(TraceEvent event) {
-    return (event instanceof TraceEvent.Call call && call.isStores())
+    return (event instanceof TraceEvent.Call && Operations.isCallOrResult(event))
         || event instanceof TraceEvent.Kill
         || event instanceof TraceEvent.Partition;
   }

@@ -17,6 +17,7 @@ import paxoslab.lab.Lab;
 import paxoslab.lab.LabelTemplates;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
@@ -44,7 +45,7 @@ import paxoslab.wire.Value;
  * index} is an event's position in the timeline, and a {@code lane} is a node's number.
  */
 public final class ServerTable {
-  // The groups of Sentences.COLUMN, as in "voted for {candidateId} in {term}".
+  // The groups of LabelTemplates.COLUMN, as in "voted for {candidateId} in {term}".
   private static final int HEADING_GROUP = 1;
   private static final int FIELD_GROUP = 2;
   private static final int PREPOSITION_GROUP = 3;
@@ -59,8 +60,8 @@ public final class ServerTable {
   /** The cells of the declared columns, by the columns' positions. */
   private final Map<Integer, ColumnCells> cells = new TreeMap<>();
 
-  private final SlotInference slotReader;
-  private final LogInference logReader;
+  private final SlotInference slotInference;
+  private final LogInference logInference;
   private final LogHistory log;
 
   /**
@@ -80,6 +81,7 @@ public final class ServerTable {
       String text = value instanceof Value.Text name ? name.text() : String.valueOf(value);
       Optional<Integer> term =
           termField == null ? Optional.empty() : Records.intField(record, termField);
+      // A value without a term never expires.
       return new Cell(text, term.orElse(Integer.MAX_VALUE));
     }
   }
@@ -119,7 +121,7 @@ public final class ServerTable {
 
   private ServerTable(Timeline timeline, Optional<Lab> lab) {
     this.timeline = timeline;
-    this.slotReader = new SlotInference(timeline);
+    this.slotInference = new SlotInference(timeline);
 
     Map<Class<? extends Record>, String> declared = lab.map(Lab::columns).orElse(Map.of());
     String epochName = Roles.of(timeline).epochName();
@@ -133,12 +135,12 @@ public final class ServerTable {
           .splitAsStream(entry.getValue())
           .forEach(template -> register(entry.getKey(), template, logs));
     }
-    Optional<String> slotLogName = slotReader.logNames().findFirst();
+    Optional<String> slotLogName = slotInference.logNames().findFirst();
     this.log =
         slotLogName.isPresent()
             ? new SlotLog(slotLogName.get(), epochName)
             : new LogHistory(logs.logName(), epochName);
-    this.logReader =
+    this.logInference =
         new LogInference(
             timeline, log, logs.byRequestType, logs.snapshotFieldByType, logs.entryTypes);
     if (!declared.isEmpty()) {
@@ -152,7 +154,7 @@ public final class ServerTable {
   private void register(Class<? extends Record> recordType, String template, LogTemplates logs) {
     String type = recordType.getSimpleName();
     Matcher parts = LabelTemplates.COLUMN.matcher(template);
-    boolean isAboutSlots = slotReader.declare(type, template);
+    boolean isAboutSlots = slotInference.declare(type, template);
     if (isAboutSlots || !parts.matches()) {
       return;
     }
@@ -175,9 +177,9 @@ public final class ServerTable {
   /** Fills the logs and the cells for the whole run. */
   private void readEvents() {
     for (int i = 0; i < timeline.size(); i++) {
-      logReader.process(i);
+      logInference.process(i);
       if (log instanceof SlotLog slotLog) {
-        slotReader.process(i, slotLog);
+        slotInference.process(i, slotLog);
       }
     }
     for (int position : allColumns().map(Column::position).distinct().toList()) {
@@ -192,7 +194,7 @@ public final class ServerTable {
   private SortedMap<Integer, Cell> sentValues(int position) {
     SortedMap<Integer, Cell> sent = new TreeMap<>();
     for (int i = 0; i < timeline.size(); i++) {
-      Record message = timeline.carries(i);
+      Record message = messageSentAt(i);
       if (message == null || timeline.isClient(timeline.lane(i))) {
         continue;
       }
@@ -200,7 +202,7 @@ public final class ServerTable {
       if (!replies || Replies.isOk(message)) {
         Optional<Cell> accepted =
             replies
-                ? cellIn((Record) timeline.matter().requestMessage(i), position)
+                ? cellIn((Record) eventMessages().requestMessage(i), position)
                 : Optional.empty();
         Cell cell = accepted.or(() -> cellIn(message, position)).orElse(null);
         if (cell != null) {
@@ -248,17 +250,17 @@ public final class ServerTable {
 
   /** True for a request that would extend a log, but has no entries. */
   public boolean isHeartbeat(Record message) {
-    return logReader.isHeartbeat(message) || slotReader.isHeartbeat(message);
+    return logInference.isHeartbeat(message) || slotInference.isHeartbeat(message);
   }
 
   /** True for any event of a request that proposes values for slots, or of its reply. */
   public boolean belongsToPhase2(int index) {
-    return log.hasSlots() && slotReader.proposes((Record) timeline.matter().requestMessage(index));
+    return log.hasSlots() && slotInference.proposes((Record) eventMessages().requestMessage(index));
   }
 
   /** True for any event of a request that announces chosen slots, or of its reply. */
   public boolean belongsToDecision(int index) {
-    return slotReader.announces((Record) timeline.matter().requestMessage(index));
+    return slotInference.announces((Record) eventMessages().requestMessage(index));
   }
 
   /** True for a column that holds a server's vote, which lasts for one term. */
@@ -305,12 +307,12 @@ public final class ServerTable {
 
   /** True for any event of a vote request or of its reply. */
   public boolean belongsToElection(int index) {
-    return asksForVote(timeline.matter().requestIndex(index));
+    return asksForVote(eventMessages().requestIndex(index));
   }
 
   /** True for a message with which a server asks for a vote. */
   public boolean asksForVote(int sent) {
-    Record request = timeline.carries(sent);
+    Record request = messageSentAt(sent);
     return columnsOf(request).stream().anyMatch(Column::isVote)
         || Roles.of(timeline).asksToLead(request);
   }
@@ -326,12 +328,12 @@ public final class ServerTable {
 
   /** True if a server's log comes from its disk writes rather than from its messages. */
   public boolean isLogFromDisk(int lane) {
-    return logReader.isFromDisk(lane);
+    return logInference.isFromDisk(lane);
   }
 
   /** See {@link LogInference#isInferred}. */
   boolean isLogInferred(int lane) {
-    return logReader.isInferred(lane);
+    return logInference.isInferred(lane);
   }
 
   /** A server's cell in a column, right after an event. */
@@ -349,5 +351,15 @@ public final class ServerTable {
     }
     boolean crashed = timeline.last(lastAlive, lane, Origins::isCrashOrRestart).isPresent();
     return crashed ? StateTable.UNKNOWN : StateTable.NOTHING;
+  }
+
+  /** The request or reply that an event sends; null if it sends none. */
+  private @Nullable Record messageSentAt(int index) {
+    return timeline.carries(index);
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return timeline.matter();
   }
 }

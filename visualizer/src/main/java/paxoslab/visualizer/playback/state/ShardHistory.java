@@ -13,6 +13,7 @@ import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header.Group;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
@@ -35,7 +36,7 @@ public final class ShardHistory {
   private final ShardScanner scanner;
 
   /** The objects and operations that the run's violation concerns. */
-  private final ViolationObjects topic;
+  private final ViolationObjects violationObjects;
 
   /** The groups that send one of the {@link #rejections}. */
   private final BitSet rejectingGroups = new BitSet();
@@ -92,8 +93,8 @@ public final class ShardHistory {
     this.timeline = timeline;
     this.declaration = declaration;
     this.groups = timeline.trace().header().groups();
-    this.topic = ViolationObjects.of(timeline);
-    this.scanner = new ShardScanner(timeline, declaration, topic);
+    this.violationObjects = ViolationObjects.of(timeline);
+    this.scanner = new ShardScanner(timeline, declaration, violationObjects);
     timeline.trace().findings().stream()
         .flatMapToInt(this::rejections)
         .forEach(index -> rejectingGroups.set(groupOf(timeline.lane(index))));
@@ -109,7 +110,8 @@ public final class ShardHistory {
   }
 
   private static Optional<ShardHistory> compute(Timeline timeline) {
-    boolean grouped = !timeline.isUnfolded() && !timeline.trace().header().groups().isEmpty();
+    boolean showsIndividualServers = timeline.isUnfolded();
+    boolean grouped = !showsIndividualServers && !timeline.trace().header().groups().isEmpty();
     Optional<Parts> declared = timeline.lab().flatMap(lab -> lab.parts());
     return declared
         .filter(any -> grouped && ViolationObjects.areKnown(timeline))
@@ -124,17 +126,17 @@ public final class ShardHistory {
 
   /** The object, such as a key, that the run's violation concerns. */
   public String mainObject() {
-    return topic.main();
+    return violationObjects.main();
   }
 
   /** The followed objects: the main one, and one that an operation touches together with it. */
   public List<String> objects() {
-    return topic.all();
+    return violationObjects.all();
   }
 
   /** The followed object that an event's request concerns; the main object if there is none. */
   public String objectAt(int index) {
-    return timeline.matter().requestMessage(index) instanceof LabRequest request
+    return eventMessages().requestMessage(index) instanceof LabRequest request
         ? objects().stream()
             .filter(object -> isAbout(request, object))
             .findFirst()
@@ -218,7 +220,7 @@ public final class ShardHistory {
    * events, these are only the operations that are captioned, are blamed, or changed an object.
    */
   public List<ClientOperation> operations() {
-    Set<ClientOperation> relevant = new HashSet<>(topic.operations());
+    Set<ClientOperation> relevant = new HashSet<>(violationObjects.operations());
     effects().forEach(effect -> relevant.add(effect.operation()));
     Set<Integer> captioned = FindingText.captionsUpTo(timeline, timeline.size()).keySet();
     captioned.forEach(index -> Operations.of(timeline).at(index).ifPresent(relevant::add));
@@ -235,7 +237,7 @@ public final class ShardHistory {
 
   /** True if a violation blames the operation, for example because it took effect twice. */
   public boolean isBlamed(ClientOperation operation) {
-    return topic.operations().contains(operation);
+    return violationObjects.operations().contains(operation);
   }
 
   /** The indexes at which a group's server receives a reply that is evidence for the violation. */
@@ -263,5 +265,10 @@ public final class ShardHistory {
         .filter(i -> clientIsStalled && i >= 0)
         .filter(i -> timeline.answersClient(i) && groupOf(timeline.lane(i)) >= 0)
         .filter(i -> !Replies.isOk(((TraceEvent.Reply) timeline.event(i)).msg()));
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return timeline.matter();
   }
 }

@@ -15,6 +15,7 @@ import paxoslab.lab.Parts;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Header.Group;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
@@ -45,7 +46,7 @@ final class ShardScanner {
   private final List<Group> groups;
 
   /** The objects that the run's violation concerns. */
-  private final ViolationObjects topic;
+  private final ViolationObjects violationObjects;
 
   /** The violation's objects, and all objects that may swap values with another. */
   private final Set<String> trackedObjects = new HashSet<>();
@@ -76,14 +77,14 @@ final class ShardScanner {
   private record Offer(int index, @Nullable Value payload, LabRequest request) {}
 
   /** Scans the whole run. */
-  ShardScanner(Timeline timeline, Parts declaration, ViolationObjects topic) {
+  ShardScanner(Timeline timeline, Parts declaration, ViolationObjects violationObjects) {
     this.timeline = timeline;
     this.declaration = declaration;
     this.groups = timeline.trace().header().groups();
-    this.topic = topic;
+    this.violationObjects = violationObjects;
     this.ownerByShard = new int[declaration.count()];
     Arrays.fill(ownerByShard, groupNamed(declaration.owner()));
-    trackedObjects.addAll(topic.all());
+    trackedObjects.addAll(violationObjects.all());
     Operations.of(timeline).all().stream()
         .map(ClientOperation::objects)
         .filter(touched -> touched.size() > 1)
@@ -104,7 +105,7 @@ final class ShardScanner {
             .filter(handover -> groupOf(send.to()) == handover.to())
             .ifPresent(handover -> pendingOffers.putIfAbsent(handover, offer));
       } else if (event instanceof TraceEvent.Reply reply
-          && timeline.matter().requestMessage(i) instanceof LabRequest request) {
+          && eventMessages().requestMessage(i) instanceof LabRequest request) {
         if (Replies.isOk(reply.msg())) {
           recordIfHandover(i, reply, request);
           recordIfWrite(i, reply, request);
@@ -113,7 +114,7 @@ final class ShardScanner {
         }
       }
     }
-    effects.removeIf(effect -> !topic.all().contains(effect.object()));
+    effects.removeIf(effect -> !violationObjects.all().contains(effect.object()));
     // The remaining shards were sent, but never arrive.
     new LinkedHashMap<>(pendingOffers)
         .forEach((handover, offer) -> recordMove(handover, offer, timeline.size()));
@@ -129,7 +130,7 @@ final class ShardScanner {
       return;
     }
     if (groupOf(reply.from()) == handover.to()) {
-      Offer pushed = new Offer(timeline.matter().requestIndex(index), request.body(), request);
+      Offer pushed = new Offer(eventMessages().requestIndex(index), request.body(), request);
       recordMove(handover, pendingOffers.getOrDefault(handover, pushed), index);
     } else if (groupOf(reply.to()) == handover.to()) {
       Offer pulled = new Offer(index, Records.body(reply.msg()), request);
@@ -143,6 +144,7 @@ final class ShardScanner {
     int to = handover.to();
     List<Integer> moved = new ArrayList<>();
     for (int shard : handover.shards()) {
+      // A group can't receive a shard that it already owns, except from itself.
       boolean canMove = shard < ownerByShard.length && (ownerByShard[shard] != to || from == to);
       if (canMove && completedMoves.add(List.of(shard, handover.numbers()))) {
         moved.add(shard);
@@ -152,7 +154,7 @@ final class ShardScanner {
     Records.findNested(offer.payload(), Value.Struct.class)
         .forEach(record -> RequestedOperation.id(record).ifPresent(executedIds::add));
     String caption = RecordLabels.label(offer.request().body()).orElse("");
-    Map<String, String> values = topic.valuesIn(offer.payload(), declaration.of());
+    Map<String, String> values = violationObjects.valuesIn(offer.payload(), declaration.of());
     if (moved.isEmpty()) {
       // The next owner has or had the shards already, so this is a duplicate.
       duplicateMoves.add(
@@ -191,7 +193,7 @@ final class ShardScanner {
     boolean comesFromGroup = groupOf(reply.to()) >= 0;
     if (operation == null
         && comesFromGroup
-        && topic.all().contains(object)
+        && violationObjects.all().contains(object)
         && isReadLater(object, argument, index)) {
       // A swap between two groups never completed, but the read proves that this group wrote its
       // half.
@@ -238,7 +240,10 @@ final class ShardScanner {
     List<String> strings = Records.stringFields(request.body());
     int from = groupOf(reply.to());
     int to = groupOf(reply.from());
-    if (from < 0 || from == to || strings.isEmpty() || !topic.all().contains(strings.get(0))) {
+    if (from < 0
+        || from == to
+        || strings.isEmpty()
+        || !violationObjects.all().contains(strings.get(0))) {
       return;
     }
     RequestedOperation.id(request.body())
@@ -277,5 +282,10 @@ final class ShardScanner {
 
   List<Wait> waits() {
     return waits;
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return timeline.matter();
   }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.LabelTemplates;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.SlotTemplate.Slot;
@@ -28,9 +29,10 @@ import paxoslab.wire.Value;
  *   <li>It loses the proposals that it deletes from its disk, or that a crash erases.
  * </ul>
  *
- * <p>The lab declares which messages carry slots ({@link SlotTemplate}). Each change has a verb for
- * its label in the diagram, as in "accepts x in slot 2". An {@code index} is an event's position in
- * the timeline, and a {@code lane} is a node's number.
+ * <p>The lab declares which messages carry slots ({@link SlotTemplate}). A {@link Slot} is a slot's
+ * number with a value and a ballot, and counts as a proposal unless it is marked as chosen. Each
+ * change has a verb for its label in the diagram, as in "accepts x in slot 2". An {@code index} is
+ * an event's position in the timeline, and a {@code lane} is a node's number.
  */
 final class SlotInference {
   private final Timeline timeline;
@@ -50,8 +52,10 @@ final class SlotInference {
   /** The proposals that their proposer has sent to itself, instead of voting without a message. */
   private final Set<Slot> sentToSelf = new HashSet<>();
 
-  /** Caches {@link #lastSent()}; null until it is needed. */
-  private @Nullable Map<List<Object>, Integer> lastSent;
+  /** Caches {@link #lastSendIndexes()}; null until it is needed. */
+  private @Nullable Map<SentSlot, Integer> lastSendIndexes;
+
+  private record SentSlot(int sender, Slot slot) {}
 
   /** The two fields in a template such as {@code chosen up to {last} in {ballot}}. */
   private record ChosenPrefix(String lastSlotField, String ballotField) {}
@@ -135,7 +139,7 @@ final class SlotInference {
     if (disk.op() == TraceEvent.DiskOp.WRITE) {
       // Skip a proposal that the server sends later, because the diagram shows it at that send.
       savedProposals(disk.value())
-          .filter(slot -> lastSent().getOrDefault(List.of(lane, slot), -1) < index)
+          .filter(slot -> lastSendIndexes().getOrDefault(new SentSlot(lane, slot), -1) < index)
           .forEach(slot -> acceptIfNewer(index, slot, "saves", log));
     }
   }
@@ -176,7 +180,7 @@ final class SlotInference {
         timeline.answer(index).filter(reply -> Replies.isOk(reply.msg())).isPresent();
     if (isAcknowledged) {
       int lane = timeline.lane(index);
-      Record request = timeline.carries(timeline.sent(index));
+      Record request = messageSentAt(timeline.sent(index));
       for (Slot slot : proposalsIn(request)) {
         log.accept(index, lane, slot.number(), slot.value(), slot.ballot(), "accepts");
       }
@@ -186,10 +190,10 @@ final class SlotInference {
   }
 
   private void onReplyDelivered(int index, TraceEvent.DeliverReply delivery, SlotLog log) {
-    Record reply = timeline.matter().replyMessage(index);
+    Record reply = eventMessages().replyMessage(index);
     if (reply != null && Replies.isOk(reply)) {
       learnChosen(index, reply, log);
-      for (Slot slot : proposalsIn((Record) timeline.matter().requestMessage(index))) {
+      for (Slot slot : proposalsIn((Record) eventMessages().requestMessage(index))) {
         countVote(index, delivery, slot, log);
       }
     }
@@ -213,18 +217,18 @@ final class SlotInference {
   /**
    * For each pair of a server and a proposal, the index of the last request in which it sends it.
    */
-  private Map<List<Object>, Integer> lastSent() {
-    if (lastSent == null) {
-      lastSent = new HashMap<>();
+  private Map<SentSlot, Integer> lastSendIndexes() {
+    if (lastSendIndexes == null) {
+      lastSendIndexes = new HashMap<>();
       for (int i = 0; i < timeline.size(); i++) {
         if (timeline.event(i) instanceof TraceEvent.Send send) {
           for (Slot slot : slotsIn((Record) send.msg())) {
-            lastSent.put(List.of(send.from(), slot), i);
+            lastSendIndexes.put(new SentSlot(send.from(), slot), i);
           }
         }
       }
     }
-    return lastSent;
+    return lastSendIndexes;
   }
 
   private void onSend(int index, TraceEvent.Send send, SlotLog log) {
@@ -278,7 +282,7 @@ final class SlotInference {
   private void learnChosen(int index, @Nullable Record message, SlotLog log) {
     int lane = timeline.lane(index);
     // The trace doesn't show what a server does with a decision that it receives.
-    String verb = timeline.carries(index) == null ? "is told of" : "announces";
+    String verb = messageSentAt(index) == null ? "is told of" : "announces";
     slotsIn(message).stream()
         .filter(Slot::chosen)
         .forEach(slot -> log.learn(index, lane, slot.number(), slot.value(), verb));
@@ -316,5 +320,15 @@ final class SlotInference {
   private Stream<Slot> extractSlots(List<SlotTemplate> templates, Value.Struct record) {
     int maxNumber = Math.max(LogHistory.MAX_ENTRIES, timeline.size());
     return templates.stream().flatMap(template -> template.slotsIn(record, maxNumber).stream());
+  }
+
+  /** The request or reply that an event sends; null if it sends none. */
+  private @Nullable Record messageSentAt(int index) {
+    return timeline.carries(index);
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return timeline.matter();
   }
 }

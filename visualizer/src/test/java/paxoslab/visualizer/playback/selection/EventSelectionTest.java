@@ -304,10 +304,10 @@ class EventSelectionTest {
     int asked = b.deliver(b.send(1, 0, new GetArgs("k", "c0", 1), first));
     int told = b.deliverReply(b.reply(asked, new GetReply(KvResult.DONE, "a")));
     b.completes(1, "get", 0, "a", told);
-    int again = b.asks(1, "get", 1, "k", null);
-    int wrong = b.completes(1, "get", 1, "a", again);
+    int secondGet = b.asks(1, "get", 1, "k", null);
+    int wrong = b.completes(1, "get", 1, "a", secondGet);
     BitSet shown = selection(new Timeline(b.build())).focusedOn(List.of(wrong));
-    assertThat(List.of(first, asked, told, again, wrong)).allMatch(shown::get);
+    assertThat(List.of(first, asked, told, secondGet, wrong)).allMatch(shown::get);
   }
 
   @Test

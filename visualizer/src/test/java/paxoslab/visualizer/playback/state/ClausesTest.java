@@ -50,12 +50,12 @@ class ClausesTest {
   @Test
   void callIsNotRelabelledInsideALongerName() throws IOException {
     Timeline run = new Timeline(ShardRuns.toldToOne(folder));
-    ClientOperation one = Operations.of(run).all().get(0);
-    String call = OperationText.call(SerialReplay.toModelOperation(run, one));
+    ClientOperation operation = Operations.of(run).all().get(0);
+    String call = OperationText.call(SerialReplay.toModelOperation(run, operation));
     FindingText text = new FindingText(run.trace().findings().get(0), run);
 
-    assertThat(one.label()).isNotEqualTo(call);
+    assertThat(operation.label()).isNotEqualTo(call);
     assertThat(text.forDiagram("c1's " + call + ", un" + call))
-        .isEqualTo("c1's " + one.label() + ", un" + call);
+        .isEqualTo("c1's " + operation.label() + ", un" + call);
   }
 }

@@ -32,17 +32,17 @@ class OperationsTest {
     return EventQuery.parse(query, run).matches().get(0);
   }
 
-  private ClientOperation one(String text) {
+  private ClientOperation operationLabelled(String text) {
     return operations.all().stream().filter(o -> o.text(9).equals(text)).findFirst().orElseThrow();
   }
 
   @Test
   void anOperationBeginsWithItsCallAndEndsWithItsResult() {
-    ClientOperation get = one("get(k)");
+    ClientOperation get = operationLabelled("get(k)");
     assertThat(run.event(get.call())).isInstanceOf(TraceEvent.Call.class);
     assertThat(run.event(get.result())).isInstanceOf(TraceEvent.Result.class);
     assertThat(get.read()).isEqualTo("a");
-    assertThat(one("append(k, \"c\")").isPending()).isTrue();
+    assertThat(operationLabelled("append(k, \"c\")").isPending()).isTrue();
     assertThat(operations.all()).extracting(ClientOperation::key).containsOnly("k");
   }
 
@@ -194,13 +194,13 @@ class OperationsTest {
 
   @Test
   void counterpartLinksAnOperationAndItsInstanceBothWays() {
-    ClientOperation append = one("append(k, \"b\")");
+    ClientOperation append = operationLabelled("append(k, \"b\")");
     int instance = operations.counterpart(append.call());
     assertThat(run.event(instance))
         .isInstanceOfSatisfying(
             TraceEvent.Result.class, known -> assertThat(known.seq()).isEqualTo(2));
     assertThat(operations.counterpart(instance)).isEqualTo(append.call());
-    assertThat(operations.counterpart(one("append(k, \"c\")").call())).isEqualTo(-1);
+    assertThat(operations.counterpart(operationLabelled("append(k, \"c\")").call())).isEqualTo(-1);
     assertThat(operations.counterpart(run.size() - 1)).isEqualTo(-1);
   }
 

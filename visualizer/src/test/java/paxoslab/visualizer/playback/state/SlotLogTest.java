@@ -222,10 +222,10 @@ class SlotLogTest {
   @Test
   void aLabelCountsAllSlotsOfItsMessageAndNotOnlyTheNewOnes() {
     roundTrip(send(1, 1, 1, 0, "a", "b"), true);
-    int again = send(1, 1, 1, 0, "a", "b", "c", "d", "e");
-    roundTrip(again, true);
+    int resend = send(1, 1, 1, 0, "a", "b", "c", "d", "e");
+    roundTrip(resend, true);
 
-    assertThat(log(FROM).updateAt(again, 0).label()).contains("5");
-    assertThat(log(FROM).updateAt(again + 1, 1).label()).contains("5");
+    assertThat(log(FROM).updateAt(resend, 0).label()).contains("5");
+    assertThat(log(FROM).updateAt(resend + 1, 1).label()).contains("5");
   }
 }
