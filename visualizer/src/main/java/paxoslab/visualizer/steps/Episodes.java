@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
@@ -22,10 +23,10 @@ import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 
 /**
- * Finds the <i>episode</i> of an action: the other actions that a shortened replay must show for it
- * to make sense. These are the rest of its broadcast, the messages that caused it, and the
- * beginning and end of its Paxos instance or client operation. The episode is the transitive
- * closure of these dependencies.
+ * Finds the <i>episode</i> of an {@link Action}, such as a broadcast or a decision: the other
+ * actions that a shortened replay must show for it to make sense. These are the rest of its
+ * broadcast, the messages that caused it, and the beginning and end of its Paxos instance or client
+ * operation. The episode is the transitive closure of these dependencies.
  *
  * <p>A <i>position</i> identifies an action in the run's list of actions, and an <i>index</i>
  * identifies an event in the trace.
@@ -143,7 +144,8 @@ final class Episodes {
     List<Integer> origins = new ArrayList<>();
     origins.add(broadcastOf(first.start()));
     for (Arrow message : arrivals.layer().arrows()) {
-      if (run.bringsValue(message.start())) {
+      boolean isPromiseWithValue = run.bringsValue(message.start());
+      if (isPromiseWithValue) {
         origins.add(firstAccepts.getOrDefault(proposal(message), NO_ACTION));
       }
     }
@@ -175,7 +177,7 @@ final class Episodes {
 
   private Proposal proposal(Arrow message) {
     return new Proposal(
-        run.matter().instance(message.start()), run.matter().value(message.start()));
+        eventMessages().instance(message.start()), eventMessages().value(message.start()));
   }
 
   private List<Integer> lastDoneCalls(int index) {
@@ -189,7 +191,8 @@ final class Episodes {
     for (int index = run.firstOfStep(first); index <= first; index++) {
       CountedVotes.of(run).votesFor(index).forEach(vote -> causes.add(broadcastOf(vote.start())));
     }
-    int trigger = run.sent(first) >= 0 ? first : Origins.trigger(run, first);
+    boolean concernsEarlierMessage = run.sent(first) >= 0;
+    int trigger = concernsEarlierMessage ? first : Origins.trigger(run, first);
     // Don't follow a request back to a reply or timeout, which would pull in every earlier retry.
     if (trigger >= 0
         && (action.kind() == Action.Kind.CHANGE
@@ -212,7 +215,7 @@ final class Episodes {
   /** The last replies and the last change at a server while it worked on a client's request. */
   private Collection<Integer> workBehindReply(Arrow reply, int position) {
     Map<Action.Kind, Integer> last = new EnumMap<>(Action.Kind.class);
-    int requestSend = run.matter().requestIndex(reply.start());
+    int requestSend = eventMessages().requestIndex(reply.start());
     for (int earlier = position;
         earlier >= 0 && actions.get(earlier).index() > requestSend;
         earlier--) {
@@ -230,7 +233,7 @@ final class Episodes {
    * #NO_ACTION}.
    */
   private int broadcastOf(int index) {
-    int request = run.matter().requestIndex(index);
+    int request = eventMessages().requestIndex(index);
     if (request >= 0
         && run.event(request) instanceof TraceEvent.Send send
         && send.from() == send.to()) {
@@ -243,5 +246,10 @@ final class Episodes {
       }
     }
     return broadcasts.getOrDefault(request, NO_ACTION);
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return run.matter();
   }
 }

@@ -12,10 +12,12 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
@@ -28,7 +30,8 @@ import paxoslab.visualizer.playback.state.ShardHistory;
  * of them. Only adjacent actions are grouped, so no action appears before its cause.
  *
  * <p>Events are given by index. The events of one <i>column</i> are a stimulus at a node and the
- * node's immediate reaction.
+ * node's immediate reaction. A {@link Layer} holds the arrows and symbols that an action adds to
+ * the diagram. An arrow's {@code end} is -1 if its message is still in flight when the run ends.
  */
 final class FailureStory {
   private final Timeline run;
@@ -52,6 +55,7 @@ final class FailureStory {
     this.drawnEvents =
         EventSelection.of(run).forViolation(violation).get(0, run.lastOfStep(violationIndex) + 1);
     for (ProofPoint point : ProofPoint.listFor(violation, run)) {
+      // A point with number 0 is only an explanation, and has no step.
       if (point.number() > 0) {
         proofPoints.put(run.column(point.index()), point);
         drawnEvents.set(point.index());
@@ -67,7 +71,7 @@ final class FailureStory {
       ProofPoint point = proofPoints.get(run.column(index));
       // Add a proof point after the last drawn event of its column.
       if (point != null && drawnEvents.previousSetBit(run.lastOfStep(index)) == index) {
-        addEvidence(point);
+        addProofPoint(point);
       }
     }
     steps.addAll(groupPendingActions());
@@ -102,7 +106,7 @@ final class FailureStory {
     return arrow.end() >= 0 && drawnEvents.get(arrow.end());
   }
 
-  private boolean isNumbered(int index) {
+  private boolean isAtProofPoint(int index) {
     return proofPoints.containsKey(run.column(index));
   }
 
@@ -127,7 +131,7 @@ final class FailureStory {
     int index = isDroppedWhenSent(arrow) ? arrow.end() : arrow.start();
     if (arrow.kind() == Arrow.Kind.REQUEST) {
       addMessage(Action.Kind.REQUESTS, index, arrow.from(), arrow);
-    } else if (isNumbered(index)
+    } else if (isAtProofPoint(index)
         || !isEndDrawn(arrow)
         || isDelayed(arrow)
         || isDroppedWhenSent(arrow)) {
@@ -145,7 +149,7 @@ final class FailureStory {
     }
     if (arrow.kind() == Arrow.Kind.REPLY) {
       addMessage(Action.Kind.REPLIES, arrow.end(), arrow.to(), arrow);
-    } else if (!arrow.isHeard()) {
+    } else if (arrow.outcome() != Arrow.Outcome.DELIVERED) {
       // For its sender, the loss of a request takes the place of the reply.
       addMessage(Action.Kind.REPLIES, arrow.end(), arrow.from(), arrow);
     } else if (arrow.copy() || isDelayed(arrow)) {
@@ -164,19 +168,22 @@ final class FailureStory {
         && last.lane() == lane
         && run.time(index) - run.time(last.index()) < MessageActions.LATE_MICROS
         && Objects.equals(
-            run.matter().requestMessage(last.index()), run.matter().requestMessage(index))) {
+            eventMessages().requestMessage(last.index()), eventMessages().requestMessage(index))) {
       layer = pendingActions.remove(pendingActions.size() - 1).layer().and(layer);
     }
     pendingActions.add(new Action(kind, index, lane, layer));
   }
 
+  /**
+   * Adds an action for an event that is drawn as a symbol, such as a crash, a call or a decision.
+   */
   private void addNodeEvent(int index) {
     TraceEvent event = run.event(index);
     if (NodeActions.isFault(event) || event instanceof TraceEvent.Note) {
       pendingActions.add(Action.at(Action.Kind.FAULT, index, run));
     } else if (event instanceof TraceEvent.Call
         || (event instanceof TraceEvent.Result result
-            && (result.isStores()
+            && (Operations.isCallOrResult(result)
                 || result.isChosen()
                 || ForgettingTracker.isMinAboveZero(result)))) {
       pendingActions.add(Action.at(Action.Kind.CHANGE, index, run));
@@ -200,7 +207,7 @@ final class FailureStory {
    * Turns the pending actions into steps, and attaches a proof point to the first step that reaches
    * it.
    */
-  private void addEvidence(ProofPoint point) {
+  private void addProofPoint(ProofPoint point) {
     int index = point.index();
     if (pendingActions.stream().noneMatch(action -> action.index() >= index)) {
       pendingActions.add(Action.at(Action.Kind.EVENT, index, run));
@@ -255,5 +262,10 @@ final class FailureStory {
       }
     }
     return new Content.Reveal(violationIndex, last, earlier, current, instance, /* asks= */ false);
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return run.matter();
   }
 }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
@@ -36,7 +37,9 @@ import paxoslab.visualizer.playback.state.ServerTable;
  *       replies.
  * </ol>
  *
- * <p>Events are given by index, and nodes by lane.
+ * <p>Events are given by index, and nodes by lane. An {@link Arrow} is a message from the event
+ * {@code start} to the event {@code end}, which is -1 if the run ends first. Its {@code copy} flag
+ * marks a duplicate made by the network, and {@link Phase#OTHER} a message that isn't Paxos's.
  */
 final class MessageActions {
   /** A message is late after this much virtual time, and then gets a separate step. */
@@ -60,7 +63,7 @@ final class MessageActions {
   private final BitSet changes = new BitSet();
 
   /** The exchanges since the last fault, each with the index at which its broadcast began. */
-  private final Map<Exchange, Integer> seen = new HashMap<>();
+  private final Map<Exchange, Integer> firstStartByExchange = new HashMap<>();
 
   /** Maps the index at which a broadcast begins to the number of its omitted repetitions. */
   private final Map<Integer, Integer> repetitions = new HashMap<>();
@@ -71,9 +74,20 @@ final class MessageActions {
   /**
    * A request and its reply, reduced to what a viewer would notice. Equal exchanges are
    * repetitions.
+   *
+   * @param requestKey see {@link MessageActions#requestKey}; only compared for equality
+   * @param replyKey see {@link MessageActions#replyKey}, or a {@link Failure}; only compared for
+   *     equality
    */
-  private record Exchange(int from, int to, Object request, @Nullable Object reply) {}
+  private record Exchange(int from, int to, Object requestKey, @Nullable Object replyKey) {}
 
+  /** How far a failed request got. If its reply was delivered, that was a rejection. */
+  private record Failure(boolean requestDelivered, boolean replyDelivered) {}
+
+  /**
+   * Requests with equal keys form a broadcast. The content is a Paxos message, or another message's
+   * label.
+   */
   private record BroadcastKey(int from, long time, Object content) {}
 
   private MessageActions(Timeline run, PaxosVisibility paxos) {
@@ -106,10 +120,10 @@ final class MessageActions {
     for (List<Arrow> broadcast : broadcasts) {
       int start = broadcast.get(0).start();
       if (nextFault >= 0 && nextFault < start) {
-        seen.clear();
+        firstStartByExchange.clear();
         nextFault = faults.nextSetBit(start);
       }
-      if (recordExchanges(broadcast)) {
+      if (recordAndTestIfNew(broadcast)) {
         kept.add(broadcast);
       }
     }
@@ -118,10 +132,10 @@ final class MessageActions {
 
   private static BitSet findTriggers(Timeline run) {
     BitSet triggers = new BitSet();
-    Map<Integer, Integer> lastReply = new HashMap<>();
+    Map<Integer, Integer> lastReplyByLane = new HashMap<>();
     for (int i = 0; i < run.size(); i++) {
       if (run.event(i) instanceof TraceEvent.DeliverReply) {
-        lastReply.put(run.lane(i), i);
+        lastReplyByLane.put(run.lane(i), i);
         boolean commits =
             !run.isPaxos()
                 && ServerTable.of(run).log().updateAt(i, run.lane(i)).action()
@@ -129,7 +143,7 @@ final class MessageActions {
         triggers.set(i, commits);
       } else if (run.carries(i) != null) {
         int trigger = Math.max(0, Origins.trigger(run, i));
-        int reply = lastReply.getOrDefault(run.lane(i), trigger);
+        int reply = lastReplyByLane.getOrDefault(run.lane(i), trigger);
         // A node may act on a reply through a timer without delay.
         boolean isWokenByReply =
             run.event(trigger) instanceof TraceEvent.Timer && run.time(reply) == run.time(trigger);
@@ -147,9 +161,9 @@ final class MessageActions {
 
       if (arrow.kind() == Arrow.Kind.REPLY) {
         replies.merge(
-            run.matter().requestIndex(start),
+            eventMessages().requestIndex(start),
             arrow,
-            (first, later) -> first.isHeard() || !later.isHeard() ? first : later);
+            (first, later) -> isDelivered(first) || !isDelivered(later) ? first : later);
       } else if (!arrow.copy() && !(hidesPaxos && arrow.phase() != Phase.OTHER)) {
 
         Object content =
@@ -177,15 +191,22 @@ final class MessageActions {
     return Objects.requireNonNull(run.carries(arrow.start()));
   }
 
-  /** True if a node sends a message or changes its state between two replies, in their instance. */
+  /**
+   * True if a node sends a message or changes its state between the arrivals of two replies. In a
+   * run without clients, Paxos instances are independent, so actions in other instances don't
+   * count.
+   */
   private boolean actsBetween(int lane, Arrow earlier, Arrow later) {
     int instance = Acceptors.of(run).instance(earlier.start());
     for (int index = earlier.end(); index < later.end(); index++) {
-      if (run.lane(index) == lane
-          && (changes.get(index)
-              || run.arrows().leaving(index).anyMatch(sent -> !sent.loopback()))) {
-        int other = Acceptors.of(run).instance(index);
-        if (other == instance || other < 0 || run.hasClients()) {
+      boolean acts =
+          run.lane(index) == lane
+              && (changes.get(index)
+                  || run.arrows().leaving(index).anyMatch(sent -> !sent.loopback()));
+      if (acts) {
+        int actionInstance = Acceptors.of(run).instance(index);
+        boolean isInOtherInstance = actionInstance >= 0 && actionInstance != instance;
+        if (!isInOtherInstance || run.hasClients()) {
           return true;
         }
       }
@@ -195,14 +216,14 @@ final class MessageActions {
 
   /** True if a reply's receiver acts on it, immediately or once it has a majority. */
   private boolean hasEffect(Arrow reply) {
-    return reply.isHeard() && (triggers.get(reply.end()) || votes.isCounted(reply));
+    return isDelivered(reply) && (triggers.get(reply.end()) || votes.isCounted(reply));
   }
 
   /**
    * Records a broadcast's exchanges as seen. Returns true if the broadcast should be shown, because
    * an exchange is new or a reply counts towards a majority. Otherwise, counts it as a repetition.
    */
-  private boolean recordExchanges(List<Arrow> broadcast) {
+  private boolean recordAndTestIfNew(List<Arrow> broadcast) {
     List<Arrow> requests = withoutSelfRequest(broadcast);
     boolean senderReacts =
         broadcast.stream()
@@ -210,14 +231,15 @@ final class MessageActions {
             .anyMatch(reply -> reply != null && hasEffect(reply));
     boolean hasOneReceiver = requests.size() == 1;
     boolean isNew = false;
+    // The start of the earlier broadcast that this one repeats; null if there is none.
     Integer originalStart = null;
     for (Arrow request : requests) {
       Arrow reply = replies.get(request.start());
       boolean lost = isLostByChance(request) || (reply != null && isLostByChance(reply));
       // The random loss of a heartbeat is not worth a step.
       if (!(lost && isHeartbeat(request))) {
-        Exchange exchange = exchange(request, reply, senderReacts, hasOneReceiver);
-        originalStart = seen.putIfAbsent(exchange, requests.get(0).start());
+        Exchange exchange = toExchange(request, reply, senderReacts, hasOneReceiver);
+        originalStart = firstStartByExchange.putIfAbsent(exchange, requests.get(0).start());
         isNew |= originalStart == null;
       }
       isNew |= reply != null && votes.isCounted(reply);
@@ -244,36 +266,56 @@ final class MessageActions {
    *
    * @param senderReacts true if the sender acts on any reply to the request's broadcast
    */
-  private Exchange exchange(
+  private Exchange toExchange(
       Arrow request, @Nullable Arrow reply, boolean senderReacts, boolean hasOneReceiver) {
-    int start = request.start();
-    Arrow delivered = reply != null && reply.isHeard() ? reply : null;
-    Object requestKey = message(request);
-    Object replyKey = delivered == null ? null : delivered.rejected();
+    Arrow delivered = reply != null && isDelivered(reply) ? reply : null;
     boolean asksForVotes =
-        request.phase() == Phase.PREPARE || ServerTable.ofReplication(run).asksForVote(start);
-    if (asksForVotes && !senderReacts) {
-      // Futile attempts in one instance are all alike, whatever their ballots or terms.
-      requestKey = run.matter().instance(start);
-    } else if (isHeartbeat(request)) {
-      // So are the heartbeats of one term.
-      requestKey = List.of(MessageLabel.Kind.HEARTBEAT, Roles.of(run).epochOfMessage(start, run));
-    } else if (request.phase() == Phase.OTHER) {
-      requestKey = nonPaxosRequestKey(request);
-      replyKey = delivered == null ? null : MessageLabel.of(delivered, run).text();
-    }
+        request.phase() == Phase.PREPARE
+            || ServerTable.ofReplication(run).asksForVote(request.start());
+    boolean isFutileAttempt = asksForVotes && !senderReacts;
+    Object requestKey = requestKey(request, isFutileAttempt);
+    Object replyKey = delivered == null ? null : replyKey(request, delivered, isFutileAttempt);
 
     int from = request.from();
     boolean failed = delivered == null || delivered.rejected();
     boolean mayTryOtherServers = run.isClient(from) || run.group(from).isPresent();
     if (failed && hasOneReceiver && mayTryOtherServers) {
       // When a node tries one server after another, each kind of failure is shown only once.
-      List<Boolean> failureKind = List.of(request.isHeard(), delivered == null);
-      return new Exchange(representative(from), ANY_SERVER, requestKey, failureKind);
+      Failure failure = new Failure(isDelivered(request), delivered != null);
+      return new Exchange(representative(from), ANY_SERVER, requestKey, failure);
     } else if (!run.group(from).equals(run.group(request.to()))) {
+      // Between replica groups, it doesn't matter which of their servers communicate.
       return new Exchange(representative(from), representative(request.to()), requestKey, replyKey);
     }
     return new Exchange(from, request.to(), requestKey, replyKey);
+  }
+
+  /**
+   * Returns the part of a request that must differ for it to count as new.
+   *
+   * @param isFutileAttempt true for a prepare or vote request whose replies lead to nothing
+   */
+  private Object requestKey(Arrow request, boolean isFutileAttempt) {
+    if (isFutileAttempt) {
+      // Futile attempts in one instance are all alike, whatever their ballots or terms.
+      return eventMessages().instance(request.start());
+    } else if (isHeartbeat(request)) {
+      // So are the heartbeats of one term.
+      return List.of(
+          MessageLabel.Kind.HEARTBEAT, Roles.of(run).epochOfMessage(request.start(), run));
+    }
+    return request.phase() == Phase.OTHER ? nonPaxosRequestKey(request) : message(request);
+  }
+
+  /**
+   * Returns the part of a reply that must differ for it to count as new. For futile attempts,
+   * heartbeats and Paxos, that is only whether it rejects. Otherwise, it is the whole label.
+   */
+  private Object replyKey(Arrow request, Arrow reply, boolean isFutileAttempt) {
+    if (isFutileAttempt || isHeartbeat(request) || request.phase() != Phase.OTHER) {
+      return reply.rejected();
+    }
+    return MessageLabel.of(reply, run).text();
   }
 
   private Object nonPaxosRequestKey(Arrow request) {
@@ -312,7 +354,7 @@ final class MessageActions {
       last = Math.max(last, isLostWhenSent(request) ? request.end() : request.start());
       run.arrows()
           .leaving(request.start())
-          .filter(copy -> copy.copy() && copy.isHeard() && needsReply(request))
+          .filter(copy -> copy.copy() && isDelivered(copy) && needsReply(request))
           .forEach(copy -> add(Action.Kind.ARRIVAL, copy.end(), copy.to(), List.of(copy)));
     }
     Arrow first = requests.get(0);
@@ -335,10 +377,10 @@ final class MessageActions {
     List<Arrow> outcomes = new ArrayList<>();
     for (Arrow request : requests) {
       Arrow outcome = replies.getOrDefault(request.start(), request);
+      boolean isDroppedInFlight = !isDelivered(request) && !isLostWhenSent(request);
       boolean hasOutcome =
-          outcome.end() >= 0
-              && (outcome.kind() == Arrow.Kind.REPLY
-                  || !(request.isHeard() || isLostWhenSent(request)));
+          outcome.end() >= 0 && (outcome.kind() == Arrow.Kind.REPLY || isDroppedInFlight);
+      // A node's reply to itself matters only if the node acts on it.
       if (!hasOutcome || (outcome.loopback() && !triggers.get(outcome.end()))) {
         continue;
       }
@@ -352,30 +394,32 @@ final class MessageActions {
 
   /**
    * Adds a broadcast's replies in batches. A batch ends when the requester acts, or before a late
-   * reply. Once the requester has acted on the replies, further ones are surplus, and are shown
-   * only if they are late or have an effect.
+   * reply. Once the requester has acted on the replies, it has enough of them, and further ones are
+   * shown only if they are late or have an effect. For example, if a proposer sends its accepts
+   * after two promises, those two form a batch, and a prompt third promise is omitted.
    */
   private void addReplies(List<Arrow> requests) {
     int requester = requests.get(0).from();
     List<Arrow> batch = new ArrayList<>();
-    boolean surplus = false;
+    boolean hasEnoughReplies = false;
     long previousTime = run.time(requests.get(0).start());
     for (Arrow outcome : outcomes(requests)) {
       if (run.time(outcome.end()) - previousTime >= LATE_MICROS) {
         flush(batch, requester);
-        surplus = false;
+        hasEnoughReplies = false;
       }
       previousTime = run.time(outcome.end());
       if (!batch.isEmpty() && actsBetween(requester, batch.get(batch.size() - 1), outcome)) {
-        surplus |= batch.stream().anyMatch(votes::isCounted);
+        // If the batch counted towards a majority, the requester needs no more replies.
+        hasEnoughReplies |= batch.stream().anyMatch(votes::isCounted);
         flush(batch, requester);
       }
-      if (!surplus || hasEffect(outcome)) {
+      if (!hasEnoughReplies || hasEffect(outcome)) {
         batch.add(outcome);
       }
       if (triggers.get(outcome.end())) {
         flush(batch, requester);
-        surplus = true;
+        hasEnoughReplies = true;
       }
     }
     flush(batch, requester);
@@ -390,5 +434,14 @@ final class MessageActions {
 
   private void add(Action.Kind kind, int index, int lane, List<Arrow> arrows) {
     actions.add(new Action(kind, index, lane, new Layer(arrows, List.of())));
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return run.matter();
+  }
+
+  private static boolean isDelivered(Arrow arrow) {
+    return arrow.isHeard();
   }
 }

@@ -74,6 +74,7 @@ final class ReplaySteps implements Steps {
     this.groups = groups;
     this.pages = new StepPages(run, groups);
     for (int i = 0; i < groups.size(); i++) {
+      // Group i is shown by step i + 1, so instance(i) is the instance of the step before it.
       if (groups.get(i).instance() != instance(i)) {
         instances.put(i + 1, groups.get(i).instance());
       }
@@ -109,6 +110,7 @@ final class ReplaySteps implements Steps {
         && !blame.changed()
         && code.text(blame.firstLine()).isPresent()) {
       String caption = verdict.text().sentence() + ". " + blame.tag() + " " + blame.location();
+
       closingSteps.add(codeStep(verdict, violation, caption, Snippet.around(code, blame)));
     }
   }
@@ -118,7 +120,8 @@ final class ReplaySteps implements Steps {
    * diagram.
    */
   private static Step codeStep(Step verdict, Finding violation, String caption, Snippet lines) {
-    Slide text = new Slide(caption, Slide.Kind.STATEMENT, violation, List.of(), 0);
+    Slide text =
+        new Slide(caption, Slide.Kind.STATEMENT, violation, List.of(), /* correctChoice= */ 0);
     return new Step(
         verdict.index(), verdict.index(), verdict.events(), text, Content.Run.PROOF, lines);
   }
@@ -156,13 +159,16 @@ final class ReplaySteps implements Steps {
     }
     List<ProofPoint> evidence =
         groups.subList(0, number).stream().flatMap(earlier -> earlier.evidence().stream()).toList();
-    Slide text = new Slide(caption, Slide.Kind.STATEMENT, null, evidence, 0);
+    Slide text =
+        new Slide(
+            caption, Slide.Kind.STATEMENT, /* violation= */ null, evidence, /* correctChoice= */ 0);
     return step(group.index(), text, story.diagram(story.lastRevealed(number - 1), group.layer()));
   }
 
   private Step openingStep() {
     if (run.size() == 0) {
-      return new Step(0, 0, List.of(), Slide.of(new Captions(run).at(0)), Content.Run.WHOLE, null);
+      return new Step(
+          0, 0, List.of(), Slide.of(new Captions(run).at(0)), Content.Run.WHOLE, /* code= */ null);
     }
     int instance =
         groups.stream()

@@ -17,6 +17,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
+import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -81,6 +82,7 @@ record StepCaptions(Timeline run) {
       prefixes.add("Instance " + step.subjectInstance(run));
     }
     if (waitedMicros >= LONG_WAIT_MICROS && step.last().kind() != Action.Kind.FOLD) {
+      // A fold, which summarizes skipped actions, doesn't count as a wait.
       prefixes.add(VirtualTime.formatPrecise(waitedMicros / 1_000 * 1_000) + " later");
     }
     String sentence = Wording.asHeadline(text.toString());
@@ -223,32 +225,33 @@ record StepCaptions(Timeline run) {
     if (lanes.isEmpty()) {
       return Clause.whole(describeNetworkEvent(index));
     }
-    String who = listNames(lanes, run);
+    String subject = listNames(lanes, run);
     boolean singular = lanes.size() == 1;
     String verbEnding = singular ? "s" : "";
     ClientOperation operation =
         Operations.isCallOrResult(event) ? Operations.of(run).at(index).orElse(null) : null;
     if (operation != null) {
-      return operationClause(who, operation, event);
+      return operationClause(subject, operation, event);
     } else if (event instanceof TraceEvent.Call call && call.op().equals("start")) {
       return new Clause(
-          who, singular ? describeProposal(call, action, step) : describeProposals(action));
+          subject, singular ? describeProposal(call, action, step) : describeProposals(action));
     } else if (event instanceof TraceEvent.Call call) {
-      return new Clause(who, "call%s %s(%d)".formatted(verbEnding, call.op(), call.seq()));
+      return new Clause(subject, "call%s %s(%d)".formatted(verbEnding, call.op(), call.seq()));
     } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
       return new Clause(
-          who, "learn%s that %s is chosen".formatted(verbEnding, formatValue(result.value())));
+          subject, "learn%s that %s is chosen".formatted(verbEnding, formatValue(result.value())));
     } else if (event instanceof TraceEvent.Result result) {
+      // The only other result that gets a step is a rise of min().
       return new Clause(
-          who, "forget%s the instances below %d".formatted(verbEnding, result.number()));
+          subject, "forget%s the instances below %d".formatted(verbEnding, result.number()));
     } else if (event instanceof TraceEvent.Kill) {
-      return new Clause(who, singular ? "crashes" : "crash");
+      return new Clause(subject, singular ? "crashes" : "crash");
     } else if (event instanceof TraceEvent.Restart restart) {
-      return new Clause(who, (restart.memory() ? "resume" : "restart") + verbEnding);
+      return new Clause(subject, (restart.memory() ? "resume" : "restart") + verbEnding);
     } else if (action.kind() == Action.Kind.FAULT) {
       return Clause.whole(new Captions(run).clause(index));
     }
-    return roleOrLogClause(who, action);
+    return roleOrLogClause(subject, action);
   }
 
   private String describeProposal(TraceEvent.Call start, Action action, ActionGroup step) {
@@ -262,32 +265,32 @@ record StepCaptions(Timeline run) {
     List<String> values =
         action.layer().points().stream()
             .sorted(Comparator.comparingInt(run::lane))
-            .map(start -> formatValue(run.matter().value(start)))
+            .map(start -> formatValue(eventMessages().value(start)))
             .distinct()
             .toList();
     return "are asked to propose "
         + (values.size() <= MAX_NAMES ? Names.joinWithAnd(values) : values.size() + " values");
   }
 
-  private Clause roleOrLogClause(String who, Action action) {
+  private Clause roleOrLogClause(String subject, Action action) {
     int index = action.index();
     if (NodeActions.beginsToLead(index, run)) {
       String leads = Roles.of(run).at(index, action.lane()).predicate();
       List<Integer> voters =
           CountedVotes.of(run).votesFor(index).stream().map(Arrow::from).toList();
       return new Clause(
-          who, voters.isEmpty() ? leads : leads + " (votes: " + listNames(voters, run) + ")");
+          subject, voters.isEmpty() ? leads : leads + " (votes: " + listNames(voters, run) + ")");
     } else if (NodeActions.stepsDown(index, run)) {
-      return new Clause(who, "steps down");
+      return new Clause(subject, "steps down");
     }
     LogHistory.Update update = ServerTable.of(run).log().updateAt(index, action.lane());
     String entry =
         update.entry().isEmpty() ? "a no-op" : Wording.quoted(update.entry(), Wording.LABEL_VALUE);
     return switch (update.action()) {
-      case SNAPSHOTS -> new Clause(who, "has a " + update.label());
-      case REPLACES -> Clause.whole("at %s, %s".formatted(who, update.label()));
-      case COMMITS -> new Clause(who, describeCommit(index, entry));
-      default -> new Clause(who, update.label());
+      case SNAPSHOTS -> new Clause(subject, "has a " + update.label());
+      case REPLACES -> Clause.whole("at %s, %s".formatted(subject, update.label()));
+      case COMMITS -> new Clause(subject, describeCommit(index, entry));
+      default -> new Clause(subject, update.label());
     };
   }
 
@@ -320,9 +323,14 @@ record StepCaptions(Timeline run) {
     }
     return run.cuts().stream()
         .filter(cut -> cut.start() == index)
-        .map(cut -> cut.words(run, any -> true))
+        .map(this::describePartition)
         .findFirst()
         .orElse(Cut.after(index - 1, run).isEmpty() ? "All links work" : "The network heals");
+  }
+
+  /** A text such as "s1 and c1 are cut off". */
+  private String describePartition(Cut cut) {
+    return cut.words(run, /* drawn= */ lane -> true);
   }
 
   /** Returns the caption of the opening step, which gives the state right after an event. */
@@ -369,7 +377,7 @@ record StepCaptions(Timeline run) {
       }
     }
     voters.forEach((vote, lanes) -> facts.add(listNames(lanes, run) + " accepted " + vote));
-    Cut.after(index, run).forEach(cut -> facts.add(cut.words(run, any -> true)));
+    Cut.after(index, run).forEach(cut -> facts.add(describePartition(cut)));
     return facts.isEmpty()
         ? "every %s is up and connected".formatted(run.hasClients() ? "server" : "peer")
         : String.join("; ", facts);
@@ -386,5 +394,10 @@ record StepCaptions(Timeline run) {
     return names.size() <= MAX_NAMES
         ? Names.joinWithAnd(names)
         : names.size() + (run.hasClients() ? " servers" : " peers");
+  }
+
+  /** Looks up the message that an event sends, delivers, drops or replies to. */
+  private EventMessages eventMessages() {
+    return run.matter();
   }
 }
