@@ -42,6 +42,8 @@ final class PathSummarizer {
   /** The verdict of a run without a violation, if the other run has one. */
   private static final String HIDDEN_BUG_VERDICT = "No violation this time";
 
+  private static final String TWO_VALUES_VERDICT = "Two values were chosen";
+
   /** Outside Paxos, a proof with more steps leaves no room for the caption of a retry. */
   private static final int MAX_PROOF_STEPS_WITH_RETRY = 2;
 
@@ -70,7 +72,7 @@ final class PathSummarizer {
   RunSummary summarize(String title, List<ProofPoint> sharedProof) {
     Finding violation = run.trace().failure().orElse(null);
     return violation == null
-        ? summarizePathToGoal(title)
+        ? summarizePathToGoal(title, sharedProof)
         : summarizeViolation(title, violation, sharedProof);
   }
 
@@ -79,10 +81,7 @@ final class PathSummarizer {
     boolean twoValuesChosen = Milestone.choosesTwice(run);
     Map<Integer, String> captions = new HashMap<>();
     if (twoValuesChosen && run.notes() == null) {
-      // Two rules detect this, with different proofs. Using neither makes both runs read alike.
-      sharedProof.forEach(step -> captions.put(step.index(), step.caption()));
-      Proposal.violationCaptions(run)
-          .forEach((index, text) -> addIfStepIsFree(captions, index, text));
+      addProofOfTwoValues(captions, sharedProof);
     } else {
       for (ProofPoint step : ProofPoint.listFor(violation, run)) {
         captions.merge(step.index(), step.caption(), (first, second) -> first + ". " + second);
@@ -101,10 +100,19 @@ final class PathSummarizer {
       path.retransmission().ifPresent(retry -> addRetry(captions, retry));
     }
     addFateOfTarget(captions);
-    String verdict =
-        twoValuesChosen ? "Two values were chosen" : Evidence.briefVerdict(violation, run);
+    String verdict = twoValuesChosen ? TWO_VALUES_VERDICT : Evidence.briefVerdict(violation, run);
     Ending ending = twoValuesChosen ? Ending.TWO_VALUES : Ending.VIOLATION;
     return RunSummary.of(title, verdict, ending, captions, buggySteps, goalIndex());
+  }
+
+  /**
+   * Captions how two values get chosen. Two invariants detect that, with different proofs, so this
+   * uses neither, and both runs read alike.
+   */
+  private void addProofOfTwoValues(Map<Integer, String> captions, List<ProofPoint> sharedProof) {
+    sharedProof.forEach(step -> captions.put(step.index(), step.caption()));
+    Proposal.violationCaptions(run)
+        .forEach((index, text) -> addIfStepIsFree(captions, index, text));
   }
 
   /**
@@ -119,7 +127,7 @@ final class PathSummarizer {
     return Set.copyOf(List.of(cause, finalStep));
   }
 
-  private RunSummary summarizePathToGoal(String title) {
+  private RunSummary summarizePathToGoal(String title, List<ProofPoint> sharedProof) {
     boolean hidesBug = otherPath.run().trace().failure().isPresent();
     if (hidesBug && path.isChangedRun() && !run.isPaxosAlone()) {
       // Outside Paxos, the path would lead through unrelated elections.
@@ -133,11 +141,19 @@ final class PathSummarizer {
         .ifPresent(substitute -> addSubstitute(captions, substitute));
     addFirstRejection(captions);
     addElectionOfOtherRun(captions);
+    // Report two chosen values even if the trace records no violation.
+    boolean twoValuesChosen = Milestone.choosesTwice(run);
+    if (twoValuesChosen && run.notes() == null) {
+      addProofOfTwoValues(captions, sharedProof);
+    }
     path.retryIfSlowerThan(otherPath)
         .or(() -> path.requestAfterTimeout().filter(this::isVoteRequest))
         .ifPresent(retry -> addRetry(captions, retry));
     addFateOfTarget(captions);
     String verdict = hidesBug ? HIDDEN_BUG_VERDICT : describeGoal();
+    if (twoValuesChosen) {
+      verdict = TWO_VALUES_VERDICT;
+    }
     Ending ending = hidesBug ? Ending.HIDDEN_BUG : Ending.CORRECT;
     return RunSummary.of(title, verdict, ending, captions, Set.of(), goalIndex());
   }
