@@ -19,9 +19,13 @@ import paxoslab.visualizer.playback.selection.EventSelection;
 /**
  * A run in a {@link WhatIf} tree. It is either the root, or a run that differs from its parent by
  * one {@link WhatIfChange}, such as a different fate (lost, late, duplicated) for one message.
+ *
+ * <p>The root is either a recorded run or a manual run, in which the user decides every step. A
+ * branch is normally simulated on demand. In a <em>prerecorded</em> tree, the peers' code is
+ * missing, so the branches come from traces that were saved with a lecture.
  */
 public final class Branch {
-  /** If a message has more fates, there is no room for the long label of its unchanged fate. */
+  /** With more fates, there is no room for a label as long as {@code It arrives, as it ran}. */
   private static final int MAX_FATES_WITH_LONG_LABEL = 4;
 
   private final int number;
@@ -40,12 +44,17 @@ public final class Branch {
   private final @Nullable List<InFlightMessage> prerecordedMessages;
 
   static Branch root(Trace trace) {
-    return new Branch(0, null, null, trace, null);
+    return new Branch(
+        /* number= */ 0,
+        /* parent= */ null,
+        /* change= */ null,
+        trace,
+        /* prerecordedMessages= */ null);
   }
 
   /** A root in which only the given messages can be changed. */
   static Branch prerecordedRoot(Trace trace, List<InFlightMessage> messages) {
-    return new Branch(0, null, null, trace, messages);
+    return new Branch(/* number= */ 0, /* parent= */ null, /* change= */ null, trace, messages);
   }
 
   /** Creates a child of this run. A prerecorded child allows no further change. */
@@ -94,6 +103,7 @@ public final class Branch {
     }
     boolean isReceived =
         timeline.arrows().leaving(timeline.indexOf(option.messageId())).anyMatch(Arrow::isHeard);
+    // Don't claim that a message arrives if nobody receives it in this run.
     if (option.kind() == WhatIfChange.Kind.DELIVER
         && (!isReceived || message(option).fates().size() > MAX_FATES_WITH_LONG_LABEL)) {
       return unchangedLabel();
@@ -171,8 +181,9 @@ public final class Branch {
   }
 
   /**
-   * True if a message leads to the run's violation, or else to a milestone of its servers. Changing
-   * such a message teaches more than changing one that only reports a result.
+   * True if a message's delivery leads to the run's violation, or else to a milestone such as a
+   * chosen value or a new leader. Changing such a message teaches more than changing one that only
+   * reports a result. A client's messages count only if there is a single server.
    */
   public boolean outcomeDependsOn(InFlightMessage message) {
     if (outcomeCauses == null) {
@@ -191,7 +202,10 @@ public final class Branch {
 
   /** The indexes of the events that lead to the violation, or else to the milestones. */
   private BitSet findOutcomeCauses() {
-    List<Integer> all = Protocol.of(timeline).milestones(0).stream().map(Milestone::index).toList();
+    List<Integer> all =
+        Protocol.of(timeline).milestones(/* defaultInstance= */ 0).stream()
+            .map(Milestone::index)
+            .toList();
     List<Integer> withoutResults =
         all.stream().filter(i -> !(timeline.event(i) instanceof TraceEvent.Result)).toList();
     List<Integer> milestones = withoutResults.isEmpty() ? all : withoutResults;
@@ -203,8 +217,8 @@ public final class Branch {
   public List<Integer> delayedSends() {
     return Stream.iterate(this, run -> run.change != null, run -> run.parent().orElseThrow())
         .flatMap(run -> Stream.ofNullable(run.change))
-        .filter(step -> step.kind() == WhatIfChange.Kind.DELAY)
-        .map(step -> timeline.indexOf(step.messageId()))
+        .filter(ancestorChange -> ancestorChange.kind() == WhatIfChange.Kind.DELAY)
+        .map(ancestorChange -> timeline.indexOf(ancestorChange.messageId()))
         .toList();
   }
 }

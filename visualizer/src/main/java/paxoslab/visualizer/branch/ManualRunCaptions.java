@@ -32,10 +32,11 @@ import paxoslab.visualizer.playback.state.Acceptors;
  */
 public record ManualRunCaptions(String heading, String detail) {
   /**
-   * The captions at the end of a run. {@code question} asks about a message in flight, or is empty.
+   * The captions at the end of a run. {@code question} asks about a message in flight; it is the
+   * empty string if there is none to ask about.
    */
   public static ManualRunCaptions of(Branch run, String question) {
-    if (run.number() == 0) {
+    if (run.parent().isEmpty()) {
       return new ManualRunCaptions(
           "You are the network: can you get two different values chosen?",
           "Let a peer propose, then decide what happens to each message.");
@@ -68,7 +69,8 @@ public record ManualRunCaptions(String heading, String detail) {
     }
     boolean interruptsBallot =
         lastStepProposes(run)
-            && parent.optionsAt(0).waiting().stream().anyMatch(InFlightMessage::isUrgent);
+            && parent.optionsAt(parent.lastStep()).waiting().stream()
+                .anyMatch(InFlightMessage::isUrgent);
     String hint =
         interruptsBallot ? " The older messages wait, until you let their proposer continue." : "";
     return describeDecisionOrAdoption(run)
@@ -109,7 +111,7 @@ public record ManualRunCaptions(String heading, String detail) {
   }
 
   private static Optional<Milestone> decisionInLastStep(Branch run) {
-    return Milestone.decisions(run.timeline(), 0).stream()
+    return Milestone.decisions(run.timeline(), /* defaultInstance= */ 0).stream()
         .filter(decision -> decision.index() >= firstNewEvent(run))
         .findFirst();
   }
@@ -143,7 +145,8 @@ public record ManualRunCaptions(String heading, String detail) {
     Timeline timeline = run.timeline();
     int first = firstNewEvent(run);
     WhatIfChange change = Objects.requireNonNull(run.change());
-    boolean sendsNoRequest = timeline.where(e -> e instanceof Send).length() <= first;
+    int lastRequestSend = timeline.where(e -> e instanceof Send).length() - 1;
+    boolean sendsNoRequest = lastRequestSend < first;
     long arrivals =
         IntStream.range(first, timeline.size())
             .filter(i -> timeline.arrows().ending(i).anyMatch(arrow -> !arrow.loopback()))
@@ -161,11 +164,17 @@ public record ManualRunCaptions(String heading, String detail) {
     String acceptVerb =
         run.trace().findings().isEmpty() ? "has a majority of promises, so it sends" : "sends";
     for (int i = first; i < timeline.size(); i++) {
-      if (timeline.carries(i) != null && !(timeline.event(first) instanceof Call)) {
+      boolean isUsersCall = timeline.event(first) instanceof Call;
+      if (sendsMessage(timeline, i) && !isUsersCall) {
         return describeEvent(timeline, i, acceptVerb) + ".";
       }
     }
     return describeUserAction(change, timeline, first);
+  }
+
+  /** True if the event sends a request or a reply. */
+  private static boolean sendsMessage(Timeline run, int index) {
+    return run.carries(index) != null;
   }
 
   private static String describeUserAction(WhatIfChange change, Timeline run, int firstEvent) {
@@ -202,8 +211,8 @@ public record ManualRunCaptions(String heading, String detail) {
   private static String describeEvent(Timeline run, int index, String acceptVerb) {
     String peer = run.laneName(run.lane(index));
     TraceEvent event = run.event(index);
-    if (run.carries(index) != null
-        && run.matter().requestMessage(index) instanceof Record request) {
+    // For a reply, this is the request that it answers.
+    if (sendsMessage(run, index) && run.matter().requestMessage(index) instanceof Record request) {
       MessageLabel label = MessageLabel.of(request, run);
       int instance = Acceptors.of(run).instance(index);
       String inInstance = instance > 0 ? " in instance " + instance : "";
@@ -235,8 +244,11 @@ public record ManualRunCaptions(String heading, String detail) {
     NavigableMap<Integer, String> labels = new TreeMap<>();
     for (int i = 0; i < run.size(); i++) {
       Proposal proposal = Proposal.at(i, run).orElse(null);
-      if (proposal != null && proposal.adopts() && labels.ceilingKey(run.firstOfStep(i)) == null) {
-        labels.put(i, "adopts " + proposal.value());
+      if (proposal != null && proposal.adopts()) {
+        boolean stepHasLabel = labels.ceilingKey(run.firstOfStep(i)) != null;
+        if (!stepHasLabel) {
+          labels.put(i, "adopts " + proposal.value());
+        }
       }
     }
     return labels;
@@ -244,7 +256,8 @@ public record ManualRunCaptions(String heading, String detail) {
 
   /** Describes a step as a lecturer would, rather than as a method call. */
   static String describeAloud(LiveStep step) {
-    return step.equals(LiveStep.start(step.peer(), 0, step.value()))
+    boolean startsInstanceZero = step.equals(LiveStep.start(step.peer(), 0, step.value()));
+    return startsInstanceZero
         ? "p%d proposes \"%s\"".formatted(step.peer(), step.value())
         : step.description();
   }

@@ -34,6 +34,10 @@ import paxoslab.visualizer.playback.narration.Milestone;
  *
  * <p>In a recorded run, each message already has a fate, which is offered without edits. In a
  * manual run, every message waits until the user decides. All times are virtual microseconds.
+ *
+ * <p>A message is an {@link Arrow} from the index of its send event ({@code start}) to that of its
+ * arrival or loss ({@code end}, or -1 if the run ends first). It is <em>heard</em> if it is
+ * delivered, and <em>unheard</em> if it reaches a crashed node or a caller that no longer waits.
  */
 final class MessageChoices {
   /** The time that a server gets to reply to a late message, including a wait for its disk. */
@@ -126,7 +130,8 @@ final class MessageChoices {
 
     private boolean isSentAndLostInThisStep(Arrow arrow) {
       boolean isLostByNow = arrow.isLost() && arrow.end() >= 0 && arrow.end() <= lastEvent;
-      return isLostByNow && timeline.column(arrow.start()) == timeline.column(lastEvent);
+      boolean isSentInThisStep = timeline.column(arrow.start()) == timeline.column(lastEvent);
+      return isLostByNow && isSentInThisStep;
     }
 
     /** False for a message to oneself, a duplicate, and a reply that nobody is waiting for. */
@@ -153,7 +158,8 @@ final class MessageChoices {
         return Optional.of(timeline.laneName(arrow.to()) + " has stopped.");
       }
       boolean isIgnored = arrow.kind() == Arrow.Kind.REQUEST && isDeaf(arrow.to());
-      if (isIgnored || cuts.stream().anyMatch(cut -> cut.parts(arrow.from(), arrow.to()))) {
+      boolean isLinkCut = cuts.stream().anyMatch(cut -> cut.parts(arrow.from(), arrow.to()));
+      if (isIgnored || isLinkCut) {
         return Optional.of(
             MessagePhrases.describe(arrow, timeline) + " can't arrive now: the link is cut.");
       }
@@ -195,7 +201,7 @@ final class MessageChoices {
       fates.put(Kind.DELAY, editsToDelay(arrow));
       if (arrow.kind() == Arrow.Kind.REQUEST && canArriveNow && !isSentAndLostInThisStep(arrow)) {
         Map<String, Long> deliverTwice = new LinkedHashMap<>(deliverNext);
-        deliverTwice.put(keys(arrow).duplicateKey(), 1L);
+        deliverTwice.put(keys(arrow).duplicateKey(), 1L); // Any value but zero adds a duplicate.
         fates.put(Kind.TWICE, deliverTwice);
       }
       if (survivesInRecording && canArriveNow && wouldDifferIfSooner(arrow)) {
@@ -283,7 +289,7 @@ final class MessageChoices {
     /** Sets a message's latency, and cancels its loss and its duplicate. */
     private Map<String, Long> editsToArriveAt(Arrow arrow, long time) {
       Map<String, Long> edits = new LinkedHashMap<>();
-      edits.put(keys(arrow).key(), 0L);
+      edits.put(lossKey(arrow), 0L);
       edits.put(keys(arrow).latencyKey(), time - timeline.time(arrow.start()));
       edits.put(keys(arrow).duplicateKey(), 0L);
       return edits;
@@ -294,8 +300,12 @@ final class MessageChoices {
       long timeInFlight = now + 1 - timeline.time(arrow.start());
       Map<String, Long> edits = new LinkedHashMap<>();
       edits.put(keys(arrow).latencyKey(), 0L);
-      edits.put(keys(arrow).key(), timeInFlight + 1); // Plus one, because zero means not lost.
+      edits.put(lossKey(arrow), timeInFlight + 1); // Plus one, because zero means not lost.
       return edits;
+    }
+
+    private String lossKey(Arrow arrow) {
+      return keys(arrow).key();
     }
 
     private DroppableMessages.Loss keys(Arrow arrow) {

@@ -25,10 +25,12 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * each gets a diagram. The diagram must show the target, and the <em>numbered</em> events, which
  * the captions below it describe.
  *
- * <p>The selection is a set of event indexes. It starts with the causes of the numbered events, and
- * a series of passes then adds context and removes clutter. A message is an {@link Arrow} from its
- * send event to the event at which it arrives or is lost. A step is one stimulus at a node, with
- * the node's immediate reaction.
+ * <p>The selection, {@code kept}, is a set of event indexes. It starts with the causes of the
+ * numbered events, and a series of passes then adds context and removes clutter. A message is an
+ * {@link Arrow} from its send event ({@code start}) to the event at which it arrives or is lost
+ * ({@code end}, or -1 if the run ends first). It is <em>heard</em> if it is delivered, and its
+ * <em>refusal</em> is the reply that rejects it. A step is one stimulus at a node, with the node's
+ * immediate reaction, and takes one column.
  */
 final class OutcomeEventSelector {
   /** The number of steps drawn before the divergence. */
@@ -116,7 +118,8 @@ final class OutcomeEventSelector {
     addPreparesThatOutbidTarget(kept);
     addVoteRequests(kept, end);
     events.addMessages(kept, arrow -> arrivesBefore(arrow, end) && events.isInTargetsRound(arrow));
-    events.addClientOperations(kept, clients == Clients.SHOWN ? start : run.size());
+    int firstCauseOfResults = clients == Clients.SHOWN ? start : run.size(); // The size means none.
+    events.addClientOperations(kept, firstCauseOfResults);
     addBroadcasts(kept, end);
     addRejections(kept, end);
 
@@ -147,6 +150,10 @@ final class OutcomeEventSelector {
     return kept;
   }
 
+  /**
+   * The events that lead to the numbered ones. In a run without a violation, these include the
+   * replies that a server waited for.
+   */
   private BitSet causesOfNumberedEvents() {
     BitSet causes = numbered.isEmpty() ? new BitSet() : EventSelection.of(run).focusedOn(numbered);
     if (run.trace().failure().isPresent()) {
@@ -215,12 +222,14 @@ final class OutcomeEventSelector {
             .flatMap(target -> target.refusal(run))
             .orElse(null);
     if (rejection != null) {
+      int outbidProposer = rejection.to();
+      int acceptor = rejection.from();
       events.addMessages(
           kept,
           arrow ->
               arrow.phase() == Phase.PREPARE
-                  && arrow.to() != rejection.to()
-                  && carriesAcceptorsBallot(arrow, rejection.from(), rejection.start()));
+                  && arrow.to() != outbidProposer
+                  && carriesAcceptorsBallot(arrow, acceptor, rejection.start()));
     }
   }
 
@@ -269,8 +278,8 @@ final class OutcomeEventSelector {
   }
 
   /**
-   * True for a request whose send is numbered. Outside Paxos, a number before the target covers all
-   * requests of its step.
+   * True for a request whose send is numbered. Outside Paxos, also true for the other requests of a
+   * numbered step that precedes the target.
    */
   private boolean isNumberedRequest(Arrow arrow) {
     if (arrow.kind() != Arrow.Kind.REQUEST) {
@@ -319,10 +328,9 @@ final class OutcomeEventSelector {
   private void removeDistractingMessageEnds(BitSet kept) {
     List<Integer> numberedStepStarts = numbered.stream().map(run::firstOfStep).toList();
     for (Arrow arrow : run.arrows()) {
+      boolean triggersNumberedStep = numberedStepStarts.contains(arrow.end());
       boolean distracts =
-          arrow.loopback()
-              ? !numberedStepStarts.contains(arrow.end())
-              : !arrow.isHeard() && !mattersEvenIfLost(arrow);
+          arrow.loopback() ? !triggersNumberedStep : !arrow.isHeard() && !mattersEvenIfLost(arrow);
       if (arrow.end() >= 0 && (distracts || isNeedlessAck(arrow))) {
         kept.clear(arrow.end());
       }
@@ -346,14 +354,13 @@ final class OutcomeEventSelector {
    * an ack of the target that commits nothing.
    */
   private boolean isNeedlessAck(Arrow arrow) {
-    boolean isNeedless =
-        summary.hasViolation()
-            ? summary.buggyEvents().contains(arrow.start()) && !mattersEvenIfLost(arrow)
-            : run.matter().requestIndex(arrow.start()) == targetSend
-                && !events.isCommittingAck(arrow);
-    return isNeedless
-        && ServerTable.of(run).isAck(arrow.start())
-        && !numbered.contains(arrow.end());
+    if (!ServerTable.of(run).isAck(arrow.start()) || numbered.contains(arrow.end())) {
+      return false;
+    } else if (summary.hasViolation()) {
+      return summary.buggyEvents().contains(arrow.start()) && !mattersEvenIfLost(arrow);
+    }
+    boolean repliesToTarget = run.matter().requestIndex(arrow.start()) == targetSend;
+    return repliesToTarget && !events.isCommittingAck(arrow);
   }
 
   private void addRequestsOfDrawnReplies(BitSet kept) {

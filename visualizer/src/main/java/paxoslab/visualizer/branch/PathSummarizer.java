@@ -35,8 +35,9 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * </pre>
  *
  * <p>The methods collect the captions in a map by event index. A step of the run (one stimulus at a
- * node, with its reaction) has room for only one number, so the first caption added for a step
- * wins.
+ * node, with its reaction) is one column of the diagram and has room for only one number, so the
+ * first caption added for a step wins. A message is an {@link Arrow} from the index of its send
+ * ({@code start}) to that of its arrival ({@code end}).
  */
 final class PathSummarizer {
   /** The verdict of a run without a violation, if the other run has one. */
@@ -80,7 +81,7 @@ final class PathSummarizer {
       String title, Finding violation, List<ProofPoint> sharedProof) {
     boolean twoValuesChosen = Milestone.choosesTwice(run);
     Map<Integer, String> captions = new HashMap<>();
-    if (twoValuesChosen && run.notes() == null) {
+    if (twoValuesChosen && !hasLectureNotes()) {
       addProofOfTwoValues(captions, sharedProof);
     } else {
       for (ProofPoint step : ProofPoint.listFor(violation, run)) {
@@ -88,6 +89,7 @@ final class PathSummarizer {
       }
     }
 
+    // Buggy steps are drawn red. With two chosen values, all are candidates, narrowed below.
     Predicate<Integer> isBuggy =
         ProofPoint.wrongStepFilter(violation, run).or(i -> twoValuesChosen);
     Set<Integer> buggySteps = Set.copyOf(captions.keySet().stream().filter(isBuggy).toList());
@@ -130,9 +132,10 @@ final class PathSummarizer {
   private RunSummary summarizePathToGoal(String title, List<ProofPoint> sharedProof) {
     boolean hidesBug = otherPath.run().trace().failure().isPresent();
     if (hidesBug && path.isChangedRun() && !run.isPaxosAlone()) {
-      // Outside Paxos, the path would lead through unrelated elections.
+      // Except in plain Paxos (without a store), the path would lead through unrelated elections.
+      Map<Integer, String> noCaptions = Map.of();
       return RunSummary.of(
-          title, HIDDEN_BUG_VERDICT, Ending.HIDDEN_BUG, Map.of(), Set.of(), RunSummary.NO_EVENT);
+          title, HIDDEN_BUG_VERDICT, Ending.HIDDEN_BUG, noCaptions, Set.of(), RunSummary.NO_EVENT);
     }
     Map<Integer, String> captions = new HashMap<>();
     addGoal(captions);
@@ -143,7 +146,7 @@ final class PathSummarizer {
     addElectionOfOtherRun(captions);
     // Report two chosen values even if the trace records no violation.
     boolean twoValuesChosen = Milestone.choosesTwice(run);
-    if (twoValuesChosen && run.notes() == null) {
+    if (twoValuesChosen && !hasLectureNotes()) {
       addProofOfTwoValues(captions, sharedProof);
     }
     path.retryIfSlowerThan(otherPath)
@@ -156,6 +159,11 @@ final class PathSummarizer {
     }
     Ending ending = hidesBug ? Ending.HIDDEN_BUG : Ending.CORRECT;
     return RunSummary.of(title, verdict, ending, captions, Set.of(), goalIndex());
+  }
+
+  /** A lecture's notes may supply their own proof of the violation. */
+  private boolean hasLectureNotes() {
+    return run.notes() != null;
   }
 
   private int goalIndex() {

@@ -23,6 +23,10 @@ import paxoslab.visualizer.playback.state.Roles;
  * the <em>target</em>. The methods find the retries, elections and proposals that explain the
  * difference.
  *
+ * <p>A message is an {@link Arrow} from the index of its send event ({@code start}) to that of its
+ * arrival or loss ({@code end}, or -1 if the run ends first). It is <em>heard</em> if it is
+ * delivered, and a <em>copy</em> if it is a duplicate.
+ *
  * @param divergence the index of the first event that differs
  * @param target the target; null if this run doesn't send it
  * @param fate the fate that the user gave the target; null in the unchanged run
@@ -62,14 +66,14 @@ record PathToMilestone(
   }
 
   /**
-   * Returns a copy with a goal. A question, such as "which value is chosen in instance 0",
-   * identifies a milestone in both runs.
+   * Returns this path with a goal. A key, such as "the value chosen in instance 0", identifies a
+   * milestone in both runs.
    */
-  PathToMilestone withGoal(Milestone.Key question) {
-    Stream<Milestone> answers =
-        milestones.stream().filter(milestone -> milestone.key().equals(question));
+  PathToMilestone withGoal(Milestone.Key goalKey) {
+    Stream<Milestone> matching =
+        milestones.stream().filter(milestone -> milestone.key().equals(goalKey));
     return new PathToMilestone(
-        run, divergence, target, fate, instance, milestones, answers.findFirst().orElse(null));
+        run, divergence, target, fate, instance, milestones, matching.findFirst().orElse(null));
   }
 
   /** True if this path reaches the same outcome as another, at about the same time. */
@@ -82,21 +86,24 @@ record PathToMilestone(
     if (goal == null || other.goal == null) {
       return 0;
     }
-    long later =
+    long delay =
         microsSinceDivergence(goal.index()) - other.microsSinceDivergence(other.goal.index());
-    return Math.abs(later) < Milestone.SIMULTANEOUS_MICROS ? 0 : later;
+    return Math.abs(delay) < Milestone.SIMULTANEOUS_MICROS ? 0 : delay;
   }
 
   /** A text such as {@code 96 ms later}, if both paths reach the same goal at different times. */
   Optional<String> describeDelay(PathToMilestone other) {
-    long later = goal != null && goal.isSameAs(other.goal) ? delayComparedTo(other) : 0;
-    if (later == 0) {
+    long delay = goal != null && goal.isSameAs(other.goal) ? delayComparedTo(other) : 0;
+    if (delay == 0) {
       return Optional.empty();
     }
-    return Optional.of(VirtualTime.format(Math.abs(later)) + (later > 0 ? " later" : " sooner"));
+    return Optional.of(VirtualTime.format(Math.abs(delay)) + (delay > 0 ? " later" : " sooner"));
   }
 
-  /** The microseconds from the last shared event to an event, rounded to whole milliseconds. */
+  /**
+   * The microseconds from the last shared event to an event, rounded to whole milliseconds, and at
+   * least 1 ms.
+   */
   long microsSinceDivergence(int index) {
     long micros = run.time(index) - run.time(Math.max(0, divergence - 1));
     return MICROS_PER_MILLI * Math.max(1, Math.round((double) micros / MICROS_PER_MILLI));
@@ -149,11 +156,13 @@ record PathToMilestone(
     return run.arrows().stream()
         .filter(
             arrow -> arrow.from() == requester(target) && arrow.isHeard() && followsTimeout(arrow))
+        // A client may retry at another server.
         .filter(arrow -> arrow.to() == callee || run.isClient(arrow.from()))
         .filter(arrow -> labelAt(arrow.start()).equals(requestLabel))
         .findFirst();
   }
 
+  /** The label of the message that an event sends; empty if it sends none. */
   private String labelAt(int sendIndex) {
     return Optional.ofNullable(run.carries(sendIndex))
         .map(message -> MessageLabel.of(message, run).text())
@@ -165,24 +174,31 @@ record PathToMilestone(
    * another server, or that server's reply.
    */
   Optional<Arrow> substituteForTarget(PathToMilestone other) {
+    // The unchanged run needs a substitute only to contrast with a run that relies on the target.
     boolean mayBeReplaced = isChangedRun() ? fate != Kind.TWICE : other.goalDependsOnTarget();
     if (target == null || goalDependsOnTarget() || !mayBeReplaced) {
       return Optional.empty();
     }
     return messagesToGoal().stream()
         .filter(arrow -> arrow.kind() == target.kind())
-        .filter(
-            arrow -> run.column(requestSendIndex(arrow)) == run.column(requestSendIndex(target)))
+        .filter(arrow -> belongToSameBroadcast(arrow, target))
         .filter(arrow -> arrow.from() != target.from() || arrow.to() != target.to())
         .findFirst();
   }
 
+  /** True if two requests, or the requests of two replies, were sent in the same step. */
+  private boolean belongToSameBroadcast(Arrow message, Arrow other) {
+    return run.column(requestSendIndex(message)) == run.column(requestSendIndex(other));
+  }
+
   /** The send index of a request, or of the request that a reply answers. */
   private int requestSendIndex(Arrow message) {
-    boolean isRequest = message.kind() == Arrow.Kind.REQUEST;
-    return isRequest
-        ? message.start()
-        : Math.max(0, run.sent(Math.max(0, run.cause(message.start()))));
+    if (message.kind() == Arrow.Kind.REQUEST) {
+      return message.start();
+    }
+    // Both lookups return -1 if the trace lacks the event.
+    int requestArrival = Math.max(0, run.cause(message.start()));
+    return Math.max(0, run.sent(requestArrival));
   }
 
   private static int requester(Arrow message) {
@@ -204,7 +220,7 @@ record PathToMilestone(
         .reduce((earlier, later) -> later);
   }
 
-  /** In Paxos, the last proposal that leads to the goal. */
+  /** In Paxos without a store, the last proposal that leads to the goal. */
   Optional<Proposal> proposal() {
     Stream<Arrow> all = run.isPaxosAlone() ? messagesToGoal().stream() : Stream.empty();
     return all.flatMap(arrow -> Proposal.at(arrow.start(), run).stream())
@@ -220,7 +236,7 @@ record PathToMilestone(
         .findFirst();
   }
 
-  /** The reply that rejects a request. */
+  /** The reply that rejects a request, unless that request only announces a decision. */
   Optional<Arrow> rejection(Arrow request) {
     // The arrow may belong to the other run, where it ends at a different event.
     Stream<Arrow> inThisRun =

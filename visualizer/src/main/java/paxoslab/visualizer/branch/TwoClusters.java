@@ -64,13 +64,13 @@ public final class TwoClusters {
         run, branch -> new Timeline(referenceCluster.replay(branch.trace().choiceValues())));
   }
 
-  private FirstDifference divergence(Branch run) {
+  private FirstDifference firstDifference(Branch run) {
     return FirstDifference.of(run.timeline(), referenceRun(run));
   }
 
   /** True once the two clusters have diverged. */
   public boolean haveDiverged(Branch run) {
-    return !divergence(run).runsAreEqual();
+    return !firstDifference(run).runsAreEqual();
   }
 
   /** A sentence that states the disabled rule. */
@@ -83,7 +83,7 @@ public final class TwoClusters {
    * value, its rejections and its decisions. The clusters must have diverged.
    */
   public RunSummary summaryWithRule(Branch run) {
-    int divergence = divergence(run).index();
+    int divergence = firstDifference(run).index();
     Timeline reference = referenceRun(run);
     Map<Integer, String> captions = new TreeMap<>();
     // The rule may only make a peer wait. The next event, if any, is then the user's next call.
@@ -120,7 +120,7 @@ public final class TwoClusters {
    * difference), and its decisions.
    */
   public RunSummary summaryWithoutRule(Branch run) {
-    FirstDifference difference = divergence(run);
+    FirstDifference difference = firstDifference(run);
     int divergence = difference.index();
     Timeline buggy = run.timeline();
     TreeMap<Integer, String> captions = proofCaptions(run);
@@ -129,7 +129,7 @@ public final class TwoClusters {
           divergence,
           divergence < buggy.size()
               ? ManualRunCaptions.describeEvent(buggy, divergence)
-              : difference.left());
+              : difference.left()); // Its description of the buggy run, which has no event there.
     }
     captions.replaceAll(
         (i, caption) ->
@@ -158,7 +158,7 @@ public final class TwoClusters {
    * is the reply that completes its majority.
    */
   private static boolean allDecisionsHaveMajority(Timeline run) {
-    return Milestone.decisions(run, 0).stream()
+    return Milestone.decisions(run, /* defaultInstance= */ 0).stream()
         .allMatch(decision -> run.event(decision.index()) instanceof TraceEvent.Reply);
   }
 
@@ -167,7 +167,7 @@ public final class TwoClusters {
     TreeMap<Integer, String> steps = new TreeMap<>();
     violationOfDisabledRule(run).stream()
         .flatMap(finding -> ProofPoint.listFor(finding, run.timeline()).stream())
-        .filter(step -> step.number() > 0)
+        .filter(step -> step.number() > 0) // Number 0 marks a reason that isn't a step of the run.
         .forEach(step -> steps.put(step.index(), step.caption()));
     return steps;
   }
@@ -208,10 +208,11 @@ public final class TwoClusters {
 
   /** The deepest ancestor of a run, or the run itself, that follows the prepared schedule. */
   private Branch lastOnSchedule(Branch run) {
-    Branch last = run.parent().map(this::lastOnSchedule).orElse(run);
+    Branch ancestor = run.parent().map(this::lastOnSchedule).orElse(run);
+    boolean parentIsOnSchedule = run.depth() == ancestor.depth() + 1;
     boolean isScheduledStep =
-        scheduledStepAfter(last).map(TwoClusters::branchTitle).equals(Optional.of(run.title()));
-    return isScheduledStep && run.depth() == last.depth() + 1 ? run : last;
+        scheduledStepAfter(ancestor).map(TwoClusters::branchTitle).equals(Optional.of(run.title()));
+    return parentIsOnSchedule && isScheduledStep ? run : ancestor;
   }
 
   private Optional<String> scheduledStepAfter(Branch prepared) {

@@ -68,7 +68,7 @@ public final class WhatIf {
    * @param solutionSpec the solution that the user named, or null
    */
   public static boolean isPossible(
-      Timeline run, RunSources code, @Nullable String solutionSpec, Path root) {
+      Timeline run, RunSources code, @Nullable String solutionSpec, Path projectRoot) {
     Header header = run.trace().header();
     if (run.arrows().stream().allMatch(Arrow::loopback)) {
       return false;
@@ -76,10 +76,11 @@ public final class WhatIf {
       return true;
     } else if (solutionSpec == null && header.solution() == null) {
       // Such a run is a lecture, recorded with the reference solution, which students don't have.
-      return SolutionFinder.hasDurable(root);
+      boolean hasReferenceSolutions = SolutionFinder.hasDurable(projectRoot);
+      return hasReferenceSolutions;
     }
-    return (solutionSpec != null || (!code.files().isEmpty() && !code.changed()))
-        && Scenario.exists(header, root);
+    boolean hasUnchangedCode = !code.files().isEmpty() && !code.changed();
+    return (solutionSpec != null || hasUnchangedCode) && Scenario.exists(header, projectRoot);
   }
 
   /**
@@ -88,10 +89,11 @@ public final class WhatIf {
    * @param solutionSpec the solution, as for {@link SolutionFinder#find}; null for the trace's own
    * @throws NoWhatIfException if there is no such solution, or it produces a different run
    */
-  public static WhatIf of(Trace trace, @Nullable String solutionSpec, Path root)
+  public static WhatIf of(Trace trace, @Nullable String solutionSpec, Path projectRoot)
       throws NoWhatIfException {
     String solutionName = solutionSpec == null ? trace.header().solution() : solutionSpec;
-    if (solutionName == null && Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES))) {
+    if (solutionName == null
+        && Files.isDirectory(projectRoot.resolve(SolutionFinder.REFERENCE_SOURCES))) {
       // Gallery traces don't name their solution.
       solutionName = "reference";
     }
@@ -102,7 +104,9 @@ public final class WhatIf {
       // The name may have two parts: the servers' solution, and the consensus that they build on.
       SolutionName name = SolutionName.parse(solutionName);
       return of(
-          trace, Assignment.of(trace.header(), root).solution(name.servers(), name.base(), root));
+          trace,
+          Assignment.of(trace.header(), projectRoot)
+              .solution(name.servers(), name.base(), projectRoot));
     } catch (SolutionException e) {
       throw new NoWhatIfException(
           "No what-if: the solution is not at hand (" + e.getMessage() + ")" + REMEDY);
@@ -184,7 +188,7 @@ public final class WhatIf {
     }
     // Each message takes a microsecond, and a batch may contain all messages in flight.
     boolean isBatch = change.messageId() == TraceEvent.NONE;
-    return isBatch ? from.optionsAt(0).waiting().size() : 1;
+    return isBatch ? from.optionsAt(from.lastStep()).waiting().size() : 1;
   }
 
   private Branch addBranch(Branch from, WhatIfChange change) {

@@ -28,7 +28,8 @@ import paxoslab.visualizer.playback.state.FindingText;
  * The events and the layout of a what-if's space-time diagram, for the visualizer and for exported
  * pages. There are two kinds: {@link #upTo} shows a run up to the question of what happens to a
  * message, the <em>target</em>, and {@link #outcome} shows the result of the user's answer.
- * Positions along the time axis are measured in columns.
+ * Positions along the time axis are measured in columns. A run's <em>proof</em> is the numbered
+ * steps that demonstrate its violation.
  *
  * @param last the index of the last event that has happened
  */
@@ -39,9 +40,13 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
    */
   private static final double BALLOT_COLUMNS = 6.5;
 
+  /** Stands for an event index where there is no such event. */
+  private static final int NO_EVENT = -1;
+
   /** The diagram of a lecture up to the question about a message that its notes name. */
   public static WhatIfDiagram question(Timeline run, NamedMessage named) {
-    WhatIfLayout.Choice open = new WhatIfLayout.Choice(true, false, List.of());
+    WhatIfLayout.Choice open =
+        new WhatIfLayout.Choice(/* asks= */ true, /* manual= */ false, /* late= */ List.of());
     int targetSend = run.indexOf(named.message().sendId());
     return upTo(
         run,
@@ -56,6 +61,8 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
    * The diagram of a run up to the event at {@code index}.
    *
    * @param targetSend the index of the event that sends the target, or -1
+   * @param choice says whether the target's fate is still being asked, and whether the run is
+   *     manual
    * @param maxManualSteps the number of steps that fit; only a manual run uses it
    * @param showsViolation true if the headline reports a violation
    */
@@ -96,12 +103,17 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
             buggySteps(run, pastProof), labels, ManualRunCaptions.adoptionLabels(run));
     WhatIfLayout layout =
         new WhatIfLayout(
-            axis.withLength(length), extent.focus(), targetSend, choice, -1, stepHints);
+            axis.withLength(length),
+            extent.focus(),
+            targetSend,
+            choice,
+            /* divergence= */ NO_EVENT,
+            stepHints);
     // The whole proof is numbered only if captions on the screen explain the numbers.
     boolean showsWholeProof =
         showsViolation || (run.trace().failure().isPresent() && !choice.asks());
-    return new WhatIfDiagram(
-        index, new Content.WhatIf(kept, showsWholeProof ? null : pastProof, layout));
+    List<Integer> numbered = showsWholeProof ? null : pastProof; // Null selects the whole proof.
+    return new WhatIfDiagram(index, new Content.WhatIf(kept, numbered, layout));
   }
 
   /** The position that must stay visible, and the length that the axis needs for it. */
@@ -149,7 +161,10 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
         new WhatIfEvents(branch, targetSend, divergence, outcome.branchSummary());
     WhatIfEvents inParent =
         new WhatIfEvents(
-            parent, targetSend < divergence ? targetSend : -1, divergence, outcome.parentSummary());
+            parent,
+            targetSend < divergence ? targetSend : NO_EVENT,
+            divergence,
+            outcome.parentSummary());
     WhatIfEvents shown = showsParent ? inParent : inBranch;
     WhatIfEvents other = showsParent ? inBranch : inParent;
 
@@ -167,9 +182,9 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
     WhatIfLayout layout =
         new WhatIfLayout(
             axis,
-            0,
+            /* middle= */ 0,
             shown.targetSend(),
-            null,
+            /* choice= */ null,
             divergentStepStart(branch, divergence),
             stepHints(shown, parent, fate));
     return new WhatIfDiagram(
@@ -177,7 +192,7 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
   }
 
   private static Fate drawnFate(WhatIfChange change, RunSummary summary) {
-    // Only a late arrival after all drawn events has a step without an event.
+    // A summary has a caption without an event only if the target arrives after all drawn events.
     boolean arrivesLast = summary.steps().size() > summary.events().size();
     return switch (change.kind()) {
       case DROP -> Fate.LOST;
@@ -188,8 +203,8 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
   }
 
   /**
-   * Labels adoptions and commits. If only the parent violates a rule, the numbered steps that both
-   * runs share get the parent's labels.
+   * Labels the steps in which a proposer adopts a reported value or a leader commits. If only the
+   * parent violates a rule, the numbered steps that both runs share get the parent's labels.
    */
   private static WhatIfLayout.Steps stepHints(WhatIfEvents shown, Timeline parent, Fate fate) {
     Timeline run = shown.run();

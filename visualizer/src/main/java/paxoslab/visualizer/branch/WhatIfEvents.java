@@ -21,7 +21,9 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * queries to choose what a diagram draws.
  *
  * <p>Events are identified by their index in the run, and {@code kept} is always the set of events
- * selected so far. A step is one stimulus at a node, with the node's immediate reaction.
+ * selected so far. A step is one stimulus at a node, with the node's immediate reaction, and takes
+ * one column. A message is an {@link Arrow} from its send event ({@code start}) to its arrival or
+ * loss ({@code end}), and is <em>heard</em> if it is delivered.
  *
  * @param targetSend the index of the event that sends the target, or -1 if there is none
  * @param divergence the index of the first event that differs between the runs with and without the
@@ -43,7 +45,10 @@ public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSumm
     return targetSend >= 0 && index >= 0 && run.column(index) == run.column(targetSend);
   }
 
-  /** True if the target is a reply, and {@code arrow} is an equal request or a reply to one. */
+  /**
+   * True if the target is a reply to some request, and {@code arrow} either carries a request with
+   * the same content or replies to one.
+   */
   boolean sharesRequestWithTargetReply(Arrow arrow) {
     return isReplySend(targetSend)
         && Objects.equals(
@@ -66,8 +71,7 @@ public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSumm
    * must be the target, or acknowledge the target's broadcast or a numbered request.
    */
   boolean isCommittingAck(Arrow ack) {
-    int requestSend =
-        ServerTable.of(run).isAck(ack.start()) ? run.matter().requestIndex(ack.start()) : -1;
+    int requestSend = ServerTable.of(run).isAck(ack.start()) ? requestSendOf(ack.start()) : -1;
     boolean isRelevant =
         isInTargetsStep(requestSend)
             || numberedEvents().contains(requestSend)
@@ -78,6 +82,11 @@ public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSumm
     var logs = ServerTable.of(run).log();
     return logs.commitIndex(run.lastOfStep(ack.end()), ack.to())
         > logs.commitIndex(ack.end() - 1, ack.to());
+  }
+
+  /** Given the send of a request or of its reply, returns the send of the request, or -1. */
+  private int requestSendOf(int send) {
+    return run.matter().requestIndex(send);
   }
 
   boolean isVoteRequest(Arrow arrow) {
@@ -109,7 +118,7 @@ public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSumm
    * exchange starts at the election timeout. Returns the run's size if there is no target.
    */
   int startOfTargetsExchange() {
-    int requestSend = targetSend < 0 ? -1 : run.matter().requestIndex(targetSend);
+    int requestSend = targetSend < 0 ? -1 : requestSendOf(targetSend);
     if (requestSend < 0) {
       return run.size();
     }
@@ -128,7 +137,8 @@ public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSumm
   }
 
   /**
-   * The last event that has happened in a diagram of the selected events and the run's violation.
+   * The last event of the diagram. It ends the step of the last selected event, or that of the
+   * run's violation if that is later.
    */
   public int lastDrawnEvent(BitSet kept) {
     int violationIndex = run.trace().failure().map(run::indexOf).orElse(0);
@@ -150,7 +160,8 @@ public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSumm
     kept.clear(Math.min(lastEvent + 1, run.size()), run.size());
     for (Arrow arrow : run.arrows()) {
       boolean isInFlight = arrow.isUnderWay(lastEvent);
-      if (isTarget(arrow) || (isInTargetsStep(arrow.start()) && !isInFlight && !arrow.loopback())) {
+      boolean isEndedSibling = isInTargetsStep(arrow.start()) && !isInFlight && !arrow.loopback();
+      if (isTarget(arrow) || isEndedSibling) {
         arrow.addTo(kept);
       } else if (isInFlight) {
         // Other messages in flight would distract from the target, except a rival candidate's
@@ -207,8 +218,9 @@ public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSumm
     int arrival = isReplySend(index) ? Origins.trigger(run, index) : -1;
     if (arrival >= 0) {
       kept.set(arrival);
-      if (run.sent(arrival) >= 0) {
-        kept.set(run.sent(arrival));
+      int requestSend = run.sent(arrival);
+      if (requestSend >= 0) {
+        kept.set(requestSend);
       }
     }
   }

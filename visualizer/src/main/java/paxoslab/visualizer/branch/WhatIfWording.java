@@ -32,7 +32,7 @@ final class WhatIfWording {
    */
   record Texts(String result, String detail, String remark) {
     Texts(String result, String detail) {
-      this(result, detail, "");
+      this(result, detail, /* remark= */ "");
     }
   }
 
@@ -115,7 +115,9 @@ final class WhatIfWording {
       return "two values are still chosen";
     }
     Finding violation = branch.trace().failure().orElseThrow();
-    if (violation.severity() == Severity.BOUND || !branch.peerLanes().contains(violation.peer())) {
+    boolean blamesServersStep =
+        violation.severity() != Severity.BOUND && branch.peerLanes().contains(violation.peer());
+    if (!blamesServersStep) {
       return "the same rule is still violated";
     }
     boolean isSameServer = parentViolation != null && parentViolation.peer() == violation.peer();
@@ -162,15 +164,15 @@ final class WhatIfWording {
         .map(Blame::location);
   }
 
-  /** Describes two runs without a violation. {@code question} identifies their goal. */
-  Texts forCorrectRuns(Milestone.Key question) {
+  /** Describes two runs without a violation. {@code goalKey} identifies their goal. */
+  Texts forCorrectRuns(Milestone.Key goalKey) {
     String result = difference.runsAreEqual() ? "nothing changes" : compareGoals();
     StringJoiner detail = new StringJoiner(" ");
     if (branchPath.goal() == null && parentPath.goal() != null) {
-      detail.add(describeEndBeforeGoal(question.lane()));
+      detail.add(describeEndBeforeGoal(goalKey.lane()));
     }
     if (!branchPath.endsLike(parentPath)) {
-      describeAgreement(question).ifPresent(detail::add);
+      describeAgreement(goalKey).ifPresent(detail::add);
     }
     return new Texts(result, detail.toString(), branchPath.describeDelay(parentPath).orElse(""));
   }
@@ -211,11 +213,11 @@ final class WhatIfWording {
   }
 
   /** In Paxos, points out that only one value is chosen in the changed message's instance. */
-  private Optional<String> describeAgreement(Milestone.Key question) {
+  private Optional<String> describeAgreement(Milestone.Key goalKey) {
     List<String> decisions = decisionsInInstance(branch);
     if (!parent.isPaxosAlone() || decisions.size() != 1) {
       return Optional.empty();
-    } else if (question.kind() == Milestone.Kind.CHOSEN) {
+    } else if (goalKey.kind() == Milestone.Kind.CHOSEN) {
       return Optional.of("Agreement holds: only one value is chosen.");
     }
     return decisions.equals(decisionsInInstance(parent))
@@ -224,7 +226,7 @@ final class WhatIfWording {
   }
 
   private List<String> decisionsInInstance(Timeline run) {
-    return Milestone.decisions(run, 0).stream()
+    return Milestone.decisions(run, /* defaultInstance= */ 0).stream()
         .filter(decision -> decision.key().subject().equals(branchPath.instance()))
         .map(Milestone::sentence)
         .toList();

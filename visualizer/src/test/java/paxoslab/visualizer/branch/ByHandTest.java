@@ -201,11 +201,11 @@ class ByHandTest {
   void earlierStateCanBeContinuedWithADifferentStep() throws Exception {
     WhatIf live = begin();
     Branch started = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
-    Branch one = deliver(live, started, "prepare 3 from p0 to p1");
-    Branch other = deliver(live, started, "prepare 3 from p0 to p2");
-    assertThat(one.parent()).contains(started);
-    assertThat(other.parent()).contains(started);
-    assertThat(live.tree()).containsExactly(live.original(), started, one, other);
+    Branch toP1 = deliver(live, started, "prepare 3 from p0 to p1");
+    Branch toP2 = deliver(live, started, "prepare 3 from p0 to p2");
+    assertThat(toP1.parent()).contains(started);
+    assertThat(toP2.parent()).contains(started);
+    assertThat(live.tree()).containsExactly(live.original(), started, toP1, toP2);
   }
 
   @Test
@@ -229,8 +229,8 @@ class ByHandTest {
     TraceWriter.write(file, run.trace());
     Trace read = TraceReader.read(file).trace();
     assertThat(TraceDiff.first(run.trace(), read)).isEmpty();
-    Trace again = Scenario.of(read.header(), REFERENCE).run(read);
-    assertThat(TraceDiff.first(read, again)).isEmpty();
+    Trace replayed = Scenario.of(read.header(), REFERENCE).run(read);
+    assertThat(TraceDiff.first(read, replayed)).isEmpty();
     WhatIf back = WhatIf.of(read, REFERENCE);
     Branch reopened = back.original();
     assertThat(waiting(reopened)).isEqualTo(waiting(run));

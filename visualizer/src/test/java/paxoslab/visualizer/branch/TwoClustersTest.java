@@ -45,24 +45,24 @@ class TwoClustersTest {
     TwoClusters two = new TwoClusters(rule, ROOT);
     Branch run = two.buggyCluster().original();
 
-    Set<String> told = new LinkedHashSet<>();
+    Set<String> descriptions = new LinkedHashSet<>();
     for (Optional<Branch> next = two.takeScheduledStep(run);
         next.isPresent();
         next = two.takeScheduledStep(run)) {
       assertThat(run.trace().failure()).as("only the last step breaks it").isEmpty();
       run = next.get();
-      told.add(
+      descriptions.add(
           two.haveDiverged(run) && run.trace().failure().isEmpty()
               ? two.summaryWithoutRule(run).verdict()
               : "");
     }
     assertThat(run.depth()).isEqualTo(rule.steps().size()).isLessThan(10);
     assertThat(run.trace().failure().map(Finding::rule))
-        .as(told.toString())
+        .as(descriptions.toString())
         .hasValueSatisfying(broken -> assertThat(broken).isIn("one-choice", "agreement"));
     assertThat(two.referenceRun(run).trace().findings()).isEmpty();
     // The summaries first show the shared steps, and then why the clusters diverge.
-    assertThat(told).hasSize(2);
+    assertThat(descriptions).hasSize(2);
     assertThat(two.summaryWithRule(run).verdict())
         .matches("Only \"[ab]\" is chosen|Nothing is chosen");
     // Without that rule no majority accepts either value.

@@ -194,7 +194,7 @@ class WhatIfTest {
   void soonerIsNotOfferedIfOnlyMessagesToSelfArriveFirst() throws Exception {
     List<InFlightMessage> prepares = reference("A01").original().optionsAt(0).waiting();
     assertThat(prepares)
-        .allMatch(one -> one.fates().get(0).isUnchanged())
+        .allMatch(message -> message.fates().get(0).isUnchanged())
         .extracting(InFlightMessage::comesNext)
         .containsExactly(true, false);
   }
@@ -258,16 +258,19 @@ class WhatIfTest {
     Trace passed = Runs.of("A01", faulty);
     assertThat(passed.failure()).isEmpty();
     WhatIf whatIf = WhatIf.of(passed, faulty);
-    Branch one = whatIf.branchFrom(whatIf.original(), drop(whatIf.original(), "p1"));
-    assertThat(one.trace().failure()).as("p2's promise is a majority").isEmpty();
+    Branch oneDropped = whatIf.branchFrom(whatIf.original(), drop(whatIf.original(), "p1"));
+    assertThat(oneDropped.trace().failure()).as("p2's promise is a majority").isEmpty();
     Branch both =
-        whatIf.branchFrom(one, findAfter(one, partsAt(one), "drop prepare 3 from p0 to p2"));
+        whatIf.branchFrom(
+            oneDropped, findAfter(oneDropped, partsAt(oneDropped), "drop prepare 3 from p0 to p2"));
     assertThat(both.trace().failure().orElseThrow().rule()).isEqualTo("quorum-before-accept");
-    assertThat(WhatIfOutcome.of(one, whatIf.original().timeline(), RunSources.NONE).heading())
+    assertThat(
+            WhatIfOutcome.of(oneDropped, whatIf.original().timeline(), RunSources.NONE).heading())
         .isEqualTo("If prepare 3 from p0 to p1 is lost, \"hello\" is chosen all the same");
-    assertThat(WhatIfOutcome.of(both, one.timeline(), RunSources.NONE).heading())
+    assertThat(WhatIfOutcome.of(both, oneDropped.timeline(), RunSources.NONE).heading())
         .startsWith("If prepare 3 from p0 to p2 is lost, a rule is violated: p0 ");
-    assertThat(WhatIfOutcome.of(both, one.timeline(), RunSources.NONE).parentSummary().title())
+    assertThat(
+            WhatIfOutcome.of(both, oneDropped.timeline(), RunSources.NONE).parentSummary().title())
         .isEqualTo("Before this choice");
     Branch back = whatIf.branchFrom(both, findAfter(both, 0, "deliver prepare 3 from p0 to p2"));
     assertThat(WhatIfOutcome.of(back, both.timeline(), RunSources.NONE).detail())
@@ -282,15 +285,15 @@ class WhatIfTest {
   @Test
   void savedBranchCanBeReplayedAndBranchedAgain() throws Exception {
     WhatIf whatIf = reference("B02");
-    Branch one = whatIf.branchFrom(whatIf.original(), Runs.changes(whatIf.original(), 20).get(1));
-    Branch two = whatIf.branchFrom(one, Runs.changes(one, partsAt(one) + 3).get(1));
+    Branch child = whatIf.branchFrom(whatIf.original(), Runs.changes(whatIf.original(), 20).get(1));
+    Branch grandchild = whatIf.branchFrom(child, Runs.changes(child, partsAt(child) + 3).get(1));
     Path file = directory.resolve("branches/two.jsonl");
-    TraceWriter.write(file, two.trace());
+    TraceWriter.write(file, grandchild.trace());
     Trace read = TraceReader.read(file).trace();
-    assertThat(TraceDiff.first(two.trace(), read)).isEmpty();
+    assertThat(TraceDiff.first(grandchild.trace(), read)).isEmpty();
     assertThat(read.choices()).extracting(Choice::key).anyMatch(k -> k.startsWith("takes/"));
-    Trace again = Scenario.of(read.header(), REFERENCE).run(read);
-    assertThat(TraceDiff.first(read, again)).isEmpty();
+    Trace replayed = Scenario.of(read.header(), REFERENCE).run(read);
+    assertThat(TraceDiff.first(read, replayed)).isEmpty();
     assertThat(Runs.changes(WhatIf.of(read, REFERENCE).original(), 9)).isNotEmpty();
   }
 
@@ -298,13 +301,14 @@ class WhatIfTest {
   void treeListsEachBranchAfterItsParent() throws Exception {
     WhatIf whatIf = reference("A01");
     Branch original = whatIf.original();
-    Branch one = whatIf.branchFrom(original, drop(original, "p1"));
-    Branch two = whatIf.branchFrom(original, drop(original, "p2"));
-    Branch three =
-        whatIf.branchFrom(one, findAfter(one, partsAt(one), "drop prepare 3 from p0 to p2"));
-    assertThat(whatIf.tree()).containsExactly(original, one, three, two);
+    Branch firstChild = whatIf.branchFrom(original, drop(original, "p1"));
+    Branch secondChild = whatIf.branchFrom(original, drop(original, "p2"));
+    Branch grandchild =
+        whatIf.branchFrom(
+            firstChild, findAfter(firstChild, partsAt(firstChild), "drop prepare 3 from p0 to p2"));
+    assertThat(whatIf.tree()).containsExactly(original, firstChild, grandchild, secondChild);
     assertThat(whatIf.tree()).extracting(Branch::depth).containsExactly(0, 1, 2, 1);
-    assertThat(three.parent()).contains(one);
+    assertThat(grandchild.parent()).contains(firstChild);
   }
 
   @Test
@@ -389,14 +393,16 @@ class WhatIfTest {
     Path staff = ProjectRoot.ofProcess();
     Timeline lecture =
         new Timeline(TraceFile.open(staff.resolve("docs/gallery/02-adoption.jsonl")).trace());
-    Timeline own = new Timeline(Runs.of("A01", Runs.reference()));
+    Timeline recorded = new Timeline(Runs.of("A01", Runs.reference()));
     Map<String, List<String>> files = Map.of("PaxosPeer.java", List.of());
 
     assertThat(WhatIf.isPossible(lecture, RunSources.NONE, null, staff)).isTrue();
     assertThat(WhatIf.isPossible(lecture, RunSources.NONE, null, students)).isFalse();
-    assertThat(WhatIf.isPossible(own, new RunSources(files, false, false), null, staff)).isTrue();
-    assertThat(WhatIf.isPossible(own, new RunSources(files, true, false), null, staff)).isFalse();
-    assertThat(WhatIf.isPossible(own, RunSources.NONE, null, staff)).isFalse();
-    assertThat(WhatIf.isPossible(own, RunSources.NONE, "reference", staff)).isTrue();
+    assertThat(WhatIf.isPossible(recorded, new RunSources(files, false, false), null, staff))
+        .isTrue();
+    assertThat(WhatIf.isPossible(recorded, new RunSources(files, true, false), null, staff))
+        .isFalse();
+    assertThat(WhatIf.isPossible(recorded, RunSources.NONE, null, staff)).isFalse();
+    assertThat(WhatIf.isPossible(recorded, RunSources.NONE, "reference", staff)).isTrue();
   }
 }
