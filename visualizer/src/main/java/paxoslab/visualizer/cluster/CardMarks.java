@@ -37,9 +37,9 @@ final class CardMarks {
   /** The field names take at most this fraction of a card's width. */
   private static final double MAX_NAME_FRACTION = 0.6;
 
-  private static final Font NAME_FONT = new Font(20, true);
-  private static final Font VALUE_FONT = new Font(15, false);
-  private static final Font CHANGED_FONT = new Font(15, true);
+  private static final Font NAME_FONT = new Font(20, /* bold= */ true);
+  private static final Font VALUE_FONT = new Font(15, /* bold= */ false);
+  private static final Font CHANGED_FONT = new Font(15, /* bold= */ true);
 
   private final Timeline run;
   private final RunFields fields;
@@ -77,7 +77,7 @@ final class CardMarks {
   }
 
   private void drawCard(NodeCard card, NodeState node, Box box) {
-    pen.outline(box, 8, 1.5, pen.theme.lane());
+    pen.outline(box, /* cornerRadius= */ 8, /* border= */ 1.5, pen.theme.lane());
     drawTitle(
         card,
         node,
@@ -103,7 +103,7 @@ final class CardMarks {
    * why.
    */
   private void drawInferredState(NodeCard card, NodeState node, Box body) {
-    int instance = Math.max(0, node.log().size() - 1);
+    int instance = Math.max(0, node.log().size() - 1); // The node's latest instance.
     List<Field> rows = inferredFields(card.lane(), instance);
     double height =
         Math.min(
@@ -127,7 +127,15 @@ final class CardMarks {
         .forEach(
             (name, text) -> {
               String before = previousState.getOrDefault(name, "");
-              rows.add(new Field(name, name, text, 0, false, before.equals(text) ? null : before));
+              String oldText = before.equals(text) ? null : before; // Null means unchanged.
+              rows.add(
+                  new Field(
+                      /* path= */ name,
+                      name,
+                      text,
+                      /* level= */ 0,
+                      /* hasParts= */ false,
+                      oldText));
             });
     rows.sort(Comparator.comparing(row -> row.before() == null));
     return rows;
@@ -167,7 +175,7 @@ final class CardMarks {
   private double drawButton(NodeCard.Button button, double left, double middle) {
     Point centre = new Point(left + buttonWidth(button) / 2, middle);
     Box box = Box.around(centre, buttonWidth(button), 24);
-    pen.fill(box, 5, pen.theme.now());
+    pen.fill(box, /* cornerRadius= */ 5, pen.theme.now());
     pen.text(button.label(), centre, Pen.SMALL, pen.theme.text(), Pen.CENTRE);
     buttons.add(new HitArea<>(box, button.action()));
     return box.width();
@@ -217,6 +225,7 @@ final class CardMarks {
     return widest;
   }
 
+  /** A scroll position is the index of the first visible row, and may be fractional. */
   private static double scrolledPosition(double position, double pixels, int maxFirstRow) {
     // The card may have lost rows since it was last scrolled.
     double moved = Math.min(position, maxFirstRow) + pixels / ROW_HEIGHT;
@@ -227,7 +236,7 @@ final class CardMarks {
     boolean hasChanged = row.before() != null;
     if (hasChanged) {
       Box highlight = new Box(line.x() - 4, line.y() + 1, line.width() + 8, ROW_HEIGHT - 1);
-      pen.fill(highlight, 3, pen.theme.now());
+      pen.fill(highlight, /* cornerRadius= */ 3, pen.theme.now());
     }
     Point left = new Point(line.x() + INDENT * row.level(), line.y() + ROW_HEIGHT / 2);
     if (row.hasParts()) {

@@ -51,8 +51,8 @@ public final class ClusterDrawing {
   private static final double CAPTION_HEIGHT = 72;
   private static final double HEADLINE_ROW_HEIGHT = 25;
   private static final double TEXT_LINE_HEIGHT = 21;
-  private static final Font CAPTION_FONT = new Font(27, true);
-  private static final Font LONG_CAPTION_FONT = new Font(21, true);
+  private static final Font CAPTION_FONT = new Font(27, /* bold= */ true);
+  private static final Font LONG_CAPTION_FONT = new Font(21, /* bold= */ true);
 
   private final Timeline run;
   private final PlaybackMoment now;
@@ -71,7 +71,9 @@ public final class ClusterDrawing {
   /** Where each headline was drawn, so that the user can click it. */
   private final Map<Box, ClusterHeadlines.Item> headlineRows = new HashMap<>();
 
+  /** The fields read from the nodes' objects; none unless {@link #withInspection} is called. */
   private RunFields fields = RunFields.missing("");
+
   private List<NodeCard> cards = List.of();
 
   /** The line that the user is dragging across the ring to partition it. */
@@ -139,6 +141,7 @@ public final class ClusterDrawing {
 
   /**
    * Shows a step of a recorded run. Its text becomes the caption, and only its messages are drawn.
+   * The violation is hidden unless this step reports it.
    */
   public void showStep(Step current) {
     step = current;
@@ -151,7 +154,11 @@ public final class ClusterDrawing {
   public Slide caption(@Nullable ViolationText text) {
     if (violation != null && text != null) {
       return new Slide(
-          text.headline(), Slide.Kind.STATEMENT, isBug() ? violation : null, List.of(), 0);
+          text.headline(),
+          Slide.Kind.STATEMENT,
+          isBug() ? violation : null,
+          /* boxes= */ List.of(),
+          /* correctChoice= */ 0);
     } else if (questionIsOpen) {
       return Slide.of("The slide's question is still open");
     } else if (step != null) {
@@ -174,7 +181,7 @@ public final class ClusterDrawing {
 
   /** Draws the frame for a window that displays the {@link #caption} itself. */
   public Drawing drawWithoutCaption(Overlay overlay) {
-    return drawFrame(0, overlay);
+    return drawFrame(/* captionHeight= */ 0, overlay);
   }
 
   private Drawing drawFrame(double captionHeight, Overlay overlay) {
@@ -261,7 +268,7 @@ public final class ClusterDrawing {
     MessageMarks messages = new MessageMarks(run, now, ring, pen);
     servers.drawLinks();
     if (majorityCaptionsHeight() > 0) {
-      int lastRevealed = questionIsOpen ? -1 : now.index();
+      int lastRevealed = questionIsOpen ? MajorityMarks.BEFORE_FIRST_EVENT : now.index();
       MajorityMarks majorities = new MajorityMarks(run, now.index(), lastRevealed, nodes);
       majorities.drawBands(ring, pen);
       majorities.drawCaptions(
@@ -280,7 +287,7 @@ public final class ClusterDrawing {
 
   /**
    * The animations of those given messages that have been sent by now, including those that have
-   * arrived.
+   * arrived. None counts as routine, so even a heartbeat is drawn at full strength.
    */
   private List<Flight> flightsSentByNow(List<Arrow> arrows) {
     List<Flight> moving = RunAnimation.of(run).flights(now);
@@ -303,7 +310,7 @@ public final class ClusterDrawing {
         pen.width(caption.sentence(), CAPTION_FONT) <= width ? CAPTION_FONT : LONG_CAPTION_FONT;
     int colour = caption.violation() == null ? pen.theme.text() : pen.theme.violation();
     Point at = new Point(MARGIN, 25);
-    for (String line : pen.wrap(caption.sentence(), font, width, 2)) {
+    for (String line : pen.wrap(caption.sentence(), font, width, /* maxLines= */ 2)) {
       pen.text(line, at, font, colour, Pen.LEFT);
       at = at.plus(0, 28);
     }
@@ -316,7 +323,7 @@ public final class ClusterDrawing {
     for (ClusterHeadlines.Item item : past.subList(Math.max(0, past.size() - rows), past.size())) {
       String time = String.format(Locale.ROOT, "%,d ms", run.time(item.index()) / 1_000);
       pen.text(time, at.plus(-10, 0), Pen.SMALL, pen.theme.muted(), Pen.RIGHT);
-      Font font = new Font(16, item.fault());
+      Font font = new Font(16, /* bold= */ item.fault());
       int colour = item.fault() ? pen.theme.text() : pen.theme.second();
       pen.text(pen.fit(item.text(), font, area.right() + 12 - at.x()), at, font, colour, Pen.LEFT);
       headlineRows.put(
@@ -329,7 +336,7 @@ public final class ClusterDrawing {
   private static void drawViolation(Pen pen, ViolationText text, Box area) {
     double y = area.y() + TEXT_LINE_HEIGHT / 2;
     for (ViolationText.Section section : text.sections()) {
-      Font body = section.isCode() ? Font.code(15) : new Font(16, false);
+      Font body = section.isCode() ? Font.code(15) : new Font(16, /* bold= */ false);
       y = drawParagraph(pen, section.heading(), Pen.LABEL, pen.theme.text(), area, y);
       y =
           drawParagraph(pen, section.text(), body, pen.theme.second(), area, y)

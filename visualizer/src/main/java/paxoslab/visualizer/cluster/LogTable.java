@@ -15,11 +15,11 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  * Draws the servers' logs as a table, with a row for each server and a column for each of the
  * latest log positions.
  *
- * <p>A cell shows an entry's value and its number, which is its term or ballot. It is outlined
- * while the entry is tentative, and filled once the server knows that it is decided. A tick in the
- * header marks a position at which a majority has chosen a value. Each replica group has its own
- * header, and a legend explains the symbols that were used. Sizes are in pixels, and a lane is a
- * server's index.
+ * <p>A cell shows an entry's value and its <em>epoch</em>, the number of its term or ballot. It is
+ * outlined while the entry is tentative, and filled once the server knows that it is decided. A
+ * tick in the header marks a position at which a majority has chosen a value. Each replica group
+ * has its own header, and a legend explains the symbols that were used. Sizes are in pixels, and a
+ * lane is a server's index.
  */
 final class LogTable {
   private static final double NAME_COLUMN_WIDTH = 58;
@@ -32,14 +32,17 @@ final class LogTable {
   /** The extra width that a cell needs to show "term 2" instead of a bare "2". */
   private static final double NUMBER_LABEL_WIDTH = 48;
 
-  private static final NodeState.Cell EMPTY_CELL = new NodeState.Cell("", -1, false);
-  private static final NodeState.Cell EMPTY_DECIDED_CELL = new NodeState.Cell("", -1, true);
+  private static final int NO_EPOCH = -1;
+  private static final NodeState.Cell EMPTY_CELL =
+      new NodeState.Cell("", NO_EPOCH, /* decided= */ false);
+  private static final NodeState.Cell EMPTY_DECIDED_CELL =
+      new NodeState.Cell("", NO_EPOCH, /* decided= */ true);
 
   private final Timeline run;
   private final List<NodeState> nodes;
 
   /** The protocol's words for its log, such as "slot" and "ballot". */
-  private final LogTerms terms;
+  private final LogTerms vocabulary;
 
   private final Pen pen;
   private final MajorityMarks majorities;
@@ -51,21 +54,22 @@ final class LogTable {
   private boolean drewBareNumber;
 
   /** A table that marks no majorities. */
-  LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
-    this(run, nodes, terms, pen, MajorityMarks.none(run, nodes));
+  LogTable(Timeline run, List<NodeState> nodes, LogTerms vocabulary, Pen pen) {
+    this(run, nodes, vocabulary, pen, MajorityMarks.none(run, nodes));
   }
 
-  LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen, MajorityMarks majorities) {
+  LogTable(
+      Timeline run, List<NodeState> nodes, LogTerms vocabulary, Pen pen, MajorityMarks majorities) {
     this.run = run;
     this.nodes = nodes;
-    this.terms = terms;
+    this.vocabulary = vocabulary;
     this.pen = pen;
     this.majorities = majorities;
   }
 
   /** True if the run decides a single value, so that the table needs no position numbers. */
   boolean hasOnePosition() {
-    return terms.positionName().isEmpty();
+    return vocabulary.positionName().isEmpty();
   }
 
   static double height(int rows, double rowHeight) {
@@ -143,7 +147,7 @@ final class LogTable {
           Pen.CENTRE);
       drawPosition(
           lane,
-          0,
+          /* position= */ 0,
           new Box(
               x,
               area.y() + HEADER_HEIGHT,
@@ -180,9 +184,10 @@ final class LogTable {
     }
     int ink = pen.theme.second();
     Point left = new Point(firstCell.x(), firstCell.y() + HEADER_HEIGHT / 2);
-    pen.text(terms.positionName(), left.plus(-2, 0), Pen.SMALL, ink, Pen.RIGHT);
+    pen.text(vocabulary.positionName(), left.plus(-2, 0), Pen.SMALL, ink, Pen.RIGHT);
     for (int column = 0; column < columns; column++) {
-      String position = String.valueOf(firstPosition + column + terms.firstPosition());
+      // The vocabulary's first position is the number at which the protocol starts counting.
+      String position = String.valueOf(firstPosition + column + vocabulary.firstPosition());
       Point centre = left.plus((column + 0.5) * firstCell.width(), 0);
       double width = pen.text(position, centre, Pen.SMALL, ink, Pen.CENTRE);
       if (majorities.isChosen(lane, firstPosition + column)) {
@@ -205,7 +210,8 @@ final class LogTable {
     } else if (node.leads()) {
       ink = theme.words(new RunPalette(run, theme).termInk(node.epoch()));
     }
-    pen.text(run.laneName(lane), at, new Font(Math.min(20, 0.7 * height), true), ink, align);
+    pen.text(
+        run.laneName(lane), at, new Font(Math.min(20, 0.7 * height), /* bold= */ true), ink, align);
   }
 
   /**
@@ -224,8 +230,9 @@ final class LogTable {
     for (int i = 0; i < overwrittenVotes.size(); i++) {
       Majority vote = overwrittenVotes.get(i);
       Box part = new Box(box.x() + (i + 1) * width, box.y(), width, box.height()).grown(-2);
-      pen.fill(part, 4, majorities.tint(vote, pen));
-      drawEntryText(vote.value(), run.hasBallots() ? vote.ballot() : -1, part, pen.theme.text());
+      pen.fill(part, /* cornerRadius= */ 4, majorities.tint(vote, pen));
+      drawEntryText(
+          vote.value(), run.hasBallots() ? vote.ballot() : NO_EPOCH, part, pen.theme.text());
     }
   }
 
@@ -233,9 +240,9 @@ final class LogTable {
     Theme theme = pen.theme;
     int colour = theme.faint(new RunPalette(run, theme).cellInk(cell), down ? 0.4 : 1);
     if (cell.isEmpty()) {
-      pen.fill(box, 4, theme.panel());
+      pen.fill(box, /* cornerRadius= */ 4, theme.panel());
     } else if (cell.equals(NodeState.Cell.FORGOTTEN)) {
-      pen.fill(box, 4, theme.panel());
+      pen.fill(box, /* cornerRadius= */ 4, theme.panel());
       pen.text(
           pen.fit(cell.text(), Pen.SMALL, box.width()),
           Pen.centre(box),
@@ -244,35 +251,39 @@ final class LogTable {
           Pen.CENTRE);
     } else if (cell.decided()) {
       drewDecidedEntry = true;
-      pen.fill(box, 4, colour);
+      pen.fill(box, /* cornerRadius= */ 4, colour);
       drawEntryText(
           cell.label(), cell.epoch(), box, down ? theme.text() : Pen.contrastingInk(colour));
     } else {
       drewTentativeEntry = true;
-      pen.outline(box, 4, 2, colour);
+      pen.outline(box, /* cornerRadius= */ 4, /* border= */ 2, colour);
       drawEntryText(cell.label(), cell.epoch(), box, down ? theme.muted() : theme.text());
     }
   }
 
   /**
-   * Draws an entry's number (unless it is -1) at the right of a cell, and its text in the remaining
+   * Draws an entry's epoch, if it has one, at the right of a cell, and its text in the remaining
    * space.
    */
-  private void drawEntryText(String text, int number, Box box, int ink) {
-    Font large = new Font(Math.min(21, 0.8 * box.height()), true);
-    Font small = new Font(Math.min(14, large.size()), true);
+  private void drawEntryText(String text, int epoch, Box box, int ink) {
+    Font large = new Font(Math.min(21, 0.8 * box.height()), /* bold= */ true);
+    Font small = new Font(Math.min(14, large.size()), /* bold= */ true);
     double y = Pen.centre(box).y();
     double right = box.right() - Math.min(8, box.width() / 14);
-    if (number >= 0 && box.width() >= widthOfLatestEntries() + NUMBER_LABEL_WIDTH) {
-      right -= pen.text(String.valueOf(number), new Point(right, y), large, ink, Pen.RIGHT) + 4;
+    if (epoch >= 0 && box.width() >= widthOfLatestEntries() + NUMBER_LABEL_WIDTH) {
+      right -= pen.text(String.valueOf(epoch), new Point(right, y), large, ink, Pen.RIGHT) + 4;
       Point onSameBaseline =
           new Point(right, y + Pen.BASELINE_OFFSET * (large.size() - small.size()));
       right -=
           pen.text(
-              terms.epochName(), onSameBaseline, new Font(small.size(), false), ink, Pen.RIGHT);
-    } else if (number >= 0) {
-      Font numberFont = new Font(Math.min(17, large.size()), false);
-      right -= pen.text(String.valueOf(number), new Point(right, y), numberFont, ink, Pen.RIGHT);
+              vocabulary.epochName(),
+              onSameBaseline,
+              new Font(small.size(), /* bold= */ false),
+              ink,
+              Pen.RIGHT);
+    } else if (epoch >= 0) {
+      Font numberFont = new Font(Math.min(17, large.size()), /* bold= */ false);
+      right -= pen.text(String.valueOf(epoch), new Point(right, y), numberFont, ink, Pen.RIGHT);
       drewBareNumber = true;
     }
     double room = right - box.x() - 4;
@@ -291,19 +302,19 @@ final class LogTable {
     int decidedColour = colourShowsTerm ? ink : palette.cellInk(EMPTY_DECIDED_CELL);
     Point at = left.plus(8, 0);
     if (drewTentativeEntry) {
-      pen.outline(Box.around(at, 16, 14), 3, 2, tentativeColour);
-      at = drawLegendText(at, terms.tentativeLabel());
+      pen.outline(Box.around(at, 16, 14), /* cornerRadius= */ 3, /* border= */ 2, tentativeColour);
+      at = drawLegendText(at, vocabulary.tentativeLabel());
     }
     if (drewTick) {
       drawTick(at);
       at = drawLegendText(at, "chosen");
     }
     if (drewDecidedEntry) {
-      pen.fill(Box.around(at, 16, 14), 3, decidedColour);
-      at = drawLegendText(at, terms.finalLabel());
+      pen.fill(Box.around(at, 16, 14), /* cornerRadius= */ 3, decidedColour);
+      at = drawLegendText(at, vocabulary.finalLabel());
     }
     if (drewBareNumber) {
-      drawLegendText(at.plus(-20, 0), "number: " + terms.epochName());
+      drawLegendText(at.plus(-20, 0), "number: " + vocabulary.epochName());
     }
   }
 

@@ -16,15 +16,21 @@ import paxoslab.visualizer.playback.state.Acceptors;
  * where they overlap. These are the last majority that chose a value, and a later one that
  * promised. If a bug has chosen two values, they are the two majorities that chose them. Each band
  * has a caption such as {@code "a" is chosen: p0, p1 accepted it at ballot 3}.
+ *
+ * <p>A <em>position</em> is an index in the log, which is a Paxos instance. Each replica group has
+ * its own log. A <em>lane</em> is a server's index.
  */
 final class MajorityMarks {
   /** The height of one line of a caption, in pixels. */
   static final double LINE_HEIGHT = 22;
 
+  /** An event index that precedes every majority. */
+  static final int BEFORE_FIRST_EVENT = -1;
+
   /** A band's opacity, as the alpha byte of a colour. */
   private static final int BAND_ALPHA = 0x38000000;
 
-  private static final Font CLAIM_FONT = new Font(20, true);
+  private static final Font CLAIM_FONT = new Font(20, /* bold= */ true);
 
   private final Timeline run;
 
@@ -36,7 +42,7 @@ final class MajorityMarks {
 
   /** Shows no majorities. */
   static MajorityMarks none(Timeline run, List<NodeState> nodes) {
-    return new MajorityMarks(run, /* index= */ -1, /* lastRevealed= */ -1, nodes);
+    return new MajorityMarks(run, BEFORE_FIRST_EVENT, BEFORE_FIRST_EVENT, nodes);
   }
 
   /**
@@ -53,19 +59,33 @@ final class MajorityMarks {
             .filter(
                 majority -> majority.index() <= lastRevealed || isShownAsDecided(majority, nodes))
             .toList();
-    List<Majority> chosen = reached.stream().filter(Majority::choosesValue).toList();
-    if (!chosen.isEmpty()) {
-      Majority last = chosen.get(chosen.size() - 1);
-      chosen.stream().filter(majority -> contradicts(last, majority)).limit(1).forEach(shown::add);
+    showLastChoice();
+    if (shown.size() < 2) {
+      showCurrentPromise(index);
+    }
+  }
+
+  /** Shows the last majority that chose a value, after the first one that it conflicts with. */
+  private void showLastChoice() {
+    List<Majority> choosing = reached.stream().filter(Majority::choosesValue).toList();
+    if (!choosing.isEmpty()) {
+      Majority last = choosing.get(choosing.size() - 1);
+      choosing.stream()
+          .filter(earlier -> choosesSecondValue(last, earlier))
+          .findFirst()
+          .ifPresent(shown::add);
       shown.add(last);
     }
+  }
+
+  /**
+   * Shows the newest majority if it consists of promises, and no member has promised more since.
+   */
+  private void showCurrentPromise(int index) {
     Majority newest = reached.isEmpty() ? null : reached.get(reached.size() - 1);
-    if (shown.size() < 2
-        && newest != null
-        && !newest.choosesValue()
-        && isStillHighestPromise(newest, index)) {
-      // An overlap with the majority of another instance would mean nothing.
-      shown.removeIf(majority -> !isAt(majority, newest.members().get(0), newest.position()));
+    if (newest != null && !newest.choosesValue() && isStillHighestPromise(newest, index)) {
+      // An overlap with the majority of another position would mean nothing.
+      shown.removeIf(majority -> !shareGroupAndPosition(majority, newest));
       shown.add(newest);
     }
   }
@@ -86,29 +106,45 @@ final class MajorityMarks {
                 Acceptors.of(run).at(index, promises.position(), member).np() <= promises.ballot());
   }
 
-  /** True for a majority of a server's group at a position. */
-  private boolean isAt(Majority majority, int lane, int position) {
+  /**
+   * True if a majority formed in the replica group of the server {@code lane}, for this position.
+   */
+  private boolean isInGroupAndPosition(Majority majority, int lane, int position) {
     return majority.position() == position
         && run.group(majority.members().get(0)).equals(run.group(lane));
   }
 
-  /** True if an earlier majority chose another value for the same position. */
-  private boolean contradicts(Majority later, Majority earlier) {
-    return later.choosesValue()
-        && earlier.index() < later.index()
-        && isAt(earlier, later.members().get(0), later.position());
+  private boolean shareGroupAndPosition(Majority majority, Majority other) {
+    int anyMember = other.members().get(0);
+    return isInGroupAndPosition(majority, anyMember, other.position());
   }
 
+  /**
+   * True if {@code later} chooses a value for the position at which {@code earlier} has chosen one.
+   * The values needn't be compared, because {@link Majority#findAll} lists only the first majority
+   * for each value of a position.
+   */
+  private boolean choosesSecondValue(Majority later, Majority earlier) {
+    return later.choosesValue()
+        && earlier.index() < later.index()
+        && shareGroupAndPosition(earlier, later);
+  }
+
+  /**
+   * True if a value is chosen at this position in the server's group, whether or not the server
+   * knows.
+   */
   boolean isChosen(int lane, int position) {
     return reached.stream()
-        .anyMatch(majority -> majority.choosesValue() && isAt(majority, lane, position));
+        .anyMatch(
+            majority -> majority.choosesValue() && isInGroupAndPosition(majority, lane, position));
   }
 
   /**
    * If two majorities chose different values at a position, returns those that contain the server.
    */
   List<Majority> conflictingMajorities(int lane, int position) {
-    boolean conflict = shown.size() == 2 && contradicts(shown.get(1), shown.get(0));
+    boolean conflict = shown.size() == 2 && choosesSecondValue(shown.get(1), shown.get(0));
     return shown.stream()
         .filter(
             majority ->
@@ -117,7 +153,7 @@ final class MajorityMarks {
   }
 
   private int colour(Majority majority, Pen pen) {
-    if (contradicts(majority, shown.get(0))) {
+    if (choosesSecondValue(majority, shown.get(0))) {
       return pen.theme.violation();
     }
     return majority.choosesValue() ? pen.theme.decided() : pen.theme.prepare();
@@ -158,7 +194,8 @@ final class MajorityMarks {
     Font evidenceFont = twoLines ? Pen.TEXT : Pen.SMALL;
     double top = area.bottom() - shown.size() * height;
     for (Majority majority : shown) {
-      pen.fill(new Box(area.x(), top + 3, 20, height - 6), 8, tint(majority, pen));
+      pen.fill(
+          new Box(area.x(), top + 3, 20, height - 6), /* cornerRadius= */ 8, tint(majority, pen));
       Point at = new Point(area.x() + 28, top + LINE_HEIGHT / 2);
       boolean fitsLargeFont =
           twoLines && pen.width(claim(majority), CLAIM_FONT) <= area.right() - at.x();
@@ -181,6 +218,7 @@ final class MajorityMarks {
     }
   }
 
+  /** The captions as plain text. Each is a claim, a colon, and the evidence for it. */
   List<String> sentences() {
     return shown.stream().map(majority -> claim(majority) + ": " + evidence(majority)).toList();
   }
@@ -195,7 +233,7 @@ final class MajorityMarks {
       return "A majority has promised" + where;
     }
     String claim = majority.quotedValue() + " is chosen" + where;
-    return contradicts(majority, shown.get(0)) ? claim + " too" : claim;
+    return choosesSecondValue(majority, shown.get(0)) ? claim + " too" : claim;
   }
 
   private String memberNames(Majority majority) {

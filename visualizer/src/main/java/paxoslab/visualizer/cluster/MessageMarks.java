@@ -65,6 +65,9 @@ final class MessageMarks {
   /** A placed label. Its box includes the discs with the message's numbers. */
   private record Label(String text, Box box) {}
 
+  /** Identifies the messages of one broadcast. */
+  private record Broadcast(int sender, String labelText) {}
+
   /**
    * The geometry of a message's arrow.
    *
@@ -114,18 +117,19 @@ final class MessageMarks {
     List<Flight> flights = new ArrayList<>(messages);
     flights.removeIf(
         flight -> !ring.hasNode(flight.arrow().from()) || !ring.hasNode(flight.arrow().to()));
-    // One label of each broadcast gets a place before its other copies compete for one.
-    Set<List<Object>> broadcasts = new HashSet<>();
-    Set<Flight> furtherCopies = new HashSet<>();
+    // One label of each broadcast gets a place before its repetitions compete for one.
+    Set<Broadcast> broadcasts = new HashSet<>();
+    Set<Flight> repeatedLabels = new HashSet<>();
     for (Flight flight : flights) {
       String text = Protocol.of(run).label(flight.arrow()).text();
-      if (!broadcasts.add(List.of(flight.arrow().from(), text)) && !flight.isPast()) {
-        furtherCopies.add(flight);
+      boolean isFirstOfBroadcast = broadcasts.add(new Broadcast(flight.arrow().from(), text));
+      if (!isFirstOfBroadcast && !flight.isPast()) {
+        repeatedLabels.add(flight);
       }
     }
-    flights.sort(Comparator.comparing(Flight::routine).thenComparing(furtherCopies::contains));
+    flights.sort(Comparator.comparing(Flight::routine).thenComparing(repeatedLabels::contains));
     for (Flight flight : flights) {
-      boolean isMinor = flight.routine() || furtherCopies.contains(flight);
+      boolean isMinor = flight.routine() || repeatedLabels.contains(flight);
       placedArrows.add(placeArrow(flight, isMinor && flight.arrow().start() != selectedSend));
     }
     // Backwards, so that a heartbeat's arrow doesn't cover an important one on the same link.
@@ -211,6 +215,7 @@ final class MessageMarks {
     return ring.isNarrow() ? Pen.SMALL_LABEL : Pen.LABEL;
   }
 
+  /** Computes an arrow's geometry, and reserves the space of its head so that labels avoid it. */
   private PlacedArrow placeArrow(Flight flight, boolean hasOptionalLabel) {
     Arrow arrow = flight.arrow();
     Point sender = ring.centreOf(arrow.from());
@@ -335,7 +340,7 @@ final class MessageMarks {
       pen.number(
           number,
           new Point(box.x() + Pen.NUMBER_RADIUS, Pen.centre(box).y()),
-          run.findingIndexes().contains(now.index()));
+          /* violation= */ run.findingIndexes().contains(now.index()));
       box =
           new Box(
               box.x() + 2 * Pen.NUMBER_RADIUS,
@@ -345,19 +350,19 @@ final class MessageMarks {
     }
     double corner = box.height() / 2;
     if (selected) {
-      pen.outline(box.grown(6), corner + 6, 3, theme.text());
+      pen.outline(box.grown(6), corner + 6, /* border= */ 3, theme.text());
     }
     int colour = colourOf(flight);
     int textColour;
     if (flight.isPast()) {
-      pen.fill(box, 2, colour);
-      pen.fill(box.grown(-1), 1, theme.now());
+      pen.fill(box, /* cornerRadius= */ 2, colour);
+      pen.fill(box.grown(-1), /* cornerRadius= */ 1, theme.now());
       textColour = theme.text();
     } else if (flight.routine() || isCrossedOut(flight)) {
-      pen.outline(box, corner, 1, colour);
+      pen.outline(box, corner, /* border= */ 1, colour);
       textColour = theme.second();
     } else if (flight.arrow().kind() == Arrow.Kind.REPLY) {
-      pen.outline(box, corner, 2, colour);
+      pen.outline(box, corner, /* border= */ 2, colour);
       textColour = theme.words(colour);
     } else {
       pen.fill(box, corner, colour);

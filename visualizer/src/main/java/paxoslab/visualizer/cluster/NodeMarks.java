@@ -65,7 +65,7 @@ record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring r
       Point centre = ring.centreOf(lane);
       if (lane == selected) {
         pen.disc(centre, ring.radius(lane) + 13, pen.theme.now());
-        pen.ring(centre, ring.radius(lane) + 13, 1.5, pen.theme.muted());
+        pen.ring(centre, ring.radius(lane) + 13, /* width= */ 1.5, pen.theme.muted());
       }
       if (run.isClient(lane)) {
         drawClient(lane);
@@ -75,7 +75,7 @@ record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring r
         drawRoleAndWait(lane, waits, votes);
       }
       if (lane == blamed) {
-        pen.ring(centre, ring.radius(lane) + 7, 6, pen.theme.violation());
+        pen.ring(centre, ring.radius(lane) + 7, /* width= */ 6, pen.theme.violation());
       }
     }
   }
@@ -92,10 +92,10 @@ record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring r
   private void drawClient(int lane) {
     Theme theme = pen.theme;
     Point centre = ring.centreOf(lane);
-    String operation = nodes.get(lane).role();
+    String operation = nodes.get(lane).role(); // A client's role is its pending operation.
     boolean idle = operation.isEmpty();
     Box box = Box.around(centre, 2 * ring.radius(lane), 1.6 * ring.radius(lane));
-    pen.fill(box, 6, idle ? theme.border() : theme.text());
+    pen.fill(box, /* cornerRadius= */ 6, idle ? theme.border() : theme.text());
     pen.text(
         run.laneName(lane), centre, Pen.LABEL, idle ? theme.second() : theme.ground(), Pen.CENTRE);
     drawCaption(
@@ -123,7 +123,7 @@ record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring r
     ring.reserve(box);
     if (!Cut.after(now.index(), run).isEmpty()) {
       // Paint a background, so that a partition's border doesn't strike through the text.
-      pen.fill(box, 6, network().tint(lane));
+      pen.fill(box, /* cornerRadius= */ 6, network().tint(lane));
     }
     pen.text(fitted, Pen.centre(box), font, ink, Pen.CENTRE);
   }
@@ -141,7 +141,7 @@ record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring r
     int ink = theme.text();
     if (node.down()) {
       pen.disc(centre, radius, theme.ground());
-      pen.ring(centre, radius, 1, theme.muted());
+      pen.ring(centre, radius, /* width= */ 1, theme.muted());
       ink = theme.muted();
     } else if (node.leads()) {
       pen.disc(centre, radius + 1, colour);
@@ -150,7 +150,7 @@ record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring r
       drawCandidate(lane, votes.size(), colour);
     } else {
       pen.disc(centre, radius, theme.faint(colour, 0.14));
-      pen.ring(centre, radius, 3, colour);
+      pen.ring(centre, radius, /* width= */ 3, colour);
     }
     drawNameAndState(lane, ink);
   }
@@ -167,7 +167,7 @@ record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring r
           ring.radius(lane) - 2,
           i / voters + SEGMENT_GAP,
           (i + 1) / voters - SEGMENT_GAP,
-          8,
+          /* width= */ 8,
           ink);
     }
   }
@@ -182,10 +182,12 @@ record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring r
     int instance = Protocol.of(run).currentInstance(now.index());
     double radius = ring.radius(lane);
     String state = node.down() ? "crashed" : node.state();
+    // A Paxos promise holds for one instance, as in "promised 3 in #2". Both numbers are -1 if
+    // absent.
     String instanceSuffix =
         instance >= 0 && node.epoch() >= 0 && !node.down() ? " in #" + instance : "";
     int lastSpace = state.lastIndexOf(' ');
-    Font stateFont = new Font(TextLine.STATE.fontSize * radius, true);
+    Font stateFont = new Font(TextLine.STATE.fontSize * radius, /* bold= */ true);
     boolean fitsOneLine = pen.width(state + instanceSuffix, stateFont) <= 1.7 * radius;
     if (state.isEmpty()) {
       drawBoldLine(lane, run.laneName(lane), TextLine.NAME_ALONE, ink);
@@ -198,7 +200,7 @@ record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring r
       pen.text(
           state.substring(0, lastSpace),
           ring.centreOf(lane).plus(0, TextLine.STATE_WORDS.offset * radius),
-          new Font(TextLine.STATE_WORDS.fontSize * radius, false),
+          new Font(TextLine.STATE_WORDS.fontSize * radius, /* bold= */ false),
           ink,
           Pen.CENTRE);
       drawBoldLine(
@@ -213,9 +215,9 @@ record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring r
     double radius = ring.radius(lane);
     double maxWidth = 1.8 * radius * Math.sqrt(1 - line.offset * line.offset);
     double fontSize = line.fontSize * radius;
-    double shrink = Math.min(1, maxWidth / pen.width(text, new Font(fontSize, true)));
+    double shrink = Math.min(1, maxWidth / pen.width(text, new Font(fontSize, /* bold= */ true)));
     Point centre = ring.centreOf(lane).plus(0, line.offset * radius);
-    pen.text(text, centre, new Font(fontSize * shrink, true), ink, Pen.CENTRE);
+    pen.text(text, centre, new Font(fontSize * shrink, /* bold= */ true), ink, Pen.CENTRE);
   }
 
   /** Draws a server's countdown arc, and a caption with its role or what it is waiting for. */
@@ -229,14 +231,20 @@ record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring r
     String caption = votes == null ? node.role() : describeCandidate(votes, run);
     RunAnimation.Wait wait =
         waits.stream()
-            .filter(each -> each.lane() == lane)
+            .filter(anyWait -> anyWait.lane() == lane)
             .reduce((first, last) -> last)
             .orElse(null);
     if (wait != null) {
       double remainingMicros = wait.end() - now.micros();
       int ink = wait.disk() ? theme.text() : theme.muted();
       double remainingFraction = remainingMicros / (wait.end() - wait.start());
-      pen.arc(ring.centreOf(lane), ring.radius(lane) + 7, 0, remainingFraction, 3.5, ink);
+      pen.arc(
+          ring.centreOf(lane),
+          ring.radius(lane) + 7,
+          /* from= */ 0,
+          /* to= */ remainingFraction,
+          /* width= */ 3.5,
+          ink);
       if (caption.isEmpty()) {
         caption = wait.disk() ? "syncing" : "timer in " + Math.round(remainingMicros / 1e3) + " ms";
       } else if (wait.disk() && votes == null) {

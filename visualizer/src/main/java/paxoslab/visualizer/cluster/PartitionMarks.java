@@ -36,6 +36,8 @@ final class PartitionMarks {
   private final List<NodeState> nodes;
   private final Ring ring;
   private final Pen pen;
+
+  /** The partitions and single cut links that are in effect. Only a partition has groups. */
   private final List<Cut> cuts;
 
   /**
@@ -52,6 +54,7 @@ final class PartitionMarks {
     }
   }
 
+  /** Shows the network right after the event at {@code index}. */
   PartitionMarks(Timeline run, int index, List<NodeState> nodes, Ring ring, Pen pen) {
     this.run = run;
     this.nodes = nodes;
@@ -99,6 +102,7 @@ final class PartitionMarks {
         .or(() -> findStraightBorder(nodesOnAnySide()))
         .ifPresentOrElse(
             this::drawStraightBorder, () -> sides.stream().skip(1).forEach(this::drawFence));
+    // Link each pair of running servers that share a replica group and a side.
     for (int a : run.peerLanes()) {
       for (int b : run.peerLanes()) {
         boolean alive = !nodes.get(a).down() && !nodes.get(b).down();
@@ -174,7 +178,7 @@ final class PartitionMarks {
   /** Paints the side's shape twice, first slightly larger, which leaves an outline. */
   private void drawFence(List<Integer> side) {
     surround(side, BORDER_WIDTH, pen.theme.muted());
-    surround(side, 0, tint(side.get(0)));
+    surround(side, /* edge= */ 0, tint(side.get(0)));
   }
 
   /**
@@ -215,19 +219,33 @@ final class PartitionMarks {
         .toList();
   }
 
+  private boolean isBlocked(int sender, int receiver) {
+    return cuts.stream().anyMatch(cut -> cut.parts(sender, receiver));
+  }
+
   private void drawLink(int a, int b) {
-    boolean isCutFromA = cuts.stream().anyMatch(cut -> cut.parts(a, b));
-    boolean isCutFromB = cuts.stream().anyMatch(cut -> cut.parts(b, a));
+    boolean isCutFromA = isBlocked(a, b);
+    boolean isCutFromB = isBlocked(b, a);
     Point from = ring.centreOf(isCutFromA ? a : b);
     Point to = ring.centreOf(isCutFromA ? b : a);
-    pen.line(from, to, 1.5, 0, pen.theme.faint(pen.theme.muted(), sideOf(a) > 0 ? 0.7 : 0.35));
+    pen.line(
+        from,
+        to,
+        /* width= */ 1.5,
+        /* dash= */ 0,
+        pen.theme.faint(pen.theme.muted(), sideOf(a) > 0 ? 0.7 : 0.35));
     if (!isCutFromA && !isCutFromB) {
       return;
     }
     Point middle = from.toward(to, 0.5);
     double angle = from.angleTo(to);
     int ink = pen.theme.muted();
-    pen.line(Pen.beside(middle, angle, 14), Pen.beside(middle, angle, -14), 5, 0, ink);
+    pen.line(
+        Pen.beside(middle, angle, 14),
+        Pen.beside(middle, angle, -14),
+        /* width= */ 5,
+        /* dash= */ 0,
+        ink);
     if (isCutFromA != isCutFromB) {
       pen.arrowhead(Pen.ahead(middle, angle, -3), angle, 12, ink); // The blocked direction.
     }

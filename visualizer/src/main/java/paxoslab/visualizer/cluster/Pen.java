@@ -20,10 +20,10 @@ final class Pen {
   static final double CENTRE = 0.5;
   static final double RIGHT = 1;
 
-  static final Font LABEL = new Font(17, true);
-  static final Font TEXT = new Font(17, false);
-  static final Font SMALL = new Font(14, false);
-  static final Font SMALL_LABEL = new Font(14, true);
+  static final Font LABEL = new Font(17, /* bold= */ true);
+  static final Font TEXT = new Font(17, /* bold= */ false);
+  static final Font SMALL = new Font(14, /* bold= */ false);
+  static final Font SMALL_LABEL = new Font(14, /* bold= */ true);
 
   /** The radius of a numbered disc. */
   static final double NUMBER_RADIUS = 13;

@@ -85,6 +85,7 @@ public final class RingSlide {
     this.lastShownEvent = LectureStops.lastShownIndex(note, slideEvent, questionIsOpen, run);
     this.lastRevealedEvent = questionIsOpen ? lastEventOfPreviousSlide(stops) : lastShownEvent;
     this.citedEvents = eventsCitedBy(questionIsOpen ? null : note);
+    // A note without a question may use its list of choices as captions for the cited events.
     this.numberedCount =
         note != null && note.labelsMarks()
             ? Math.min(citedEvents.size(), note.choices().size())
@@ -94,8 +95,9 @@ public final class RingSlide {
   private int lastEventOfPreviousSlide(LectureStops stops) {
     Map.Entry<Integer, Note> previous = stops.notes().lowerEntry(slideEvent);
     return previous == null
-        ? -1
-        : LectureStops.lastShownIndex(previous.getValue(), previous.getKey(), false, run);
+        ? MajorityMarks.BEFORE_FIRST_EVENT
+        : LectureStops.lastShownIndex(
+            previous.getValue(), previous.getKey(), /* awaitsAnswer= */ false, run);
   }
 
   private List<Integer> eventsCitedBy(@Nullable Note note) {
@@ -140,6 +142,7 @@ public final class RingSlide {
   private Rendering renderStillFrame(DrawingOptions frame, TextMeasure measure) {
     PlaybackMoment now = RunAnimation.of(run).stillFrameAt(lastShownEvent);
     List<Integer> cited = new ArrayList<>(citedEvents);
+    // If the note cites nothing, show the request that arrives at the slide's event.
     if (cited.isEmpty() && run.size() > 0 && run.event(slideEvent) instanceof TraceEvent.Deliver) {
       cited.add(slideEvent);
     }
@@ -161,16 +164,17 @@ public final class RingSlide {
   /** Draws the frame at a given second of the animation from an earlier event. */
   public Drawing drawAnimationFrame(
       DrawingOptions frame, TextMeasure measure, int fromEvent, double second) {
-    RunAnimation motion = RunAnimation.of(run);
+    RunAnimation animation = RunAnimation.of(run);
     double naturalSeconds = naturalSecondsFrom(fromEvent) * second / secondsFrom(fromEvent);
     PlaybackMoment at =
-        motion.atSecond(
-            motion.secondsAt(RunAnimation.of(run).stillFrameAt(fromEvent)) + naturalSeconds);
+        animation.atSecond(
+            animation.secondsAt(RunAnimation.of(run).stillFrameAt(fromEvent)) + naturalSeconds);
     // Later events at the same virtual time would reveal an answer.
     PlaybackMoment now =
         new PlaybackMoment(at.micros(), Math.max(fromEvent, Math.min(at.index(), lastShownEvent)));
-    List<Flight> flights = CitedMessages.deemphasizeDelayed(motion.flights(now), now);
-    return render(frame, measure, new CitedMessages(run, now, List.of(), 0), flights).drawing();
+    List<Flight> flights = CitedMessages.deemphasizeDelayed(animation.flights(now), now);
+    CitedMessages noneCited = new CitedMessages(run, now, List.of(), 0);
+    return render(frame, measure, noneCited, flights).drawing();
   }
 
   private Rendering render(
@@ -185,16 +189,17 @@ public final class RingSlide {
     List<NodeState> nodes = nodeStatesAfter(now.index());
     MajorityMarks majorities = new MajorityMarks(run, now.index(), lastRevealedEvent, nodes);
 
+    // Null if the run has no log to show.
     LogTerms logTerms = Protocol.of(run).logTerms().filter(any -> longestLog() > 0).orElse(null);
     Box ringArea =
         tall ? new Box(0, 0, width, height) : new Box(0.15 * width, 0, 0.7 * width, height);
     if (logTerms != null) {
       LogTable table = new LogTable(run, nodes, logTerms, pen, majorities);
-      Box whole = new Box(0, 0, width, height);
+      Box fullArea = new Box(0, 0, width, height);
       ringArea =
           tall
-              ? drawLogsBelow(whole, table, majorities, pen)
-              : drawLogsBeside(whole, table, majorities, pen);
+              ? drawLogsBelow(fullArea, table, majorities, pen)
+              : drawLogsBeside(fullArea, table, majorities, pen);
     }
 
     Ring ring = new Ring(run, ringArea);
@@ -266,7 +271,7 @@ public final class RingSlide {
     boolean fitsOneRow = table.hasOnePosition();
     double preferredHeight =
         fitsOneRow
-            ? LogTable.height(1, 32)
+            ? LogTable.height(/* rows= */ 1, /* rowHeight= */ 32)
             : LogTable.height(run.peerLanes().size(), COMPACT_ROW_HEIGHT);
     double height = Math.min(preferredHeight, frame.height() / 2);
     Box logs = new Box(4, frame.height() - height, frame.width() - 8, height);
@@ -279,7 +284,7 @@ public final class RingSlide {
     majorities.drawCaptions(
         new Box(logs.x(), logs.y() - captionsHeight, logs.width(), captionsHeight), pen);
     Point edge = new Point(0, logs.y() - captionsHeight - 2);
-    pen.line(edge, edge.plus(frame.width(), 0), 1, 0, pen.theme.border());
+    pen.line(edge, edge.plus(frame.width(), 0), /* width= */ 1, /* dash= */ 0, pen.theme.border());
     return new Box(0, 0, frame.width(), edge.y());
   }
 }

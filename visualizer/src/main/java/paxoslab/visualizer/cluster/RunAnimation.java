@@ -60,11 +60,11 @@ public final class RunAnimation {
    */
   record Wait(int lane, long start, long end, boolean disk) {
     static Wait forDisk(int lane, long start, long end) {
-      return new Wait(lane, start, end, true);
+      return new Wait(lane, start, end, /* disk= */ true);
     }
 
     static Wait forTimer(int lane, long start, long end) {
-      return new Wait(lane, start, end, false);
+      return new Wait(lane, start, end, /* disk= */ false);
     }
   }
 
@@ -146,8 +146,9 @@ public final class RunAnimation {
       if (isDiskOp(event, TraceEvent.DiskOp.SYNC)) {
         pendingSyncByLane.put(lane, i);
       } else if (isDiskOp(event, TraceEvent.DiskOp.SYNCED) && run.cause(i) >= 0) {
-        addDiskWait(lane, run.cause(i), event.t());
-        pendingSyncByLane.remove(lane, run.cause(i));
+        int syncStart = run.cause(i);
+        addDiskWait(lane, syncStart, event.t());
+        pendingSyncByLane.remove(lane, syncStart);
       } else if (event instanceof TraceEvent.Kill && pendingSyncByLane.containsKey(lane)) {
         // The sync never completes. Any end after the crash will do, because a crashed node shows
         // no wait.
@@ -155,7 +156,8 @@ public final class RunAnimation {
       } else if (event instanceof TraceEvent.Send && !routineSends.get(i)) {
         addTimerWaitBefore(i, idleSince[lane]);
       }
-      if (run.carries(i) != null || Origins.isCrashOrRestart(event)) {
+      boolean sendsMessage = run.carries(i) != null;
+      if (sendsMessage || Origins.isCrashOrRestart(event)) {
         idleSince[lane] = event.t();
       }
     }
@@ -225,7 +227,7 @@ public final class RunAnimation {
     return atTime(pace.micros(seconds));
   }
 
-  /** The moment right after an event. */
+  /** The moment right after an event. The index -1 stands for the moment before the first event. */
   public PlaybackMoment atEvent(int index) {
     int event = Math.min(index, run.size() - 1);
     return event < 0 ? new PlaybackMoment(0, -1) : new PlaybackMoment(run.time(event), event);
@@ -233,6 +235,7 @@ public final class RunAnimation {
 
   /** The moment after all events up to a virtual time. */
   public PlaybackMoment atTime(double micros) {
+    // Binary search for the last event at or before that time.
     int low = -1;
     int high = run.size() - 1;
     while (low < high) {

@@ -118,8 +118,8 @@ final class StatePanel {
   }
 
   /**
-   * If a node has neither state nor role, shows its first field inside its circle if it fits, and
-   * the first remaining field as its caption.
+   * A node's state is the text inside its circle, and its role the caption outside. If it has
+   * neither, the first field becomes the state if it fits, and the first remaining field the role.
    */
   private static NodeState withFields(NodeState node, Map<String, String> values) {
     if (!node.state().isEmpty() || !node.role().isEmpty()) {
@@ -151,11 +151,11 @@ final class StatePanel {
   double draw(Box area, List<NodeCard> openCards) {
     int servers = run.peerLanes().size();
     double top = area.y();
-    if (openCards.isEmpty() || (openCards.size() == 1 && servers <= MAX_SERVERS_FOR_TWO_TABLES)) {
-      top = drawTables(area, openCards.isEmpty() ? 0.66 : 0.42, !openCards.isEmpty());
-    }
     if (openCards.isEmpty()) {
-      return top;
+      return drawTables(area, /* heightFraction= */ 0.66, /* sharesWithCard= */ false);
+    }
+    if (openCards.size() == 1 && servers <= MAX_SERVERS_FOR_TWO_TABLES) {
+      top = drawTables(area, /* heightFraction= */ 0.42, /* sharesWithCard= */ true);
     }
     cards.draw(openCards, nodes, new Box(area.x(), top, area.width(), area.bottom() - top));
     return area.bottom();
@@ -167,14 +167,17 @@ final class StatePanel {
    */
   double drawAboveViolation(Box area, List<NodeCard> openCards) {
     if (openCards.isEmpty()) {
-      return drawTables(area, 0.5, /* sharesWithCard= */ false);
+      return drawTables(area, /* heightFraction= */ 0.5, /* sharesWithCard= */ false);
     }
     Box half = new Box(area.x(), area.y(), area.width(), area.height() / 2);
     cards.draw(openCards.subList(openCards.size() - 1, openCards.size()), nodes, half);
     return half.bottom() + 8;
   }
 
-  /** Draws the tables into a fraction of an area's height. */
+  /**
+   * Draws the tables into a fraction of an area's height, and returns the y coordinate of their
+   * bottom.
+   */
   private double drawTables(Box area, double heightFraction, boolean sharesWithCard) {
     int servers = run.peerLanes().size();
     LogTerms log = Protocol.of(run).logTerms().orElse(null);
@@ -187,7 +190,7 @@ final class StatePanel {
       tableHeight /= hasFields ? 2 : 1;
       top =
           new LogTable(run, nodes, log, pen)
-              .draw(new Box(area.x(), top, area.width(), tableHeight), 42);
+              .draw(new Box(area.x(), top, area.width(), tableHeight), /* maxRowHeight= */ 42);
     }
     if (hasFields) {
       FieldTable table =

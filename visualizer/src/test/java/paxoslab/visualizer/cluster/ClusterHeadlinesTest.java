@@ -56,7 +56,7 @@ class ClusterHeadlinesTest {
 
     assertThat(Majority.findAll(run))
         .filteredOn(Majority::choosesValue)
-        .map(it -> it.value() + it.members() + it.ballot())
+        .map(majority -> majority.value() + majority.members() + majority.ballot())
         .containsExactly("v2[1, 2]5", "v0[0, 2]6");
     assertThat(Majority.findAll(run("10-why-a-majority"))).noneMatch(Majority::choosesValue);
   }

@@ -35,7 +35,7 @@ class PartitionMarksTest {
 
     long cutLinks() {
       return drawing.marks(Mark.Line.class).stream()
-          .filter(it -> it.ink() == Theme.LIGHT.muted())
+          .filter(line -> line.ink() == Theme.LIGHT.muted())
           .count();
     }
   }

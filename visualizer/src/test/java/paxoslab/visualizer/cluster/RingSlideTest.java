@@ -54,19 +54,19 @@ class RingSlideTest {
   private static List<String> words(Drawing drawing) {
     List<String> words = new ArrayList<>();
     Mark.Words above = null;
-    for (Mark.Words one : drawing.marks(Mark.Words.class)) {
+    for (Mark.Words word : drawing.marks(Mark.Words.class)) {
       boolean continues =
           above != null
               && above.text().matches("promised|ballot|term")
-              && one.text().matches("[\\d?]+( in #\\d+)?")
-              && one.left().y() > above.left().y() + above.font().size();
+              && word.text().matches("[\\d?]+( in #\\d+)?")
+              && word.left().y() > above.left().y() + above.font().size();
       if (continues) {
         words.addAll(
-            List.of((words.remove(words.size() - 1) + " " + one.text()).split(" (?=in )", -1)));
+            List.of((words.remove(words.size() - 1) + " " + word.text()).split(" (?=in )", -1)));
       } else {
-        words.add(one.text());
+        words.add(word.text());
       }
-      above = one;
+      above = word;
     }
     return words;
   }
@@ -113,7 +113,7 @@ class RingSlideTest {
   private static void assertFitsAPhone(RingSlide slide, String name) {
     List<Box> boxes = new ArrayList<>();
     for (Mark.Words words : slide.draw(PHONE, MEASURE).marks(Mark.Words.class)) {
-      String what = name + ": " + words.text();
+      String description = name + ": " + words.text();
       double size = words.font().size();
       Box box =
           new Box(
@@ -121,11 +121,11 @@ class RingSlideTest {
               words.left().y() - 0.75 * size,
               MEASURE.width(words.text(), words.font()),
               0.9 * size);
-      assertThat(size).as(what).isGreaterThanOrEqualTo(11);
-      assertThat(words.text()).as(what).doesNotEndWith("…");
-      assertThat(box.x()).as(what).isBetween(0.0, PHONE.width() - box.width());
-      assertThat(box.y()).as(what).isBetween(0.0, PHONE.height() - box.height());
-      assertThat(boxes).as(what).noneMatch(box::overlaps);
+      assertThat(size).as(description).isGreaterThanOrEqualTo(11);
+      assertThat(words.text()).as(description).doesNotEndWith("…");
+      assertThat(box.x()).as(description).isBetween(0.0, PHONE.width() - box.width());
+      assertThat(box.y()).as(description).isBetween(0.0, PHONE.height() - box.height());
+      assertThat(boxes).as(description).noneMatch(box::overlaps);
       boxes.add(box);
     }
   }
@@ -135,7 +135,7 @@ class RingSlideTest {
     List<String> expected = state(run, index);
     List<Majority> chosen =
         Majority.findAll(run).stream()
-            .filter(it -> it.choosesValue() && it.index() <= index)
+            .filter(majority -> majority.choosesValue() && majority.index() <= index)
             .toList();
     if (chosen.size() == 2 && chosen.get(0).position() == chosen.get(1).position()) {
       // The table adds the overwritten votes of two conflicting majorities.
@@ -198,7 +198,7 @@ class RingSlideTest {
   @Test
   void theQuestionWhetherAValueIsChosenHidesTheMajority() throws IOException {
     assertThat(words("docs/gallery/01-one-proposer", 32, true))
-        .noneMatch(it -> it.contains("is chosen"));
+        .noneMatch(text -> text.contains("is chosen"));
     assertThat(words("docs/gallery/01-one-proposer", 32, false))
         .contains("\"x\" is chosen", "p0, p1 accepted it at ballot 3");
   }
@@ -215,7 +215,7 @@ class RingSlideTest {
   @Test
   void drawnMessageListsItsFields() throws IOException {
     assertThat(slide("docs/gallery/01-one-proposer", 29, false).messages(FRAME, MEASURE))
-        .filteredOn(it -> it.title().equals("accept 3 \"x\" from p0 to p1"))
+        .filteredOn(message -> message.title().equals("accept 3 \"x\" from p0 to p1"))
         .flatMap(ClickableMessage::fields)
         .contains(new ClickableMessage.Field("n", "3"), new ClickableMessage.Field("v", "\"x\""));
   }
@@ -223,7 +223,7 @@ class RingSlideTest {
   @Test
   void onlyARunWithSeveralInstancesNamesThem() throws IOException {
     assertThat(words("docs/gallery/01-one-proposer", 32, false))
-        .noneMatch(it -> it.contains("instance"));
+        .noneMatch(text -> text.contains("instance"));
     assertThat(words("docs/gallery/11-out-of-order", 42, false))
         .containsSequence("p1", "promised 4", "in #0")
         .contains("\"last\" is chosen in instance 2");
@@ -232,7 +232,9 @@ class RingSlideTest {
   @Test
   void theTableShowsBothMajoritiesAndAnOldPromiseIsPast() throws IOException {
     List<String> drawn = words("docs/gallery/03-why-promises", 62, false);
-    assertThat(drawn).filteredOn(it -> it.matches("v\\d")).containsExactly("v0", "v1", "v1", "v0");
+    assertThat(drawn)
+        .filteredOn(text -> text.matches("v\\d"))
+        .containsExactly("v0", "v1", "v1", "v0");
     assertThat(drawn).contains("p0 sent: promise 4");
   }
 
@@ -249,9 +251,9 @@ class RingSlideTest {
     ClusterDrawing cluster = new ClusterDrawing(run, now, FRAME, MEASURE);
     ClusterDrawing.Overlay plain = ClusterDrawing.Overlay.of(null);
 
-    assertThat(words(cluster.draw(plain))).anyMatch(it -> it.contains("is chosen"));
+    assertThat(words(cluster.draw(plain))).anyMatch(text -> text.contains("is chosen"));
     assertThat(words(cluster.keepQuestionOpen().draw(plain)))
-        .noneMatch(it -> it.contains("is chosen"));
+        .noneMatch(text -> text.contains("is chosen"));
   }
 
   @Test

@@ -229,6 +229,7 @@ public final class ClusterCommands {
     return Collections.min(clients, Comparator.comparingLong(this::pendingRequests));
   }
 
+  /** The number of requests that the user has given to a client, minus its results so far. */
   private long pendingRequests(int client) {
     long pending =
         script().stepsOfKind(LiveStep.Kind.REQUEST).stream()

@@ -72,7 +72,7 @@ public record LiveSession(
 
   /** A session with the default seed and no lecture. */
   public LiveSession(LiveCluster cluster, Solution solution, Map<String, Long> choices) {
-    this(cluster, solution, choices, DEFAULT_SEED, null);
+    this(cluster, solution, choices, DEFAULT_SEED, /* lecture= */ null);
   }
 
   /** The same servers with other commands. */
@@ -103,8 +103,9 @@ public record LiveSession(
 
   /** The student's solution, or the reference if it is available and the stub is untouched. */
   static String defaultSolution(Assignment assignment, Path root) {
-    if (!SolutionFinder.hasDurable(root)) {
-      return SKELETON; // A student's tree has no reference.
+    boolean hasReferenceSolutions = SolutionFinder.hasDurable(root);
+    if (!hasReferenceSolutions) {
+      return SKELETON;
     }
     Collection<String> sources = assignment.sourcesWithoutPeers(SKELETON, root).files().values();
     return sources.stream().allMatch(StubCheck::isStub) ? REFERENCE : SKELETON;
@@ -130,7 +131,8 @@ public record LiveSession(
     }
     LiveCluster cluster = cluster(header, root);
     Solution compiled = cluster.assignment().solution(name.servers(), name.base(), root);
-    return new LiveSession(cluster, compiled, saved.choiceValues(), header.seed(), null);
+    return new LiveSession(
+        cluster, compiled, saved.choiceValues(), header.seed(), /* lecture= */ null);
   }
 
   /** Recreates the session of a saved run that continues a lecture. */
@@ -160,7 +162,8 @@ public record LiveSession(
 
   /** Drops a message at its current position. */
   LiveSession withDropped(TraceEvent send, long now, Trace run) {
-    return truncateAndAdd(now, run, new Choice(choiceKeys(send, run).key(), now - send.t() + 1));
+    String dropKey = choiceKeys(send, run).key();
+    return truncateAndAdd(now, run, new Choice(dropKey, now - send.t() + 1));
   }
 
   /** Lets a message arrive a second from now. */
@@ -281,7 +284,17 @@ public record LiveSession(
             .map(entry -> new Choice(entry.getKey(), entry.getValue()))
             .toList();
     LessonMethod test = cluster.test();
-    Header header = new Header(test.id(), test.title(), seed, Map.of(), List.of(), null, null, 0);
+    // The simulator takes its input as a trace that has choices but no events.
+    Header header =
+        new Header(
+            test.id(),
+            test.title(),
+            seed,
+            /* params= */ Map.of(),
+            /* nodes= */ List.of(),
+            /* solution= */ null,
+            /* solutionSha256= */ null,
+            /* rpcTimeoutMicros= */ 0);
     Trace commands = new Trace(header, all, List.of(), List.of());
     return lecture == null
         ? Scenario.of(test, solution).run(commands)

@@ -52,7 +52,7 @@ public record Reenactment(
    *
    * @param code the code that recorded the run; null if it isn't available, as for students
    * @param solutionName the solution that the user asked for. If it is null, {@code code} runs, or
-   *     else the default solution.
+   *     else the default solution. A lecture on a flawed protocol prefers {@code code} in any case.
    * @throws SolutionException if no live cluster can reproduce the slide
    */
   public static Reenactment of(
@@ -231,12 +231,14 @@ public record Reenactment(
       }
       TraceEvent end = arrow.end() < 0 ? null : run.event(arrow.end());
       if (end instanceof TraceEvent.Drop drop && drop.why() == TraceEvent.Why.LOSS) {
-        choices.put(message.key(), drop.t() - run.time(sendIndex) + 1);
+        String dropKey = message.key();
+        choices.put(dropKey, drop.t() - run.time(sendIndex) + 1);
       } else if (end == null) {
         // The message never arrives in the recording, so deliver it a second after the slide.
         choices.put(message.latencyKey(), micros - run.time(sendIndex) + Arrow.DELAY);
       } else if (end.t() > run.time(sendIndex)) {
         choices.put(message.latencyKey(), end.t() - run.time(sendIndex));
+        // A second arrow from the same send is a duplicate, timed from the original's arrival.
         run.arrows()
             .leaving(sendIndex)
             .skip(1)

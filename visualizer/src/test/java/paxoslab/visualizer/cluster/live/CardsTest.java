@@ -111,7 +111,9 @@ class CardsTest {
               .filter(
                   i ->
                       fields.fieldsAt(lane, i, Set.of()).stream()
-                          .anyMatch(it -> it.path().equals("commitIndex") && it.text().equals("1")))
+                          .anyMatch(
+                              field ->
+                                  field.path().equals("commitIndex") && field.text().equals("1")))
               .findFirst()
               .orElseThrow();
       room.player.goTo(room.timeline().time(index));
@@ -159,7 +161,7 @@ class CardsTest {
 
   private static void press(List<NodeCard.Button> buttons, String label) {
     buttons.stream()
-        .filter(it -> it.label().equals(label))
+        .filter(button -> button.label().equals(label))
         .findFirst()
         .orElseThrow()
         .action()

@@ -122,7 +122,8 @@ class LiveClusterTest {
     room.stepUntil(
         () ->
             room.commands.messagesInFlight().stream()
-                .anyMatch(it -> Protocol.of(room.timeline()).phase(it.arrow()) == Phase.ACCEPT));
+                .anyMatch(
+                    flight -> Protocol.of(room.timeline()).phase(flight.arrow()) == Phase.ACCEPT));
     return room;
   }
 

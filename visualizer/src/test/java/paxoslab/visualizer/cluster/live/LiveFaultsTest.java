@@ -106,7 +106,7 @@ class LiveFaultsTest {
     room.passMillis(500);
     assertThat(
             RunIndex.eventsOfType(room.saved().events(), TraceEvent.Send.class)
-                .filter(it -> it.from() == 5))
+                .filter(send -> send.from() == 5))
         .first()
         .matches(send -> send.to() == 3);
     assertThat(completedBy(room)).containsExactly(5);

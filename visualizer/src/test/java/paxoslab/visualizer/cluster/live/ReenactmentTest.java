@@ -89,34 +89,37 @@ class ReenactmentTest {
               slides.add(LectureStops.lastShownIndex(note, index, false, recorded));
             });
     for (int index : slides) {
-      Reenactment again = Reenactment.of(recorded, index, code, null, ROOT);
+      Reenactment reenactment = Reenactment.of(recorded, index, code, null, ROOT);
       // The player computes ahead too, and some of a state is inferred from the next replies.
-      Timeline live = new Timeline(again.session().run(again.micros() + 20_000));
+      Timeline live = new Timeline(reenactment.session().run(reenactment.micros() + 20_000));
       assertThat(live.hasBallots()).isEqualTo(recorded.hasBallots());
-      assertThat(violation(live, again.index())).isEqualTo(violation(recorded, index));
+      assertThat(violation(live, reenactment.index())).isEqualTo(violation(recorded, index));
       for (int lane : recorded.peerLanes()) {
         // Simultaneous steps of different servers may come in another order. Roles and the names of
         // entries are worded from the whole run, whose future differs.
         assertThat(
-                recorded.where(event -> event.t() == again.micros()).stream()
+                recorded.where(event -> event.t() == reenactment.micros()).stream()
                     .flatMap(i -> IntStream.of(Math.max(0, i - 1), i))
                     .mapToObj(i -> Protocol.of(recorded).node(i, lane)))
             .as("%s at %d", lecture, index)
             .usingRecursiveFieldByFieldElementComparatorIgnoringFields("role", "log.text")
-            .contains(Protocol.of(live).node(again.index(), lane));
+            .contains(Protocol.of(live).node(reenactment.index(), lane));
       }
     }
   }
 
   private static Optional<String> violation(Timeline run, int index) {
-    return run.trace().failure().filter(it -> run.indexOf(it) <= index).map(Finding::rule);
+    return run.trace()
+        .failure()
+        .filter(failure -> run.indexOf(failure) <= index)
+        .map(Finding::rule);
   }
 
   @Test
   void singleAcceptorProtocolChoosesNothingAfterItsAcceptorCrashes() throws IOException {
-    Reenactment again = ofEnd("docs/gallery/00a-one-server");
-    Classroom room = new Classroom(again.session());
-    room.player.goTo(again.micros());
+    Reenactment reenactment = ofEnd("docs/gallery/00a-one-server");
+    Classroom room = new Classroom(reenactment.session());
+    room.player.goTo(reenactment.micros());
     assertThat(room.commands.isDown(room.commands.selectedServer())).isFalse();
 
     room.request();
@@ -131,10 +134,10 @@ class ReenactmentTest {
 
   @Test
   void aStaleReadEndsALiveRunOfPartB() throws IOException {
-    Reenactment again = ofEnd("docs/gallery/16-stale-get");
-    PreparedRun longer = PreparedRun.of(again.session().run(3_000_000), ROOT);
+    Reenactment reenactment = ofEnd("docs/gallery/16-stale-get");
+    PreparedRun longer = PreparedRun.of(reenactment.session().run(3_000_000), ROOT);
     assertThat(longer.violation()).isNotNull();
-    assertThat(longer.end()).isEqualTo(again.micros());
+    assertThat(longer.end()).isEqualTo(reenactment.micros());
   }
 
   /** The receiver replies in the same microsecond, which would answer a question about it. */
@@ -142,17 +145,17 @@ class ReenactmentTest {
   void clusterOpenedAtAQuestionStopsBeforeTheAnswer() throws IOException {
     Timeline recorded = open("docs/gallery/11-out-of-order");
     int question =
-        recorded.where(it -> it instanceof TraceEvent.Deliver && it.t() > 0).nextSetBit(0);
-    Reenactment again = Reenactment.of(recorded, question, null, "reference", ROOT);
-    Classroom room = new Classroom(again.session());
-    room.player.goTo(again.micros());
+        recorded.where(event -> event instanceof TraceEvent.Deliver && event.t() > 0).nextSetBit(0);
+    Reenactment reenactment = Reenactment.of(recorded, question, null, "reference", ROOT);
+    Classroom room = new Classroom(reenactment.session());
+    room.player.goTo(reenactment.micros());
     room.compute();
     room.player.goTo(room.player.run().end());
-    room.player.goToEvent(again.index());
+    room.player.goToEvent(reenactment.index());
     room.compute();
 
     int now = room.player.now().index();
-    assertThat(now).isEqualTo(again.index());
+    assertThat(now).isEqualTo(reenactment.index());
     assertThat(room.timeline().event(now)).isInstanceOf(TraceEvent.Deliver.class);
     assertThat(room.timeline().event(now + 1)).isInstanceOf(TraceEvent.Reply.class);
     assertThat(room.timeline().time(now + 1)).isEqualTo(recorded.time(question));
@@ -185,13 +188,14 @@ class ReenactmentTest {
       strings = {"docs/gallery/00a-one-server", "labs/multipaxos/gallery/03-deposed-leader"})
   void aSavedContinuationKeepsTheLecturesCodeAndSeed(String lecture, @TempDir Path folder)
       throws Exception {
-    Reenactment again = ofEnd(lecture);
+    Reenactment reenactment = ofEnd(lecture);
     Path file = folder.resolve("saved.jsonl");
-    Trace live = again.run().timeline().trace();
+    Trace live = reenactment.run().timeline().trace();
     TraceWriter.write(file, live);
     Trace saved = TraceFile.open(file).trace();
 
-    assertThat(LiveSession.resumeLecture(saved, code(saved), ROOT).run(again.micros()).events())
+    assertThat(
+            LiveSession.resumeLecture(saved, code(saved), ROOT).run(reenactment.micros()).events())
         .isEqualTo(live.events());
     assertThat(GalleryRuns.whatIf(saved, null, ROOT).original().trace().events())
         .isEqualTo(live.events());
