@@ -98,10 +98,8 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
    * keys.
    */
   boolean handleKey(KeyEvent key) {
-    if (key.getCode() == KeyCode.S
-        && window.showsRun()
-        && showsLiveDiagram()
-        && !window.branches.isShown()) {
+    boolean showsWhatIf = window.branches.isShown();
+    if (key.getCode() == KeyCode.S && window.showsRun() && showsLiveDiagram() && !showsWhatIf) {
       liveRuns.save();
       return true;
     }
@@ -177,7 +175,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
    * index.
    */
   void showRecorded(PreparedRun run, int index) {
-    ClusterPlayer player = new ClusterPlayer(run, null, root, this);
+    ClusterPlayer player = new ClusterPlayer(run, /* session= */ null, root, this);
     StepCursor cursor = window.player.cursor();
     if (cursor.steps().isLecture()) {
       // Use a separate cursor over all steps, because the cluster view can't show a lecture's

@@ -118,7 +118,7 @@ final class EventList extends BorderPane {
     searchField.textProperty().addListener((property, oldValue, newValue) -> runQuery());
     searchField.addEventFilter(KeyEvent.KEY_PRESSED, key -> onSearchKey(key, onSearchClosed));
 
-    fitTo(0);
+    fitTo(/* screenHeight= */ 0); // The smallest size, until the screen is laid out.
     list.setCellFactory(view -> new EventCell());
     list.getSelectionModel()
         .selectedItemProperty()

@@ -52,7 +52,7 @@ final class LiveRuns implements ClusterWindow.Runs {
     screen.slideClusters.forgetOrigin();
     screen.runner.submit(
         "Starting the servers of lab " + setup.lab() + " …",
-        () -> simulate(LiveSession.start(setup, root), 0),
+        () -> simulate(LiveSession.start(setup, root), /* untilMicros= */ 0),
         started -> showLive(started).play());
   }
 
@@ -69,6 +69,7 @@ final class LiveRuns implements ClusterWindow.Runs {
     return new StartedRun(session, PreparedRun.of(session.run(untilMicros), root));
   }
 
+  /** Makes a run the window's live run, after saving any unsaved commands of the previous one. */
   ClusterPlayer showLive(StartedRun started) {
     saveIfModified();
     ClusterPlayer player = new ClusterPlayer(started.run(), started.session(), root, screen);
@@ -117,6 +118,7 @@ final class LiveRuns implements ClusterWindow.Runs {
       return;
     }
     Trace replayed = resumed.run().timeline().trace();
+    // A difference counts only if it is at an event of the replay, which is its right side.
     boolean diverges =
         ReplayText.difference(original, replayed)
             .filter(difference -> difference.rightId() != TraceEvent.NONE)
@@ -126,6 +128,7 @@ final class LiveRuns implements ClusterWindow.Runs {
     }
   }
 
+  /** Recompiles the code, and repeats the same commands up to the current time. */
   @Override
   public void rerun() {
     LiveSession oldSession = screen.player().session().orElseThrow();

@@ -33,7 +33,7 @@ final class ScreenSwitcher extends StackPane {
   private final SlideControls slideControls;
   private final PlaybackController player;
   private final Toast notice;
-  private final WhatIfController branches;
+  private final WhatIfController whatIfs;
   private final Runnable onSwitched;
   final Spotlight spotlight;
 
@@ -57,12 +57,12 @@ final class ScreenSwitcher extends StackPane {
       Toast notice,
       Settings settings,
       DebuggerPane.Opener debuggers,
-      WhatIfController branches,
+      WhatIfController whatIfs,
       SlideControls slideControls,
       Runnable onSwitched) {
     this.player = player;
     this.notice = notice;
-    this.branches = branches;
+    this.whatIfs = whatIfs;
     this.slideControls = slideControls;
     this.onSwitched = onSwitched;
     this.slide = new SlideView(player, lecture);
@@ -123,7 +123,7 @@ final class ScreenSwitcher extends StackPane {
   }
 
   boolean showsWhatIf() {
-    return current() == branches.screen();
+    return current() == whatIfs.screen();
   }
 
   /**
@@ -230,7 +230,7 @@ final class ScreenSwitcher extends StackPane {
   /** Zooms the diagram in for 1 and out for -1. Zero resets the zoom. */
   void zoom(int doublings) {
     if (showsWhatIf()) {
-      branches.zoom(doublings);
+      whatIfs.zoom(doublings);
     } else {
       desk.diagram.zoom(doublings);
     }
@@ -244,7 +244,7 @@ final class ScreenSwitcher extends StackPane {
   /** Updates the current screen after the playhead has moved. */
   void update() {
     if (showsWhatIf()) {
-      branches.setScreenScale(SlideView.screenScale(this));
+      whatIfs.setScreenScale(SlideView.screenScale(this));
     } else if (presentationMode) {
       if (!slideControls.isHover()) {
         slideControls.setVisible(false); // Uncover the slide when a key is used.

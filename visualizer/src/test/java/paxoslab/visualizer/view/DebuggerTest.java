@@ -112,9 +112,9 @@ class DebuggerTest {
           pane.lookupAll(".debugger-head *").stream()
               .filter(
                   node ->
-                      node instanceof ButtonBase one
-                          && one.isVisible()
-                          && one.getText().startsWith(button))
+                      node instanceof ButtonBase control
+                          && control.isVisible()
+                          && control.getText().startsWith(button))
               .map(ButtonBase.class::cast)
               .findFirst()
               .orElseThrow()
@@ -148,7 +148,10 @@ class DebuggerTest {
     Trace store = Runs.of("K01", Runs.reference());
     int call =
         IntStream.range(0, store.events().size())
-            .filter(i -> store.events().get(i) instanceof TraceEvent.Call one && one.isStores())
+            .filter(
+                i ->
+                    store.events().get(i) instanceof TraceEvent.Call candidate
+                        && candidate.isStores())
             .findFirst()
             .orElseThrow();
     debug(store, call);
@@ -200,7 +203,10 @@ class DebuggerTest {
     Trace store = Runs.of("K01", Runs.reference());
     TraceEvent result =
         store.events().stream()
-            .filter(one -> one instanceof TraceEvent.Result && one.peer() >= store.header().peers())
+            .filter(
+                candidate ->
+                    candidate instanceof TraceEvent.Result
+                        && candidate.peer() >= store.header().peers())
             .findFirst()
             .orElseThrow();
     debug(failing(store, "kv-linearizable", result), store.events().indexOf(result));
@@ -213,7 +219,9 @@ class DebuggerTest {
     TraceEvent promise =
         PAXOS.events().stream()
             .filter(
-                one -> one instanceof TraceEvent.Reply reply && reply.msg() instanceof PrepareReply)
+                candidate ->
+                    candidate instanceof TraceEvent.Reply reply
+                        && reply.msg() instanceof PrepareReply)
             .findFirst()
             .orElseThrow();
     debug(failing(PAXOS, "promise-kept", promise), PAXOS.events().indexOf(promise));

@@ -107,7 +107,7 @@ class EventListTest {
   @Test
   void invalidQueryIsReported() throws Exception {
     EventList[] list = new EventList[1];
-    BlockingQueue<String> said = new LinkedBlockingQueue<>();
+    BlockingQueue<String> statusTexts = new LinkedBlockingQueue<>();
     Toolkit.onScreen(
         () -> {
           list[0] = list();
@@ -116,8 +116,8 @@ class EventListTest {
           list[0]
               .searchStatus
               .textProperty()
-              .addListener((property, oldValue, newValue) -> said.add(newValue));
+              .addListener((property, oldValue, newValue) -> statusTexts.add(newValue));
         });
-    assertThat(said.poll(60, TimeUnit.SECONDS)).contains("write n, seq or t");
+    assertThat(statusTexts.poll(60, TimeUnit.SECONDS)).contains("write n, seq or t");
   }
 }

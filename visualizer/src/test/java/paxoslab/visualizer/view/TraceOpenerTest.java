@@ -26,7 +26,7 @@ class TraceOpenerTest {
 
   @TempDir private Path directory;
 
-  private final List<String> said = new ArrayList<>();
+  private final List<String> notices = new ArrayList<>();
   private final Deque<Runnable> background = new ArrayDeque<>();
   private final Deque<Runnable> foreground = new ArrayDeque<>();
   private Path trace;
@@ -54,7 +54,7 @@ class TraceOpenerTest {
           pane.notice
               .label
               .textProperty()
-              .addListener((property, oldValue, newValue) -> said.add(newValue));
+              .addListener((property, oldValue, newValue) -> notices.add(newValue));
           opener = new TraceOpener(pane, background::add, foreground::add);
         });
   }
@@ -83,7 +83,7 @@ class TraceOpenerTest {
     open(trace, TraceEvent.NONE);
     run(background);
     run(foreground);
-    assertThat(said).anyMatch(line -> line.matches(".*long.jsonl: 16,384 events, \\d\\d %.*"));
+    assertThat(notices).anyMatch(line -> line.matches(".*long.jsonl: 16,384 events, \\d\\d %.*"));
   }
 
   @Test
@@ -105,7 +105,7 @@ class TraceOpenerTest {
 
     assertThat(pane.run()).isSameAs(before);
     assertThat(opened()).isEmpty();
-    assertThat(said.get(said.size() - 1)).contains("Stopped reading").contains("open before");
+    assertThat(notices.get(notices.size() - 1)).contains("Stopped reading").contains("open before");
     Toolkit.onScreen(() -> assertThat(opener.cancel()).isFalse());
   }
 
@@ -147,7 +147,7 @@ class TraceOpenerTest {
     run(background);
     run(foreground);
     assertThat(pane.index()).isEqualTo(EVENTS - 1);
-    assertThat(said).endsWith("there is no event 99999 in " + trace + "; shown is 19999");
+    assertThat(notices).endsWith("there is no event 99999 in " + trace + "; shown is 19999");
   }
 
   @Test
@@ -158,7 +158,7 @@ class TraceOpenerTest {
     run(background);
     run(foreground);
     assertThat(pane.run()).isSameAs(before);
-    assertThat(said.get(said.size() - 1)).contains("broken.jsonl").contains("line 1");
+    assertThat(notices.get(notices.size() - 1)).contains("broken.jsonl").contains("line 1");
   }
 
   @Test
@@ -170,6 +170,6 @@ class TraceOpenerTest {
     run(background);
     run(foreground);
     assertThat(size(pane.run())).isEqualTo(4_999);
-    assertThat(said.get(said.size() - 1)).contains("shown is what comes before");
+    assertThat(notices.get(notices.size() - 1)).contains("shown is what comes before");
   }
 }

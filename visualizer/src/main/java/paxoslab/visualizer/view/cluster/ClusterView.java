@@ -301,8 +301,7 @@ public final class ClusterView extends BorderPane {
       case END -> playback().seek(1);
       case PLUS, ADD, EQUALS, CLOSE_BRACKET -> window.changeSpeed(1);
       case MINUS, SUBTRACT, OPEN_BRACKET -> window.changeSpeed(-1);
-      case V ->
-          player.goTo(player.run().violation() == null ? player.micros() : player.watchedUntil());
+      case V -> goToViolation();
       case K -> showDiagram();
       case D -> showDebugger();
       case M -> window.say(commands.selectNextMessage());
@@ -313,6 +312,14 @@ public final class ClusterView extends BorderPane {
       }
     }
     return true;
+  }
+
+  /**
+   * Jumps to the latest time watched, because a violation ends its run. Without one, the time stays
+   * the same.
+   */
+  private void goToViolation() {
+    player.goTo(player.run().violation() == null ? player.micros() : player.watchedUntil());
   }
 
   /** Moves by one step or, with Shift, by one event. */

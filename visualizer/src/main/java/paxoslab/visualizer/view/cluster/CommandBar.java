@@ -248,11 +248,11 @@ final class CommandBar extends StackPane {
     crashButton.setText((canRestart ? "Restart " : "Crash ") + name);
     isolateButton.setText((commands.network().isolates(server) ? "Reconnect " : "Isolate ") + name);
     timeOutButton.setText("Time out " + name);
-    timeOutButton.setDisable(disableAll || !commands.timeOutObstacle(server).isEmpty());
+    timeOutButton.setDisable(disableAll || commands.timeOutObstacle(server).isPresent());
     healButton.setDisable(disableAll || commands.network().isConnected());
     List.of(requestButton, customRequestButton, isolateButton, partitionButton, messageButton)
         .forEach(button -> button.setDisable(disableAll));
-    crashButton.setDisable(disableAll || !commands.crashObstacle(server).isEmpty());
+    crashButton.setDisable(disableAll || commands.crashObstacle(server).isPresent());
     boolean noMessageSelected = disableAll || commands.selectedMessage().isEmpty();
     dropButton.setDisable(noMessageSelected);
     delayButton.setDisable(noMessageSelected);

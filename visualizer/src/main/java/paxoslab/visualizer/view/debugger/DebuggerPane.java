@@ -43,6 +43,9 @@ import paxoslab.wire.Place;
  * variables of all steps come from a <i>recording</i>, which {@link DebugSession} makes in the
  * background by replaying the node. {@link #update} shows whatever is available, and runs again
  * when more arrives. Nothing is recorded before its first call.
+ *
+ * <p>A {@link Position} identifies its event by id, with -1 for the start of the run. The playhead
+ * uses the event's index in the timeline instead.
  */
 public final class DebuggerPane extends SplitPane {
   /** Finds a run's code, and opens a debugger on it. */
@@ -80,7 +83,7 @@ public final class DebuggerPane extends SplitPane {
    * The node and event that are shown. They follow the playhead, unless the user has picked them in
    * this pane.
    */
-  private Position position = new Position(0, /* event= */ -1, /* line= */ null);
+  private Position position = new Position(/* node= */ 0, /* event= */ -1, /* line= */ null);
 
   /** The position that the user picked stays while the playhead is at this index; -1 for none. */
   private int pinnedIndex = -1;
@@ -167,9 +170,8 @@ public final class DebuggerPane extends SplitPane {
     run = newRun;
     session = newSession();
     Optional<Finding> failure = run.timeline().trace().failure();
-    position =
-        new Position(
-            Math.max(0, failure.map(Finding::peer).orElse(0)), /* event= */ -1, /* line= */ null);
+    int initialNode = Math.max(0, failure.map(Finding::peer).orElse(0)); // The blamed one, if any.
+    position = new Position(initialNode, /* event= */ -1, /* line= */ null);
     pinnedIndex = -1;
     openFile = null;
     watch = null;

@@ -29,8 +29,8 @@ import paxoslab.wire.Place;
  * that it printed.
  *
  * <p>A click on a line expands it to list its executions throughout the run, like the hits of a
- * breakpoint. A {@link Place} is a line of source code, and a {@link ExecutedLine} is one execution
- * of it.
+ * breakpoint. A {@link Place} is a line of source code, and an {@link ExecutedLine} is one
+ * execution of it.
  */
 final class LineList extends RowList {
   /** The number of a line's executions shown on either side of the current one. */
@@ -65,7 +65,17 @@ final class LineList extends RowList {
       @Nullable Recording recording,
       @Nullable NodeStep step,
       @Nullable Place blamedLine,
-      List<TraceEvent.Log> printed) {}
+      List<TraceEvent.Log> printed) {
+    static final Content EMPTY =
+        new Content(
+            new Position(/* node= */ 0, /* event= */ -1, /* line= */ null),
+            Map.of(),
+            /* file= */ null,
+            /* recording= */ null,
+            /* step= */ null,
+            /* blamedLine= */ null,
+            List.of());
+  }
 
   /** Whether a source line ran. */
   private enum Coverage {
@@ -76,8 +86,7 @@ final class LineList extends RowList {
   }
 
   private final Consumer<Position> goTo;
-  private Content content =
-      new Content(new Position(0, -1, null), Map.of(), null, null, null, null, List.of());
+  private Content content = Content.EMPTY;
   private Map<Place, List<ExecutedLine>> executionsByLine = Map.of();
 
   /** The line whose executions are listed; null for none. */
@@ -108,7 +117,7 @@ final class LineList extends RowList {
                       .add(line));
     }
     rebuildRows();
-    // Scroll to the most relevant line, which is found by its style class.
+    // Scroll to the most relevant line, which is found by the classes that styleClasses gave it.
     firstRowWithStyle("pointed", "suspect")
         .ifPresentOrElse(
             this::scrollToMiddle,
@@ -160,7 +169,12 @@ final class LineList extends RowList {
             .map(entry -> " · " + entry.getValue().get(0).method())
             .findFirst()
             .orElse("");
-    return Row.of("excerpt", 0, "", List.of(new Span(excerpt.file() + method, "quiet")), List.of());
+    return Row.of(
+        "excerpt",
+        /* depth= */ 0,
+        /* head= */ "",
+        List.of(new Span(excerpt.file() + method, "quiet")),
+        /* notes= */ List.of());
   }
 
   /** Returns an excerpt's lines without their common indentation. */
@@ -226,7 +240,8 @@ final class LineList extends RowList {
     }
     notes.addAll(changeSpans(changes.subList(hiddenChanges, changes.size())));
     String style = styleClasses(place, coverage, changes);
-    Row row = Row.of(style, 0, "" + place.line(), List.of(new Span(text, "code")), notes);
+    Row row =
+        Row.of(style, /* depth= */ 0, "" + place.line(), List.of(new Span(text, "code")), notes);
     return content.recording == null ? row : row.withAction(() -> toggleExecutions(place));
   }
 

@@ -95,7 +95,8 @@ final class VariableList extends RowList {
           node.recording().step(position.event()).map(NodeStep::event).orElse(position.event());
     }
     rebuildRows();
-    // Scroll to the most relevant row, which is found by its style class.
+    // Scroll to the most relevant row, which is found by its style class. "followed" marks the
+    // watched variable, "here" its changes in this step, and "latest" its last change so far.
     if (watch != null && (!isSameWatch || (hasMoved && !showsWholeHistory))) {
       firstRowWithStyle("here", "latest", "followed").ifPresent(this::scrollNearTop);
     } else if (hasMoved) {
@@ -105,14 +106,19 @@ final class VariableList extends RowList {
 
   private void rebuildRows() {
     List<Row> rows = new ArrayList<>();
-    fields.forEach(field -> addRows(field, 0, rows));
+    fields.forEach(field -> addRows(field, /* depth= */ 0, rows));
     if (watch != null && rows.stream().noneMatch(row -> row.hasStyle("followed"))) {
       // The watched variable is hidden or belongs to another node, so show its history at the top.
-      rows.addAll(0, historyRows(watch, 1));
+      rows.addAll(0, historyRows(watch, /* depth= */ 1));
       Span hint = new Span("click to stop following it", "quiet");
       rows.add(
           0,
-          Row.of("variable followed", 0, watch.path(), List.of(hint), List.of())
+          Row.of(
+                  "variable followed",
+                  /* depth= */ 0,
+                  watch.path(),
+                  List.of(hint),
+                  /* notes= */ List.of())
               .withAction(stopWatching));
     }
     show(rows);
@@ -195,6 +201,10 @@ final class VariableList extends RowList {
             <= MAX_INLINE_CHARS;
   }
 
+  /**
+   * Formats a child without the brackets of an index, so that the element {@code [2]} becomes
+   * {@code 2=x}.
+   */
   private static String inlineText(Variable child) {
     return child.name().replaceAll("^\\[|]$", "") + "=" + child.text();
   }

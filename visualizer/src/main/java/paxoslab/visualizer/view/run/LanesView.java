@@ -186,7 +186,9 @@ public final class LanesView extends CanvasView {
     List<Mark> marks = new ArrayList<>(overlay.apply(layout, frame));
     if (hoveredArrow != null) {
       int glow = (frame.theme().text() & 0xffffff) | HOVER_ALPHA;
-      marks.add(new Mark.Path(hoveredArrow.points(), 7 * frame.scale(), 0, glow));
+      marks.add(
+          new Mark.Path(
+              hoveredArrow.points(), /* width= */ 7 * frame.scale(), /* dash= */ 0, glow));
     }
     return new Drawing(drawing.width(), drawing.height(), drawing.ground(), marks);
   }

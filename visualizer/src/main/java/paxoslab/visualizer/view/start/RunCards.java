@@ -36,6 +36,9 @@ record RunCards(Consumer<Path> open, Executor background) {
   /** A thumbnail's height, as a fraction of its card's width. */
   private static final double THUMBNAIL_HEIGHT_RATIO = 0.265;
 
+  /** The minimum width of a banner's text, as a fraction of the banner's width. */
+  private static final double BANNER_TEXT_WIDTH_RATIO = 0.265;
+
   private enum CardKind {
     LECTURE,
     FAILED_TEST
@@ -72,8 +75,8 @@ record RunCards(Consumer<Path> open, Executor background) {
   private static Pane banner(CanvasView thumbnail, VBox textPane) {
     HBox card = Styles.styled(new HBox(textPane, Styles.growing(thumbnail)), "banner");
     textPane.getChildren().add(Styles.label("Open ▸", "primary"));
-    textPane.minWidthProperty().bind(card.widthProperty().multiply(THUMBNAIL_HEIGHT_RATIO));
-    thumbnail.prefHeightProperty().bind(textPane.minWidthProperty());
+    textPane.minWidthProperty().bind(card.widthProperty().multiply(BANNER_TEXT_WIDTH_RATIO));
+    thumbnail.prefHeightProperty().bind(card.widthProperty().multiply(THUMBNAIL_HEIGHT_RATIO));
     return card;
   }
 
@@ -100,7 +103,7 @@ record RunCards(Consumer<Path> open, Executor background) {
       Trace recorded = TraceFile.open(trace).trace();
       Timeline run = new Timeline(recorded, isLecture ? Notes.of(trace, recorded) : null);
       Diagram diagram = OpenRun.of(run).diagram();
-      EventSelection.of(run); // This is slow, so compute it off the UI thread.
+      EventSelection.of(run); // This is slow but cached, so compute it off the UI thread.
       List<Slide> slides = Slide.all(LectureStops.of(run), run);
       String summary = slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(0).sentence();
       String bugPrefix = run.trace().failure().isPresent() ? "Buggy code. " : "";

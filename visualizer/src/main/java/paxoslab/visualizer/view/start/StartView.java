@@ -131,7 +131,7 @@ public final class StartView extends BorderPane {
   /** Adds a button above the recent runs that returns to a live cluster which is still open. */
   public void offerOpenCluster(String title, Runnable show) {
     Button back = Styles.button(Icon.CLUSTER, title + " (still open)", "Return to it", show, "row");
-    recentRuns.getChildren().add(1, back);
+    recentRuns.getChildren().add(1, back); // Below the heading.
     if (recentRuns.getParent() == null) {
       userRunsPane.getChildren().add(recentRuns);
     }

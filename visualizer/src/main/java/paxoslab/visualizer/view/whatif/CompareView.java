@@ -146,7 +146,12 @@ final class CompareView extends BorderPane {
     texts = newTexts;
     this.showsViolation = violation != null;
     headline.showText(
-        new Slide(newTexts.heading(), Slide.Kind.STATEMENT, violation, List.of(), 0),
+        new Slide(
+            newTexts.heading(),
+            Slide.Kind.STATEMENT,
+            violation,
+            /* boxes= */ List.of(),
+            /* correctChoice= */ 0),
         newTexts.detail());
     headline.boxes.show(boxes);
     bottomBoxes.show(List.of());
@@ -164,6 +169,7 @@ final class CompareView extends BorderPane {
    * Draws the open run alone, up to the playhead.
    *
    * @param sendIndex the send index of the message whose fate is or was chosen
+   * @param choice says whether that fate is still being asked, and whether the run is manual
    */
   void draw(int sendIndex, WhatIfLayout.Choice choice) {
     int maxSteps = getScene().getWidth() < DiagramScale.MANUAL_RUN_WIDTH ? 12 : 14;
@@ -189,7 +195,8 @@ final class CompareView extends BorderPane {
       Axis axis,
       WhatIfLayout.Choice choice) {
     WhatIfLayout.Steps captionedSteps =
-        new WhatIfLayout.Steps(summary.buggyEvents(), Map.of(), Map.of());
+        new WhatIfLayout.Steps(
+            summary.buggyEvents(), /* labels= */ Map.of(), /* turningPoints= */ Map.of());
 
     diagramView.showUpTo(
         clusterRun,
@@ -199,7 +206,7 @@ final class CompareView extends BorderPane {
             summary.events(),
             new WhatIfLayout(
                 axis,
-                0,
+                /* middle= */ 0,
                 NO_MARKED_MESSAGE,
                 choice,
                 WhatIfDiagram.divergentStepStart(run.timeline(), divergenceIndex),

@@ -232,6 +232,7 @@ final class MessageFatePrompt {
    */
   void askNextQuestion() {
     if (!showsBaseline && !controller.session().shownBranch().isPrerecorded()) {
+      // This calls update, which lists the messages that are in flight after the choice.
       controller.window.goTo(controller.session().lastChoiceIndex() + 1);
     }
     if (showsBaseline || choices.waiting().isEmpty()) {

@@ -80,6 +80,7 @@ final class QuestionPicker {
    */
   private Comparator<InFlightMessage> manualRunPreference() {
     int afterLastCall = run.where(TraceEvent.Call.class::isInstance).length();
+    // The send index of the message whose fate the user chose last, or -1.
     int lastHandled = branch.change() == null ? -1 : run.indexOf(branch.change().messageId());
     return Comparator.comparing(InFlightMessage::isUrgent)
         // Stay with the ballot of the user's last choice, or else with the latest proposal.
@@ -87,7 +88,7 @@ final class QuestionPicker {
             message -> lastHandled >= 0 && message.ballot() == run.matter().ballot(lastHandled))
         .thenComparing(message -> sendIndex(message) >= afterLastCall)
         // Finish the oldest round first: its requests, and then promises that report a value.
-        .thenComparing(message -> -run.column(run.matter().requestIndex(sendIndex(message))))
+        .thenComparing(message -> -stepOfRequest(message))
         .thenComparing(message -> run.event(sendIndex(message)) instanceof TraceEvent.Send)
         .thenComparing(message -> run.bringsValue(sendIndex(message)))
         // Prefer neighbouring peers, so that the arrows of replies don't cross in the diagram.
@@ -103,6 +104,11 @@ final class QuestionPicker {
         .thenComparing(InFlightMessage::comesNext)
         .thenComparing(branch::outcomeDependsOn)
         .thenComparingInt(message -> run.column(sendIndex(message)));
+  }
+
+  /** The number of the step that sent this request, or the request that this reply answers. */
+  private int stepOfRequest(InFlightMessage message) {
+    return run.column(run.matter().requestIndex(sendIndex(message)));
   }
 
   private int sendIndex(InFlightMessage message) {
@@ -166,6 +172,7 @@ final class QuestionPicker {
     // If a request has just arrived, go back to where it was still in flight.
     int wantedIndex = isArrivalFromOtherNode(index) ? index - 1 : index;
     int start = Math.max(0, Math.min(wantedIndex, tooLateIndex - 1));
+    // Try a message between servers (on a slide only), then any that matters, and then any at all.
     int nearest =
         findChoicePoint(start, BACKWARDS, message -> atLectureStop && isBetweenLogServers(message))
             .or(() -> findChoicePoint(start, BACKWARDS, message -> true))
@@ -190,13 +197,14 @@ final class QuestionPicker {
 
   /**
    * Returns the index from which no choice can prevent the run's violation, or the run's size if it
-   * has none.
+   * has none. Outside Paxos and lectures, if the bug is blamed on the handling of a request, that
+   * is the request's arrival.
    */
   private int pointOfNoReturn(boolean atLectureStop) {
     int decisiveIndex = run.trace().failure().map(run::indexOf).orElse(run.size());
     if (Milestone.choosesTwice(run)) {
       // The harm is done when a second value is chosen, although the peers report it only later.
-      decisiveIndex = Milestone.decisions(run, 0).get(1).index();
+      decisiveIndex = Milestone.decisions(run, /* defaultInstance= */ 0).get(1).index();
     }
     int causeIndex = run.trace().failure().map(new EventLines(run)::blamedEventIndex).orElse(-1);
     boolean isCausedByRequest =

@@ -114,7 +114,7 @@ final class QuestionScreen {
     BallotCards cards = new BallotCards(controller, branch, askedMessage);
     List<Node> options = optionBoxes(texts, cards);
     view.showTexts(texts, violationInHeadline(texts), options);
-    if (session.isManual() && branch.number() > 0) {
+    if (session.isManual() && !isRootBranch()) {
       emphasizeLastStep();
       view.bottomBoxes.show(texts.hasSummaries() ? List.of() : cards.build(FIRST_CARD_KEY));
     }
@@ -126,10 +126,16 @@ final class QuestionScreen {
     drawDiagram(texts);
   }
 
+  /** True until the user has made a move. */
+  private boolean isRootBranch() {
+    return branch.number() == 0;
+  }
+
   private @Nullable Finding violationInHeadline(Texts texts) {
     // A cluster that ignores a rule runs on after violating it, so the run may not have ended yet.
+    RunSummary withoutRule = texts.lower();
     boolean reportsIgnoredRule =
-        texts.lower().hasViolation() || (askedMessage == null && hasJustViolatedRule());
+        withoutRule.hasViolation() || (askedMessage == null && hasJustViolatedRule());
     return reportsIgnoredRule ? branch.trace().findings().get(0) : violation;
   }
 
@@ -178,6 +184,7 @@ final class QuestionScreen {
 
   // ---- options ----
 
+  /** Creates the boxes below the headline, and binds their shortcut keys. */
   private List<Node> optionBoxes(Texts texts, BallotCards cards) {
     if (askedMessage != null) {
       List<Node> boxes = new ArrayList<>();
@@ -218,9 +225,8 @@ final class QuestionScreen {
             ? prompt.optionBox("R", "Start again", controller::restart)
             : prompt.optionBox(
                 "J", "Let time pass, until a peer times out", controller::passToNextTimeout);
-    boolean isNewRun = branch.number() == 0;
     List<Node> boxes =
-        new ArrayList<>(isNewRun ? cards.build(/* firstKey= */ 1) : List.of(restartOrWait));
+        new ArrayList<>(isRootBranch() ? cards.build(/* firstKey= */ 1) : List.of(restartOrWait));
     if (allHaveLearned) {
       String text = "Two values need a violated rule: switch one off";
       DisabledRule.all(ProjectRoot.ofProcess()).stream()
@@ -254,7 +260,7 @@ final class QuestionScreen {
       detail =
           RecordedWhatIfs.INVITATION
               + (session.suggestedMessages().size() > 1 ? " " + ARROW_KEYS_HINT : "");
-    } else if (branch.number() > 0) {
+    } else if (!isRootBranch()) {
       detail = "Your choice to " + branch.title() + " stays; Ctrl+Z takes it back.";
     } else {
       detail = CHOOSE_HINT;
@@ -292,7 +298,7 @@ final class QuestionScreen {
             divergenceHeading(clusters.summaryWithoutRule(branch)), clusters.describeRule());
       }
     }
-    if (branch.number() == 0) {
+    if (isRootBranch()) {
       return new Texts(Sentence.of(clusters.describeRule()).text(), TWO_CLUSTERS_HINT);
     }
     String heading =

@@ -54,7 +54,7 @@ public final class WhatIfController {
   /** The default solution for manual runs, which is the student's own code. */
   public static final String DEFAULT_SOLUTION = "skeleton";
 
-  private final WhatIfFactory opener;
+  private final WhatIfFactory factory;
   final WhatIfHost window;
   final WhatIfToolbar toolbar = new WhatIfToolbar(this);
   final CompareView view = new CompareView(toolbar);
@@ -83,8 +83,8 @@ public final class WhatIfController {
     }
   }
 
-  public WhatIfController(WhatIfFactory opener, WhatIfHost window) {
-    this.opener = opener;
+  public WhatIfController(WhatIfFactory factory, WhatIfHost window) {
+    this.factory = factory;
     this.window = window;
     this.runner = new BackgroundRunner("branches", window::showProgress, window::showNotice);
   }
@@ -197,7 +197,7 @@ public final class WhatIfController {
    */
   private WhatIf createTree(Timeline run) throws NoWhatIfException, IOException {
     try {
-      return opener.open(run.trace());
+      return factory.open(run.trace());
     } catch (NoWhatIfException e) {
       return RecordedWhatIfs.of(run).tree().orElseThrow(() -> e);
     }
@@ -231,7 +231,7 @@ public final class WhatIfController {
 
   public void startManualRun(String solution, int peers) {
     String progressText = "Creating " + peers + " peers of " + solution + " …";
-    runner.submit(progressText, () -> opener.begin(solution, peers), this::startSession);
+    runner.submit(progressText, () -> factory.begin(solution, peers), this::startSession);
   }
 
   /** Starts a manual run of two clusters, one of which ignores the rule with the given id. */
@@ -394,7 +394,7 @@ public final class WhatIfController {
   }
 
   void restart() {
-    show(session(), session().tree().original(), 0);
+    show(session(), session().tree().original(), /* index= */ 0);
   }
 
   /**

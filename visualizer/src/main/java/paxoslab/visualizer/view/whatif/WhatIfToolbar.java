@@ -107,7 +107,7 @@ final class WhatIfToolbar extends VBox {
   private static void fillWhenOpened(MenuButton button, Supplier<List<MenuItem>> items) {
     button.setPopupSide(Side.TOP);
     button.setOnShowing(e -> button.getItems().setAll(items.get()));
-    button.getItems().add(new MenuItem());
+    button.getItems().add(new MenuItem()); // A placeholder, because an empty menu doesn't open.
     // JavaFX places the menu before it knows its height, so it would cover its button.
     button.setOnShown(
         e -> {
@@ -133,11 +133,11 @@ final class WhatIfToolbar extends VBox {
   }
 
   /**
-   * Shows the commands that are available at a moment.
+   * Shows the commands that are available, given the user's options at the playhead.
    *
    * @param askedMessage the message that the user is being asked about; null for none
    */
-  void show(Branch run, WhatIfOptions moment, @Nullable InFlightMessage askedMessage) {
+  void show(Branch run, WhatIfOptions options, @Nullable InFlightMessage askedMessage) {
     boolean offersPreparedStep =
         askedMessage == null && controller.session().nextPreparedStep().isPresent();
     boolean isOngoingManualRun = run.isManual() && run.trace().failure().isEmpty();
@@ -150,7 +150,7 @@ final class WhatIfToolbar extends VBox {
     Styles.setShown(
         undoButton, run.parent().isPresent() || (askedMessage == null && !run.isManual()));
     boolean hasOtherMessages =
-        moment.waiting().stream()
+        options.waiting().stream()
             .anyMatch(message -> !message.equals(askedMessage) && !message.isIrrelevantReply());
     Styles.setShown(messagesMenu, hasOtherMessages);
     Styles.setShown(callForm, callForm.isVisible() && isOngoingManualRun && run == callFormBranch);
@@ -196,7 +196,10 @@ final class WhatIfToolbar extends VBox {
     return items;
   }
 
-  /** Returns the indexes of the peers that haven't been killed. */
+  /**
+   * Returns the indexes of the peers that haven't been killed, for which {@code killedAt} is the
+   * run's size.
+   */
   static Stream<Integer> livePeers(Branch run) {
     Timeline timeline = run.timeline();
     return timeline.peerLanes().stream().filter(lane -> timeline.killedAt(lane) == timeline.size());

@@ -11,20 +11,20 @@ import paxoslab.visualizer.view.Toolkit;
 
 /** Tests which results of background jobs reach the UI thread. */
 class BackgroundRunnerTest {
-  private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
-  private final BackgroundRunner playing = new BackgroundRunner("test", told::add, told::add);
+  private final BlockingQueue<String> results = new LinkedBlockingQueue<>();
+  private final BackgroundRunner playing = new BackgroundRunner("test", results::add, results::add);
 
   @Test
   void discardedJobDeliversNoResultEvenIfItHasFinished() throws Exception {
     Toolkit.onScreen(
         () -> {
           CompletableFuture<Thread> player = new CompletableFuture<>();
-          playing.submit(() -> player.complete(Thread.currentThread()), any -> told.add("old"));
+          playing.submit(() -> player.complete(Thread.currentThread()), any -> results.add("old"));
           // Its result now waits for the window's thread.
           player.get().join();
           playing.discardAll();
-          playing.submit(() -> "new", told::add);
+          playing.submit(() -> "new", results::add);
         });
-    assertThat(told.poll(60, TimeUnit.SECONDS)).isEqualTo("new");
+    assertThat(results.poll(60, TimeUnit.SECONDS)).isEqualTo("new");
   }
 }
