@@ -34,7 +34,7 @@ class MasterLessons {
       store.client(0).ask(c -> c.leave(leaving));
     }
     store.await();
-    store.client(1).ask(c -> c.join(ShardsLab.MOST_GROUPS + 1));
+    store.client(1).ask(c -> c.join(ShardsLab.MAX_GROUPS + 1));
     store.await();
   }
 

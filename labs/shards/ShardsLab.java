@@ -29,7 +29,7 @@ import shards.api.ShardedStore;
  */
 public final class ShardsLab implements Lab {
   /** The most groups that any test has. A group that doesn't exist can't join. */
-  static final int MOST_GROUPS = 3;
+  static final int MAX_GROUPS = 3;
 
   @Override
   public List<Role> servers() {
@@ -134,7 +134,7 @@ public final class ShardsLab implements Lab {
 
     After join(int group) {
       TreeSet<Integer> next = new TreeSet<>(groups);
-      if (group > Config.MASTER && group <= MOST_GROUPS) {
+      if (group > Config.MASTER && group <= MAX_GROUPS) {
         next.add(group);
       }
       return withMembers(next);

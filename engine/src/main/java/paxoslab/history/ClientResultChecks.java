@@ -112,7 +112,7 @@ public abstract class ClientResultChecks {
    * @param evidence the list to which this method adds the events that it describes
    * @return a clause to append to a sentence, beginning with {@code "; "}; it may be empty
    */
-  protected abstract String describeServerHandling(
+  protected abstract String describeHandlingAndAddEvidence(
       ClientOperation repeated, List<TraceEvent> evidence);
 
   /** The event that shows a server applying the operation a second time; null if none is known. */

@@ -73,7 +73,8 @@ final class RepeatedExecutionReport {
     evidence.add(repeated.call());
     ChangedId changedId = findChangedId(sends);
     String retryText =
-        describeSends(repeated, changedId) + checks.describeServerHandling(repeated, evidence);
+        describeSends(repeated, changedId)
+            + checks.describeHandlingAndAddEvidence(repeated, evidence);
     return changedId == null
         ? blameServers(repeated, symptom, retryText, evidence)
         : blameClient(repeated, symptom, retryText, evidence);

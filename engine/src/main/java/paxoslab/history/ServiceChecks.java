@@ -218,7 +218,8 @@ public final class ServiceChecks extends ClientResultChecks {
    * adds the events that show it to {@code evidence}. Returns "" if neither happened.
    */
   @Override
-  protected String describeServerHandling(ClientOperation repeated, List<TraceEvent> evidence) {
+  protected String describeHandlingAndAddEvidence(
+      ClientOperation repeated, List<TraceEvent> evidence) {
     evidence.addAll(executionEvidence(repeated));
     List<Reply> groupReplies = firstReplyPerGroup(repeated);
     if (groupReplies.size() >= 2) {

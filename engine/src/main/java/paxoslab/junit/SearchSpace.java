@@ -21,7 +21,7 @@ record SearchSpace(InstalledLab lab, Solution solution, int servers) {
 
   /** The sets of servers that each need only a majority to make progress. */
   List<List<Integer>> majorityGroups() {
-    return !lab.kit().needsPeers() && lab.declaration().needsOnlyMajority()
+    return !lab.kit().hasReplicatedServers() && lab.declaration().needsOnlyMajority()
         ? List.of(IntStream.range(0, servers).boxed().toList())
         : lab.kit().groups(servers);
   }

@@ -31,7 +31,7 @@ final class ChosenRecords {
    *
    * @param record must be {@linkplain Value#unqualified without package names}
    */
-  OptionalInt instance(int node, Value record) {
+  OptionalInt firstInstanceWith(int node, Value record) {
     indexNewEvents();
     Integer seq = firstInstance.get(new NodeAndRecord(node, record));
     return seq == null ? OptionalInt.empty() : OptionalInt.of(seq);

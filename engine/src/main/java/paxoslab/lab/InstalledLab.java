@@ -219,7 +219,7 @@ public record InstalledLab(
   private LawChecks newLawChecks(
       List<Law> laws, Header header, List<TraceEvent> run, Consumer<Finding> sink) {
     Decoder decoder = new Decoder(client.getClassLoader(), kit.apiPackage());
-    return new LawChecks(header, laws, decoder, kit.needsPeers(), run, sink);
+    return new LawChecks(header, laws, decoder, kit.hasReplicatedServers(), run, sink);
   }
 
   // ---- Adapting the lab's files to a course ----
@@ -230,7 +230,7 @@ public record InstalledLab(
    * @param protocols the protocols that the page may name
    */
   public String adaptPageToCourse(String page, List<ConsensusProtocol> protocols) {
-    return kit.needsPeers()
+    return kit.hasReplicatedServers()
         ? new BaseNameRewriter(protocols, ConsensusProtocol.baseOf(this)).rewrite(page)
         : page;
   }
@@ -285,7 +285,7 @@ public record InstalledLab(
    */
   public Sources sources(String spec, Path root) {
     Sources service = sourcesWithoutBase(spec, root);
-    if (!kit.needsPeers()) {
+    if (!kit.hasReplicatedServers()) {
       return service;
     }
     // service.on(base, together) adds the base's sources; "together" if one submission has both.

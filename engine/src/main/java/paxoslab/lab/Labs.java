@@ -119,7 +119,7 @@ public final class Labs {
    * don't implement that protocol.
    */
   public static boolean runsOnReferenceBase(@Nullable InstalledLab lab, Path courseFile) {
-    return (lab == null || lab.kit().needsPeers())
+    return (lab == null || lab.kit().hasReplicatedServers())
         && ConsensusChoice.usesReference(courseFile, ConsensusProtocol.baseOf(lab));
   }
 

@@ -104,6 +104,6 @@ final class NodeStates {
 
   /** Implements {@link Moment#chosenAt}. */
   OptionalInt chosenInstance(int node, Record record) {
-    return chosen.instance(node, Encoder.encode(record).unqualified());
+    return chosen.firstInstanceWith(node, Encoder.encode(record).unqualified());
   }
 }

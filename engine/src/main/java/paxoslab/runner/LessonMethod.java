@@ -210,7 +210,7 @@ public record LessonMethod(
 
   /** True if its servers stand on Paxos: those of part B, or of a lab that declares it. */
   public boolean isOnPaxos() {
-    return isStore() && (lab == null || lab.kit().needsPeers());
+    return isStore() && (lab == null || lab.kit().hasReplicatedServers());
   }
 
   /** Where students read how to begin. */

@@ -45,7 +45,7 @@ final class LessonScorer {
     boolean worked = false;
     for (long seed : options.seedsOf(test)) {
       MeasuredRun measured = schedule.run(seed);
-      worked |= measured.worked();
+      worked |= measured.serviceWorked();
       SeedRun run = measured.run();
       if (finishedRuns.isEmpty() && run.passed()) {
         run = DeterminismCheck.check(runs, test, run);
@@ -81,7 +81,7 @@ final class LessonScorer {
   /** True if the first seed of any of the lab's tests shows that the service works. */
   private boolean serviceWorks(InstalledLab lab) {
     for (LessonMethod test : LessonMethod.of(lab)) {
-      if (runs.quietly(() -> ShortcutRunner.runConfirmed(runs, test, 1)).worked()) {
+      if (runs.quietly(() -> ShortcutRunner.runConfirmed(runs, test, 1)).serviceWorked()) {
         return true;
       }
     }

@@ -6,13 +6,14 @@ package paxoslab.runner;
  *
  * @param longSleepNoticed true if a task acted late because the simulator had lengthened its idle
  *     sleeps to save time. {@link ShortcutRunner} may then repeat the run with exact sleeps
- * @param worked true if the student's service did something useful, such as completing an
+ * @param serviceWorked true if the student's service did something useful, such as completing an
  *     operation. {@link LessonScorer} uses it to recognize a solution that passes only by doing
  *     nothing
  * @param randomized true if the test generates a different scenario for each seed
  */
-record MeasuredRun(SeedRun run, boolean longSleepNoticed, boolean worked, boolean randomized) {
-  MeasuredRun with(SeedRun updatedRun) {
-    return new MeasuredRun(updatedRun, longSleepNoticed, worked, randomized);
+record MeasuredRun(
+    SeedRun run, boolean longSleepNoticed, boolean serviceWorked, boolean randomized) {
+  MeasuredRun withRun(SeedRun updatedRun) {
+    return new MeasuredRun(updatedRun, longSleepNoticed, serviceWorked, randomized);
   }
 }

@@ -207,7 +207,7 @@ final class ParallelJobs {
     if (run.passed() && planned.checksDeterminism()) {
       run = DeterminismCheck.check(runs, planned.test(), run);
     }
-    return measured.with(trimTrace(run));
+    return measured.withRun(trimTrace(run));
   }
 
   /**

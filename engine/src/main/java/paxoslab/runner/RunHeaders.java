@@ -34,7 +34,7 @@ final class RunHeaders {
       if (lesson.lab().baseLab() != null) {
         params.put(Header.ON, lesson.lab().baseLab().name());
       }
-      if (kit.needsPeers()) {
+      if (kit.hasReplicatedServers()) {
         params.put(Header.GROUPS, formatGroups(kit.groups(lesson.peers()), nodeList.names()));
       }
     }

@@ -79,7 +79,7 @@ public record LabKit(
   }
 
   /** True if some servers are replicated by the student's consensus peers. */
-  public boolean needsPeers() {
+  public boolean hasReplicatedServers() {
     return servers.stream().anyMatch(SolutionRole::isReplicated);
   }
 

@@ -95,7 +95,8 @@ public record LiveCluster(Assignment assignment, int servers) {
    */
   private static List<Integer> allowedSizes(Assignment assignment) {
     InstalledLab lab = assignment.lab();
-    if (lab == null || (lab.declaration().needsOnlyMajority() && !lab.kit().needsPeers())) {
+    if (lab == null
+        || (lab.declaration().needsOnlyMajority() && !lab.kit().hasReplicatedServers())) {
       return IntStream.rangeClosed(1, LiveRun.MAX_PEERS).boxed().toList();
     }
     return assignment.lessons().stream()
@@ -190,7 +191,7 @@ public record LiveCluster(Assignment assignment, int servers) {
    */
   public boolean mayTimeOut() {
     InstalledLab lab = assignment.lab();
-    return lab == null || lab.declaration().needsOnlyMajority() || lab.kit().needsPeers();
+    return lab == null || lab.declaration().needsOnlyMajority() || lab.kit().hasReplicatedServers();
   }
 
   /**
@@ -204,7 +205,7 @@ public record LiveCluster(Assignment assignment, int servers) {
       return true;
     }
     boolean electsLeader = !lab.declaration().leaders().isEmpty();
-    boolean replicated = lab.kit().needsPeers() || electsLeader;
+    boolean replicated = lab.kit().hasReplicatedServers() || electsLeader;
     boolean hasOneRole = lab.declaration().servers().size() == 1;
     return replicated && hasOneRole;
   }

@@ -58,7 +58,9 @@ class CorrectPeersAtRandomTest {
                 RandomRun.play(solution, pool, seed).stream()
                     .limit(1)
                     .forEach(
-                        finding -> alarms.add(Styles.told(style, "random run", seed, finding))));
+                        finding ->
+                            alarms.add(
+                                Styles.describeFailure(style, "random run", seed, finding))));
     assertThat(alarms).isEmpty();
   }
 

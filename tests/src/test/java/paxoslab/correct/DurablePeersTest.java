@@ -47,7 +47,7 @@ class DurablePeersTest {
       for (LessonMethod lesson : RestartSuite.lessons()) {
         for (SeedRun run : runner.run(lesson, SEEDS).runs()) {
           for (Finding finding : run.trace().findings()) {
-            alarms.add(Styles.told(style, lesson.id(), run.seed(), finding));
+            alarms.add(Styles.describeFailure(style, lesson.id(), run.seed(), finding));
           }
         }
       }
@@ -57,7 +57,7 @@ class DurablePeersTest {
         search
             .run(seed)
             .failure()
-            .ifPresent(f -> alarms.add(Styles.told(style, "explore", played, f)));
+            .ifPresent(f -> alarms.add(Styles.describeFailure(style, "explore", played, f)));
       }
     }
     assertThat(alarms).isEmpty();

@@ -69,7 +69,7 @@ final class Styles {
   }
 
   /** Describes a false alarm against a correct peer, and how to reproduce it. */
-  static String told(String style, String scenario, long seed, Finding finding) {
+  static String describeFailure(String style, String scenario, long seed, Finding finding) {
     return "%s, %s, seed %d: %s at event %d: %s"
         .formatted(style, scenario, seed, finding.rule(), finding.at(), finding.text());
   }
@@ -83,7 +83,8 @@ final class Styles {
         runner
             .run(test, seed)
             .failure()
-            .ifPresent(failure -> failures.add(told("generated", test.id(), seed, failure)));
+            .ifPresent(
+                failure -> failures.add(describeFailure("generated", test.id(), seed, failure)));
       }
     }
     return failures;

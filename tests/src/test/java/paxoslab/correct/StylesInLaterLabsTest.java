@@ -241,7 +241,8 @@ class StylesInLaterLabsTest {
           .run(lesson, 1)
           .failure()
           .ifPresent(
-              failure -> failures.add(Styles.told(solution.name(), lesson.id(), 1, failure)));
+              failure ->
+                  failures.add(Styles.describeFailure(solution.name(), lesson.id(), 1, failure)));
     }
     assertThat(failures).isEmpty();
   }

@@ -25,7 +25,7 @@ import paxoslab.store.Part;
 public record GradedBase(Base base, String protocol, boolean isHandedOut, boolean isTaught) {
   /** Returns true if the lab builds on a consensus protocol. */
   public static boolean isNeeded(Assignment lab) {
-    return lab.lab() == null ? lab.part() == Part.B : lab.lab().kit().needsPeers();
+    return lab.lab() == null ? lab.part() == Part.B : lab.lab().kit().hasReplicatedServers();
   }
 
   /**

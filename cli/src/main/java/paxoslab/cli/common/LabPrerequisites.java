@@ -123,7 +123,7 @@ public record LabPrerequisites(
     }
     List<String> direct = new ArrayList<>();
     ConsensusProtocol base = ConsensusProtocol.baseOf(lab);
-    if (lab.kit().needsPeers() && !references.contains(base)) {
+    if (lab.kit().hasReplicatedServers() && !references.contains(base)) {
       direct.add(base.isPaxos() ? Part.A.name() : base.name());
     }
     // A lab that continues an earlier one, its origin, extends the student's code of that lab.

@@ -72,7 +72,7 @@ public record GradingSettings(
   public GradedPart gradedPart() {
     InstalledLab installedLab = installedLab();
     if (installedLab != null) {
-      return installedLab.kit().needsPeers()
+      return installedLab.kit().hasReplicatedServers()
           ? new GradedPart(
               installedLab.name(), consensusName(), ConsensusProtocol.baseOf(installedLab).title())
           : new GradedPart(installedLab.name(), null);

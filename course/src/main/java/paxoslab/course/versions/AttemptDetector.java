@@ -65,7 +65,7 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
   /** The digests by which a result may identify this lab's sources in a submission. */
   List<String> digests(Submission submission, Intake intake) {
     List<String> ownDigest = List.of(Digest.ofTexts(sources(intake)));
-    if (lab == null || !lab.kit().needsPeers()) {
+    if (lab == null || !lab.kit().hasReplicatedServers()) {
       return ownDigest;
     }
     try {

@@ -241,7 +241,8 @@ public final class StoreChecks extends ClientResultChecks {
    * chosen in instances 2 and 5", or "" if fewer than two instances chose it.
    */
   @Override
-  protected String describeServerHandling(ClientOperation repeated, List<TraceEvent> evidence) {
+  protected String describeHandlingAndAddEvidence(
+      ClientOperation repeated, List<TraceEvent> evidence) {
     List<Result> decisions = index.decisionsOf(repeated);
     evidence.addAll(decisions);
     if (decisions.size() < 2) {

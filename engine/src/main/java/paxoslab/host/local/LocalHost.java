@@ -268,7 +268,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
 
   @Override
   public void unwindAtOnce() {
-    node.unwindAtOnce();
+    node.forceUnwind();
   }
 
   @Override

@@ -145,7 +145,7 @@ final class NodeExecutor {
   /** Stops the node: it has no more effects, and its tasks unwind. */
   void stop() {
     effects.markStopped();
-    unwindAtOnce();
+    forceUnwind();
     timers.clear();
     tasks.stopAll();
   }
@@ -251,7 +251,7 @@ final class NodeExecutor {
    * Makes every further loop iteration and call throw, so even code that catches everything ends.
    * Another thread may call this.
    */
-  void unwindAtOnce() {
+  void forceUnwind() {
     guard.refuel(/* iterations= */ 0);
   }
 
@@ -332,7 +332,7 @@ final class NodeExecutor {
   /** Stops the node's code after its first error. */
   private void halt() {
     tasks.halt();
-    unwindAtOnce();
+    forceUnwind();
   }
 
   /** Fails the test with an exception from the student's code, unless it is an {@link Unwind}. */

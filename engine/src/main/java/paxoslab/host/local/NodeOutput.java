@@ -55,7 +55,7 @@ final class NodeOutput {
    * Call this before each output. While the peer is being polled, it counts the output as discarded
    * and returns true, and the caller must then drop it. The first time, it logs a notice instead.
    */
-  boolean discards() {
+  boolean discardIfPolled() {
     if (!polled) {
       return false;
     } else if (discarded++ == 0) {

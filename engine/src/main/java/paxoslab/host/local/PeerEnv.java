@@ -224,7 +224,7 @@ final class PeerEnv implements NodeEnv {
   @Override
   public void log(String format, Object... args) {
     node.checkRunning();
-    if (node.output.discards()) {
+    if (node.output.discardIfPolled()) {
       node.guard.takeLine();
       return;
     }

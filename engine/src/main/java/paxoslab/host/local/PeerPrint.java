@@ -18,7 +18,7 @@ final class PeerPrint extends PrintStream {
   /** Avoids encoding a line only to drop it. */
   @Override
   public void println(@Nullable String line) {
-    if (!node.output.discards()) {
+    if (!node.output.discardIfPolled()) {
       super.println(line);
     }
   }
@@ -31,7 +31,7 @@ final class PeerPrint extends PrintStream {
   /** Unlike the JDK's version, holds no lock while it formats arguments, whose code may wait. */
   @Override
   public PrintStream format(String format, Object... args) {
-    if (!node.output.discards()) {
+    if (!node.output.discardIfPolled()) {
       print(String.format(format, args));
     }
     return this;
@@ -39,7 +39,7 @@ final class PeerPrint extends PrintStream {
 
   @Override
   public PrintStream format(Locale locale, String format, Object... args) {
-    if (!node.output.discards()) {
+    if (!node.output.discardIfPolled()) {
       print(String.format(locale, format, args));
     }
     return this;
@@ -61,7 +61,7 @@ final class PeerPrint extends PrintStream {
     @Override
     public void write(byte[] bytes, int from, int length) {
       // Nobody needs the output of a peer that is being unwound.
-      if (!node.isHalted() && !node.muted && !node.output.discards()) {
+      if (!node.isHalted() && !node.muted && !node.output.discardIfPolled()) {
         node.output.print(new String(bytes, from, length, StandardCharsets.UTF_8));
       }
     }

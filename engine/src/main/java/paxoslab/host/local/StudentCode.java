@@ -31,7 +31,7 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
     String peer = solution.peerClass();
     String own = packageOf(cast.isStore() ? solution.serverClass() : peer);
     boolean wroteBoth =
-        solution.kit().needsPeers() && peer.startsWith(SolutionCompiler.STUDENT_PACKAGE);
+        solution.kit().hasReplicatedServers() && peer.startsWith(SolutionCompiler.STUDENT_PACKAGE);
     String base = packageOf(peer).equals(own) ? null : packageOf(peer);
     return new StudentCode(
         own, wroteBoth ? packageOf(peer) : own, base, solution.kit().apiPackage());

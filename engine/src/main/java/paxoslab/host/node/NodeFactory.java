@@ -128,7 +128,7 @@ public final class NodeFactory {
   /** Creates the check of a server's state machine; empty if the server takes no {@link Group}. */
   public static Optional<SaveRestoreCheck> saveRestoreCheck(
       Solution.LoadedPeer loaded, NodeList nodes, int me, NodeEnv env) {
-    if (!loaded.kit().needsPeers() || loaded.kit().isPaxos()) {
+    if (!loaded.kit().hasReplicatedServers() || loaded.kit().isPaxos()) {
       return Optional.empty();
     }
     Class<?> server = loaded.classOf(loaded.kit().role(me, nodes.names().size()));

@@ -11,9 +11,9 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.selection.EventSelection;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
  * Relates the events of a run to the <em>target</em> of a what-if, the message that the user drops,
@@ -196,7 +196,7 @@ public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSumm
 
   /** Outside Paxos, true if a client gets the result of a call that precedes the divergence. */
   private boolean isResultOfSharedCall(int index) {
-    Stream<ClientOperation> operations = Operations.of(run).at(index).stream();
+    Stream<TimelineOperation> operations = Operations.of(run).at(index).stream();
     return !run.isPaxos()
         && operations.anyMatch(
             operation -> operation.result() == index && operation.call() < divergence);

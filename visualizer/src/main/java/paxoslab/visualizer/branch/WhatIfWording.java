@@ -14,8 +14,8 @@ import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.source.Blame;
 import paxoslab.visualizer.playback.source.RunSources;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
  * Writes the sentences that say how a what-if branch, in which the user has changed the fate of one
@@ -131,7 +131,7 @@ final class WhatIfWording {
    */
   Texts forUncheckedExpectation(Finding parentViolation) {
     String detail = "The test doesn't time a changed run. " + codeIsStillWrong(parentViolation);
-    for (ClientOperation operation : Operations.of(branch).all()) {
+    for (TimelineOperation operation : Operations.of(branch).all()) {
       if (operation.isPending()) {
         String result = branch.laneName(operation.client()) + "'s operation is still not done";
         return new Texts(result, detail, "Still not done");

@@ -21,10 +21,10 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.MessageLabel;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
@@ -219,7 +219,7 @@ final class ArrowLabels extends DiagramPainter {
 
   /** The label of a client's lost request, which also counts the undrawn losses that follow it. */
   private String lostRequestText(Arrow first) {
-    Optional<ClientOperation> operation = Operations.of(timeline).at(first.start());
+    Optional<TimelineOperation> operation = Operations.of(timeline).at(first.start());
     long count =
         timeline.arrows().stream()
             .filter(arrow -> arrow.start() >= first.start() && arrow.from() == first.from())

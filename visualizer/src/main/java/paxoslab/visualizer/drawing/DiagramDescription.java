@@ -10,11 +10,11 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.StateTable;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /** Describes a finished diagram in sentences, for screen readers. */
 record DiagramDescription(Plan plan) {
@@ -108,7 +108,7 @@ record DiagramDescription(Plan plan) {
     return sentences;
   }
 
-  private String describeOperation(ClientOperation operation) {
+  private String describeOperation(TimelineOperation operation) {
     String call =
         plan.timeline().laneName(operation.client()) + "'s " + operation.text(Wording.LABEL_VALUE);
     if (operation.isPending() || operation.result() > plan.present()) {

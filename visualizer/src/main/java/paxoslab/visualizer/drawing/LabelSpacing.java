@@ -16,12 +16,12 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.EventSelection;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.FindingText;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.ObjectHistory.Version;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
  * Stretches the time axis of a diagram where important labels need room, such as those of client
@@ -50,7 +50,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
    * @param shown the indexes of the events that are drawn; null for all
    */
   Viewport widen(Viewport view, @Nullable BitSet shown) {
-    List<ClientOperation> operations =
+    List<TimelineOperation> operations =
         Operations.of(timeline).all().stream()
             .filter(
                 operation ->
@@ -84,9 +84,9 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   }
 
   private Viewport widenOnce(
-      Viewport view, List<ClientOperation> operations, @Nullable BitSet shown) {
+      Viewport view, List<TimelineOperation> operations, @Nullable BitSet shown) {
     Viewport widened = view;
-    for (ClientOperation operation : operations) {
+    for (TimelineOperation operation : operations) {
       double needed = OperationMarks.neededWidth(operation, timeline, measure, view.scale());
       widened = widened.wider(operation.call(), operation.result(), needed);
     }

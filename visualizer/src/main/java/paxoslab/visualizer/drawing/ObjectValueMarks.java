@@ -12,10 +12,10 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.playback.Findings;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.ObjectHistory.Version;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
  * Draws the row below the lanes that shows the successive values of one <i>object</i>, such as a
@@ -123,7 +123,7 @@ final class ObjectValueMarks extends DiagramPainter {
     double room = box.width() - sketch.px(2 * PADDING);
     sketch.words(left, baseline, bars.fitValue(version.value(), font, room), font, theme.text());
 
-    ClientOperation writer = version.writer();
+    TimelineOperation writer = version.writer();
     Font small = sketch.font(14, false);
     if (writer != null) {
       linkToWriter(version, writer, new Point(box.x(), box.y()));
@@ -136,7 +136,7 @@ final class ObjectValueMarks extends DiagramPainter {
    * Joins the corner of a value's box to its operation's bar, in red if the operation took effect
    * again.
    */
-  private void linkToWriter(Version version, ClientOperation writer, Point corner) {
+  private void linkToWriter(Version version, TimelineOperation writer, Point corner) {
     boolean showsRepetition = version.isRepeat() && curtain.isOpen();
     if (bars.isShown(writer)) {
       Point bar =
@@ -150,7 +150,7 @@ final class ObjectValueMarks extends DiagramPainter {
     }
   }
 
-  private void explainWrongResult(ClientOperation operation) {
+  private void explainWrongResult(TimelineOperation operation) {
     int returnedPosition = history.positionOfResult(timeline, operation);
     Box bar = bars.bounds(operation);
     Point from = new Point(bar.x() + sketch.px(PADDING), bar.bottom());
@@ -161,7 +161,7 @@ final class ObjectValueMarks extends DiagramPainter {
     }
   }
 
-  private void pointAtExpectedValue(ClientOperation read, Point from) {
+  private void pointAtExpectedValue(TimelineOperation read, Point from) {
     sketch.blame(from, new Point(from.x(), top - sketch.px(3)), 0);
     boolean isUnique =
         history.isSequential(timeline)
@@ -173,13 +173,13 @@ final class ObjectValueMarks extends DiagramPainter {
             .formatted(client, isUnique ? "should" : "could", protocol.resultVerb()));
   }
 
-  private void pointAtReturnedValue(ClientOperation operation, Point from, int position) {
+  private void pointAtReturnedValue(TimelineOperation operation, Point from, int position) {
     Box box = bounds(position);
     sketch.frame(box, 3, 0, theme.violation());
     double tipX = Math.min(box.right() - sketch.px(2 * PADDING), from.x());
     sketch.blame(from, new Point(Math.max(box.x(), tipX), box.y() - sketch.px(3)), 0);
     if (history.repeatedWrite().isEmpty()) {
-      ClientOperation nextWrite =
+      TimelineOperation nextWrite =
           position + 1 < history.values().size()
               ? history.values().get(position + 1).writer()
               : null;

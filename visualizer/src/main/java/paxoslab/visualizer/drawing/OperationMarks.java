@@ -11,10 +11,10 @@ import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerStores;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
  * Draws each client operation as a bar on its client's lane, from the call to the result. The
@@ -38,7 +38,7 @@ final class OperationMarks extends DiagramPainter {
   private static final String NO_RESULT = "–";
 
   /** The operations that have a bar in this diagram. */
-  private final List<ClientOperation> drawn;
+  private final List<TimelineOperation> drawn;
 
   OperationMarks(Plan plan) {
     super(plan);
@@ -56,7 +56,7 @@ final class OperationMarks extends DiagramPainter {
    * results separately.
    */
   void drawVertical() {
-    for (ClientOperation operation : drawn) {
+    for (TimelineOperation operation : drawn) {
       double left = plan.left(operation.call());
       double right =
           Math.min(plan.curtainEdge(), plan.until(view.clamp(view.x(endIndex(operation)))));
@@ -67,12 +67,12 @@ final class OperationMarks extends DiagramPainter {
     }
   }
 
-  Stream<ClientOperation> shownOperations() {
+  Stream<TimelineOperation> shownOperations() {
     return drawn.stream();
   }
 
   /** Draws a line from an operation that was executed more than once to each execution. */
-  private void drawRepeatedExecutions(ClientOperation operation) {
+  private void drawRepeatedExecutions(TimelineOperation operation) {
     for (int index : ServerStores.of(timeline).repeatedDecisions(operation)) {
       if (!plan.isHidden(index) && isInDiagram(index) && view.shows(index)) {
         Point execution = view.at(index, timeline.lane(index));
@@ -93,11 +93,11 @@ final class OperationMarks extends DiagramPainter {
         .anyMatch(operation -> isInView(operation) && !isShown(operation));
   }
 
-  private int endIndex(ClientOperation operation) {
+  private int endIndex(TimelineOperation operation) {
     return operation.isPending() ? plan.present() : operation.result();
   }
 
-  private boolean isInView(ClientOperation operation) {
+  private boolean isInView(TimelineOperation operation) {
     boolean clientHasLane = !view.isFolded(operation.client());
     return !plan.isHidden(operation.call())
         && clientHasLane
@@ -105,7 +105,7 @@ final class OperationMarks extends DiagramPainter {
   }
 
   /** True if an operation gets a bar. */
-  boolean isShown(ClientOperation operation) {
+  boolean isShown(TimelineOperation operation) {
     if (!isInView(operation)) {
       return false;
     }
@@ -117,25 +117,25 @@ final class OperationMarks extends DiagramPainter {
             .anyMatch(i -> isInDiagram(i) && timeline.lane(i) == operation.client());
   }
 
-  private boolean isCompleted(ClientOperation operation) {
+  private boolean isCompleted(TimelineOperation operation) {
     return !operation.isPending() && operation.result() <= plan.present();
   }
 
   /** True once a client has received a result that no order of the operations allows. */
-  boolean isWrong(ClientOperation operation) {
+  boolean isWrong(TimelineOperation operation) {
     return isCompleted(operation)
         && plan.findings().stream()
             .anyMatch(finding -> Findings.blamesResult(finding, operation.result(), timeline));
   }
 
   /** A bar's final extent. It ends before the bar of any later operation begins. */
-  Box bounds(ClientOperation operation) {
+  Box bounds(TimelineOperation operation) {
     double left = leftEdge(operation);
     double right = operation.isPending() ? view.area().right() : rightEdge(operation);
     if (isImmediate(operation)) {
       // The bar would have almost no width, so extend it as far as its text needs.
       right = view.clamp(left + neededWidth(operation, timeline, sketch::width, view.scale()));
-      for (ClientOperation later : drawn) {
+      for (TimelineOperation later : drawn) {
         if (precedes(operation, later)) {
           right = Math.min(right, leftEdge(later) - sketch.px(OVERHANG));
         }
@@ -146,9 +146,9 @@ final class OperationMarks extends DiagramPainter {
         left, view.y(operation.client()) - height / 2, Math.max(0, right - left), height);
   }
 
-  private double leftEdge(ClientOperation operation) {
+  private double leftEdge(TimelineOperation operation) {
     double left = plan.left(operation.call()) - sketch.px(OVERHANG);
-    for (ClientOperation earlier : drawn) {
+    for (TimelineOperation earlier : drawn) {
       if (precedes(earlier, operation)) {
         left = Math.max(left, rightEdge(earlier) + sketch.px(OVERHANG));
       }
@@ -156,20 +156,20 @@ final class OperationMarks extends DiagramPainter {
     return view.clamp(left);
   }
 
-  private double rightEdge(ClientOperation completed) {
+  private double rightEdge(TimelineOperation completed) {
     return view.clamp(view.x(completed.result()) + sketch.px(OVERHANG));
   }
 
-  private static boolean precedes(ClientOperation earlier, ClientOperation later) {
+  private static boolean precedes(TimelineOperation earlier, TimelineOperation later) {
     return !earlier.isPending() && earlier.result() < later.call();
   }
 
-  private boolean showsResult(ClientOperation operation) {
+  private boolean showsResult(TimelineOperation operation) {
     return isCompleted(operation) && curtain.reveals(operation.result());
   }
 
   /** True for an operation that completes in the step that calls it, without a request. */
-  private boolean isImmediate(ClientOperation operation) {
+  private boolean isImmediate(TimelineOperation operation) {
     return !operation.isPending()
         && timeline.column(operation.call()) == timeline.column(operation.result());
   }
@@ -179,7 +179,7 @@ final class OperationMarks extends DiagramPainter {
     return Math.min(sketch.px(DiagramSizes.BAR_HEIGHT), view.laneHeight() * 0.8);
   }
 
-  private void drawBar(ClientOperation operation) {
+  private void drawBar(TimelineOperation operation) {
     Box bounds = bounds(operation);
     labels.reserve(bounds.grown(-sketch.px(6)));
     boolean hasQuestionAtCall = content.asks() && operation.call() == plan.present();
@@ -216,7 +216,7 @@ final class OperationMarks extends DiagramPainter {
     drawTexts(operation, label, font, textLeft, textRight);
   }
 
-  private void drawOutline(Box box, ClientOperation operation) {
+  private void drawOutline(Box box, TimelineOperation operation) {
     boolean completed = showsResult(operation);
     double dash = completed ? SOLID : 4;
     if (isWrong(operation) && curtain.isOpen()) {
@@ -233,7 +233,7 @@ final class OperationMarks extends DiagramPainter {
    * retries so far.
    */
   private void drawTexts(
-      ClientOperation operation, String label, Font font, double left, double right) {
+      TimelineOperation operation, String label, Font font, double left, double right) {
     boolean completed = isCompleted(operation);
     Font bold = boldFont(15);
     String status;
@@ -272,7 +272,7 @@ final class OperationMarks extends DiagramPainter {
    * Moves a text that would end at {@code limit} left until no disc covers it, and returns its new
    * end.
    */
-  private double endClearOfDiscs(ClientOperation operation, double limit, double textWidth) {
+  private double endClearOfDiscs(TimelineOperation operation, double limit, double textWidth) {
     List<Integer> discsFromRight =
         plan.evidence().keySet().stream()
             .filter(index -> index > operation.call() && timeline.lane(index) == operation.client())
@@ -297,7 +297,7 @@ final class OperationMarks extends DiagramPainter {
 
   /** The width that a bar needs for its label and result. */
   static double neededWidth(
-      ClientOperation operation, Timeline timeline, TextMeasure measure, double scale) {
+      TimelineOperation operation, Timeline timeline, TextMeasure measure, double scale) {
     String result = ObjectHistory.resultText(timeline, operation);
     String text = operation.text(MAX_VALUE_CHARS) + (result.equals(NO_RESULT) ? "" : result);
     double margins = 4 * PADDING + 2 * DiagramSizes.DISC_RADIUS;

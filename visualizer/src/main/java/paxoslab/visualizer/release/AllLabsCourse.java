@@ -30,7 +30,7 @@ final class AllLabsCourse {
     settings.addProperty("lab", name);
     if (Labs.names(root).contains(name)) {
       InstalledLab lab = Labs.find(name, root);
-      if (lab.kit().needsPeers()) {
+      if (lab.kit().hasReplicatedServers()) {
         // Pin the consensus protocol that this lab runs on. Listing all labs would change it, but
         // the staff's package grades with the default one.
         settings.addProperty("on", ConsensusProtocol.baseOf(lab).name());

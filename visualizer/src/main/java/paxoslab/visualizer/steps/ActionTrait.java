@@ -6,10 +6,10 @@ import java.util.Objects;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 
@@ -78,7 +78,7 @@ record ActionTrait(Kind kind, Object subject) {
     } else if (event instanceof TraceEvent.Result result) {
       // In a run with clients, only their results count as progress, and Paxos decisions don't.
       Kind kind = run.hasClients() && !result.isStores() ? Kind.CHANGE : Kind.PROGRESS;
-      return new ActionTrait(kind, result.isStores() ? ClientOperation.class : result.op());
+      return new ActionTrait(kind, result.isStores() ? TimelineOperation.class : result.op());
     } else if (NodeActions.beginsToLead(index, run)) {
       return new ActionTrait(Kind.PROGRESS, Roles.class);
     }

@@ -28,7 +28,6 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.CountedVotes;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.ObjectHistory;
@@ -36,6 +35,7 @@ import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.wire.Brief;
 
@@ -152,7 +152,7 @@ record StepCaptions(Timeline run) {
   private String describeRequests(List<Arrow> requests, ActionGroup step) {
     Arrow first = requests.get(0);
     String receivers = describeReceivers(requests);
-    ClientOperation operation = Operations.of(run).at(first.start()).orElse(null);
+    TimelineOperation operation = Operations.of(run).at(first.start()).orElse(null);
     if (operation != null && operation.client() == first.from()) {
       String text = operation.text(Wording.LABEL_VALUE);
       long earlierRequests = countRequestsBefore(first, operation);
@@ -171,7 +171,7 @@ record StepCaptions(Timeline run) {
             receivers);
   }
 
-  private long countRequestsBefore(Arrow request, ClientOperation operation) {
+  private long countRequestsBefore(Arrow request, TimelineOperation operation) {
     return Operations.of(run).messages(operation).stream()
         .filter(
             sent -> sent.from() == request.from() && !sent.copy() && sent.start() < request.start())
@@ -228,7 +228,7 @@ record StepCaptions(Timeline run) {
     String subject = listNames(lanes, run);
     boolean singular = lanes.size() == 1;
     String verbEnding = singular ? "s" : "";
-    ClientOperation operation =
+    TimelineOperation operation =
         Operations.isCallOrResult(event) ? Operations.of(run).at(index).orElse(null) : null;
     if (operation != null) {
       return operationClause(subject, operation, event);
@@ -304,7 +304,7 @@ record StepCaptions(Timeline run) {
         .formatted(verb, entry, ServerTable.of(run).log().hasSlots() ? "chosen" : "committed");
   }
 
-  private Clause operationClause(String client, ClientOperation operation, TraceEvent event) {
+  private Clause operationClause(String client, TimelineOperation operation, TraceEvent event) {
     String text = operation.text(Wording.LABEL_VALUE);
     if (event instanceof TraceEvent.Result result) {
       return new Clause(

@@ -30,11 +30,11 @@ import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.ProofPoint;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.visualizer.sample.TraceBuilder;
 
 /**
@@ -214,7 +214,7 @@ class DiagramsMatchTracesTest {
     void checkObject() {
       ObjectHistory object = ObjectHistory.of(run);
       for (ObjectHistory.Version held : object.values()) {
-        ClientOperation by = held.writer();
+        TimelineOperation by = held.writer();
         if (object.repeatedWrite().isEmpty()
             && by != null
             && by.isWrong(run)

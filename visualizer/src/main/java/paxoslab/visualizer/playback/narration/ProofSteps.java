@@ -17,9 +17,9 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.FindingText;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
  * Picks the few events that prove a violation, groups them into proof steps, and captions them. The
@@ -173,7 +173,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
   }
 
   private String caption(int index) {
-    Optional<ClientOperation> called =
+    Optional<TimelineOperation> called =
         Operations.of(timeline).at(index).filter(operation -> operation.call() == index);
     return called
         .map(

@@ -9,8 +9,8 @@ import java.util.Set;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
  * Finds the client requests that a diagram of a key-value store needs in order to explain other
@@ -56,9 +56,9 @@ record ClientRequests(Timeline timeline) {
    */
   BitSet lostRequests(BitSet events) {
     BitSet lost = new BitSet();
-    Set<ClientOperation> waiting = new HashSet<>();
+    Set<TimelineOperation> waiting = new HashSet<>();
     for (Arrow arrow : timeline.arrows().crossing(0, events.length() - 1)) {
-      ClientOperation operation = Operations.of(timeline).at(arrow.start()).orElse(null);
+      TimelineOperation operation = Operations.of(timeline).at(arrow.start()).orElse(null);
       if (operation == null || !timeline.isClient(arrow.from()) || !events.get(operation.call())) {
         continue;
       } else if (!arrow.isLost()) {

@@ -12,10 +12,10 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.visualizer.playback.state.WrongValue;
 
 /**
@@ -98,7 +98,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
 
   /** The start and end events of an operation's messages, unless there are too many. */
   @Override
-  public IntStream requests(ClientOperation operation) {
+  public IntStream requests(TimelineOperation operation) {
     int lastViolation = timeline.findingIndexes().stream().reduce(-1, Math::max);
     List<Arrow> messages =
         Operations.of(timeline).messages(operation).stream()
@@ -123,7 +123,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
     List<Integer> arrivals = new ArrayList<>();
     for (int i :
         Origins.withCauses(timeline, events).stream().filter(timeline::answersClient).toArray()) {
-      int callIndex = Operations.of(timeline).at(i).map(ClientOperation::call).orElse(i);
+      int callIndex = Operations.of(timeline).at(i).map(TimelineOperation::call).orElse(i);
       timeline.arrows().crossing(callIndex, i).stream()
           .filter(reply -> reply.kind() == Arrow.Kind.REPLY && reply.to() == timeline.lane(i))
           .filter(reply -> reply.isHeard() && reply.start() > callIndex && reply.end() < i)
@@ -144,7 +144,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
   /** The events that every diagram shows when shards move between groups. */
   private BitSet shardEvents(ShardHistory history) {
     BitSet shown = new BitSet();
-    for (ClientOperation operation : history.operations()) {
+    for (TimelineOperation operation : history.operations()) {
       shown.set(operation.call());
       shown.set(operation.isPending() ? operation.call() : operation.result());
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.narration.Evidence;
-import paxoslab.visualizer.playback.state.ClientOperation;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
  * The protocol-specific part of choosing a diagram's events. A diagram draws only a few events of a
@@ -59,7 +59,7 @@ public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRel
   }
 
   /** The departures and arrivals of the messages that a diagram needs for a client's operation. */
-  default IntStream requests(ClientOperation operation) {
+  default IntStream requests(TimelineOperation operation) {
     return IntStream.empty();
   }
 

@@ -19,8 +19,8 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
  * The result of a search in a run's events. A query consists of terms separated by spaces, and an
@@ -133,7 +133,7 @@ public record EventQuery(Timeline timeline, BitSet found) {
     return timeline.laneNames().indexOf(name);
   }
 
-  private IntPredicate operationFilter(Predicate<ClientOperation> wanted) {
+  private IntPredicate operationFilter(Predicate<TimelineOperation> wanted) {
     return i -> Operations.of(timeline).at(i).filter(wanted).isPresent();
   }
 

@@ -10,10 +10,10 @@ import java.util.stream.IntStream;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Relevance;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerStores;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
  * Selects the client operations that a diagram needs in order to explain some <i>focus events</i>.
@@ -32,14 +32,14 @@ record OperationEvents(Timeline timeline, Relevance relevance) {
     BitSet events = new BitSet();
     focusEvents.forEach(events::set);
     Operations operations = Operations.of(timeline);
-    for (ClientOperation operation : operations.all()) {
+    for (TimelineOperation operation : operations.all()) {
       ServerStores.of(timeline).repeatedDecisions(operation).forEach(events::set);
     }
     ObjectHistory.of(timeline)
         .repeatedWrite()
         .ifPresent(repetition -> events.set(repetition.from()));
     operations.at(focusEvents).stream().flatMapToInt(relevance::requests).forEach(events::set);
-    for (ClientOperation operation : relatedOperations(focusEvents)) {
+    for (TimelineOperation operation : relatedOperations(focusEvents)) {
       // The result and the decision are -1 if they never happen.
       IntStream.of(operation.call(), operation.result(), operations.chosenAt(operation))
           .filter(index -> index >= operation.call())
@@ -49,9 +49,9 @@ record OperationEvents(Timeline timeline, Relevance relevance) {
   }
 
   /** The operations of the focus events, and those that explain their results. */
-  private Set<ClientOperation> relatedOperations(Collection<Integer> focusEvents) {
-    Set<ClientOperation> related = new LinkedHashSet<>();
-    for (ClientOperation operation : Operations.of(timeline).at(focusEvents)) {
+  private Set<TimelineOperation> relatedOperations(Collection<Integer> focusEvents) {
+    Set<TimelineOperation> related = new LinkedHashSet<>();
+    for (TimelineOperation operation : Operations.of(timeline).at(focusEvents)) {
       related.add(operation);
       sourceOfCachedResult(operation).ifPresent(related::add);
       related.addAll(ObjectHistory.of(timeline).writesAround(timeline, operation));
@@ -59,7 +59,7 @@ record OperationEvents(Timeline timeline, Relevance relevance) {
     for (Finding finding : timeline.trace().findings()) {
       boolean concernsResults =
           finding.kind() == Finding.Kind.REPEATED || finding.kind() == Finding.Kind.WRONG_ANSWER;
-      List<ClientOperation> inProof =
+      List<TimelineOperation> inProof =
           Operations.of(timeline).at(finding.evidence().stream().map(timeline::indexOf).toList());
       if (concernsResults
           && focusEvents.contains(timeline.indexOf(finding))
@@ -74,7 +74,7 @@ record OperationEvents(Timeline timeline, Relevance relevance) {
    * If an operation completed without any request, returns the client's previous operation on the
    * same key, whose result the client may have cached.
    */
-  private Optional<ClientOperation> sourceOfCachedResult(ClientOperation operation) {
+  private Optional<TimelineOperation> sourceOfCachedResult(TimelineOperation operation) {
     if (operation.isPending() || !Operations.of(timeline).messages(operation).isEmpty()) {
       return Optional.empty();
     }

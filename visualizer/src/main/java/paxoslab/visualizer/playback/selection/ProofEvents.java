@@ -18,11 +18,11 @@ import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
  * Selects the events for the diagram of a violation that comes with a step-by-step proof: the
@@ -116,7 +116,7 @@ final class ProofEvents {
 
   /** Adds the pending operation of each client that is drawn, which would otherwise seem idle. */
   private static void addPendingCalls(BitSet kept, int last, Timeline run) {
-    for (ClientOperation operation : Operations.of(run).all()) {
+    for (TimelineOperation operation : Operations.of(run).all()) {
       boolean pending =
           operation.call() < last && (operation.isPending() || operation.result() > last);
       if (pending
@@ -175,7 +175,7 @@ final class ProofEvents {
     for (int index : events) {
       kept.set(index);
       kept.or(run.arrows().events(incoming(index, run).or(outgoing(index, events, last, run))));
-      for (ClientOperation operation : Operations.of(run).at(List.of(index))) {
+      for (TimelineOperation operation : Operations.of(run).at(List.of(index))) {
         kept.set(operation.call());
         if (!operation.isPending() && operation.result() <= last) {
           kept.set(operation.result());

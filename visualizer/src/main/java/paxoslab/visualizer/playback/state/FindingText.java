@@ -35,7 +35,7 @@ public record FindingText(Finding finding, Timeline timeline) {
    */
   public String forDiagram(String original) {
     String text = finding.summary().withoutAsides(original);
-    for (ClientOperation operation : Operations.of(timeline).all()) {
+    for (TimelineOperation operation : Operations.of(timeline).all()) {
       if (!operation.label().isEmpty()) {
         String call =
             Pattern.quote(OperationText.call(SerialReplay.toModelOperation(timeline, operation)));

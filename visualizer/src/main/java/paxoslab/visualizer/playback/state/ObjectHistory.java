@@ -40,7 +40,7 @@ public record ObjectHistory(String name, List<Version> values) {
    * @param isRepeat true if that operation had already taken effect once
    */
   public record Version(
-      String value, int from, @Nullable ClientOperation writer, boolean isRepeat) {
+      String value, int from, @Nullable TimelineOperation writer, boolean isRepeat) {
     private static Version initial(String value) {
       return new Version(value, /* from= */ -1, /* writer= */ null, /* isRepeat= */ false);
     }
@@ -56,18 +56,18 @@ public record ObjectHistory(String name, List<Version> values) {
     String key = ViolationObjects.of(timeline).main();
     Optional<Version> repetition = findRepetition(timeline);
     // If a repeated operation explains all results, the object really held those values.
-    Predicate<ClientOperation> hasWrongResult =
+    Predicate<TimelineOperation> hasWrongResult =
         operation -> repetition.isEmpty() && operation.isWrong(timeline);
     List<Version> effects = new ArrayList<>(repetition.stream().toList());
     // Only the store on Paxos has a single log that orders all writes.
     boolean fromLog = timeline.isPaxos();
     // Maps each operation as its client requested it to the operation as it was logged.
-    Map<ClientOperation, ClientOperation> logged =
+    Map<TimelineOperation, TimelineOperation> logged =
         fromLog ? ServerStores.of(timeline).operationsInLogOrder() : Map.of();
-    List<ClientOperation> writes = writesInOrder(key, logged.keySet(), timeline);
+    List<TimelineOperation> writes = writesInOrder(key, logged.keySet(), timeline);
     String written = "";
     int from = -1;
-    for (ClientOperation operation : writes) {
+    for (TimelineOperation operation : writes) {
       String result =
           hasWrongResult.test(operation)
               ? replay.expectedResult(operation)
@@ -98,12 +98,12 @@ public record ObjectHistory(String name, List<Version> values) {
   }
 
   /** The writes to an object that took effect, by their order in the log and then by time. */
-  private static List<ClientOperation> writesInOrder(
-      String key, Iterable<ClientOperation> log, Timeline timeline) {
+  private static List<TimelineOperation> writesInOrder(
+      String key, Iterable<TimelineOperation> log, Timeline timeline) {
     SerialReplay replay = new SerialReplay(timeline);
-    Map<ClientOperation, Integer> logPositions = new HashMap<>();
+    Map<TimelineOperation, Integer> logPositions = new HashMap<>();
     log.forEach(operation -> logPositions.put(operation, logPositions.size()));
-    Comparator<ClientOperation> byLog =
+    Comparator<TimelineOperation> byLog =
         Comparator.comparing(operation -> logPositions.getOrDefault(operation, -1));
     return Operations.of(timeline).onKey(key).stream()
         .filter(operation -> !operation.isRead() && replay.effectIndex(operation) >= 0)
@@ -126,7 +126,7 @@ public record ObjectHistory(String name, List<Version> values) {
   /**
    * False if an operation's result can't be the object's value, because it is missing or boolean.
    */
-  private static boolean returnsState(Timeline timeline, ClientOperation operation) {
+  private static boolean returnsState(Timeline timeline, TimelineOperation operation) {
     return !operation.isPending()
         && timeline.event(operation.result()) instanceof TraceEvent.Result result
         && result.value() != null
@@ -167,12 +167,12 @@ public record ObjectHistory(String name, List<Version> values) {
   }
 
   /** A client's result as text; "–" for none. */
-  public static String resultText(Timeline timeline, ClientOperation operation) {
+  public static String resultText(Timeline timeline, TimelineOperation operation) {
     return SerialReplay.resultText(timeline, operation);
   }
 
   /** The operations that wrote and overwrote the value which the given operation returned. */
-  public List<ClientOperation> writesAround(Timeline timeline, ClientOperation operation) {
+  public List<TimelineOperation> writesAround(Timeline timeline, TimelineOperation operation) {
     int position = positionOfResult(timeline, operation);
     List<Version> both =
         position < 0 ? List.of() : values.subList(position, Math.min(position + 2, values.size()));
@@ -192,20 +192,20 @@ public record ObjectHistory(String name, List<Version> values) {
 
   /** True if no two operations on the object overlap, so that it can have no other values. */
   public boolean isSequential(Timeline timeline) {
-    List<ClientOperation> all = Operations.of(timeline).onKey(name);
+    List<TimelineOperation> all = Operations.of(timeline).onKey(name);
     return IntStream.range(1, all.size())
         .allMatch(i -> !all.get(i - 1).isPending() && all.get(i - 1).result() < all.get(i).call());
   }
 
   /** The value when an operation begins. */
-  public String valueBefore(ClientOperation operation) {
+  public String valueBefore(TimelineOperation operation) {
     Stream<Version> earlier =
         values.stream().takeWhile(version -> version.from() < operation.call());
     return earlier.map(Version::value).reduce("", (first, later) -> later);
   }
 
   /** The position of the last value, before an operation began, that equals its result; or -1. */
-  public int positionOfResult(Timeline timeline, ClientOperation operation) {
+  public int positionOfResult(Timeline timeline, TimelineOperation operation) {
     Stream<Version> before =
         values.stream().takeWhile(version -> version.from() < operation.call());
     return before.map(Version::value).toList().lastIndexOf(resultText(timeline, operation));

@@ -45,7 +45,7 @@ public final class Operations {
   private static final int MAX_NAMED_RECEIVERS = 2;
 
   private final Timeline timeline;
-  private final List<ClientOperation> all = new ArrayList<>();
+  private final List<TimelineOperation> all = new ArrayList<>();
 
   /** The operation of each client request, by the index of its send event. */
   private final Map<Integer, RequestedOperation> bySend = new HashMap<>();
@@ -57,10 +57,10 @@ public final class Operations {
   private final Map<Object, List<RequestedOperation>> byValue = new HashMap<>();
 
   /** For each operation, the first event at which a server knows that it is chosen. */
-  private final Map<ClientOperation, Integer> chosenIndexes = new HashMap<>();
+  private final Map<TimelineOperation, Integer> chosenIndexes = new HashMap<>();
 
   /** Numbers the operations in the order in which they are first known to be chosen. */
-  private final Map<ClientOperation, Integer> chosenOrder = new HashMap<>();
+  private final Map<TimelineOperation, Integer> chosenOrder = new HashMap<>();
 
   public static Operations of(Timeline timeline) {
     return timeline.cached(Operations.class, () -> new Operations(timeline));
@@ -106,8 +106,8 @@ public final class Operations {
         sends.stream()
             .filter(send -> RequestedOperation.id(Messages.body(send.msg())).isPresent())
             .toList();
-    ClientOperation operation =
-        new ClientOperation(
+    TimelineOperation operation =
+        new TimelineOperation(
             call.peer(),
             call.op(),
             objects.get(0),
@@ -171,12 +171,12 @@ public final class Operations {
     return value instanceof Value.Text text ? text.text() : "";
   }
 
-  public List<ClientOperation> all() {
+  public List<TimelineOperation> all() {
     return List.copyOf(all);
   }
 
   /** The operations whose first object is this key. */
-  public List<ClientOperation> onKey(String key) {
+  public List<TimelineOperation> onKey(String key) {
     return all.stream().filter(operation -> operation.key().equals(key)).toList();
   }
 
@@ -186,7 +186,7 @@ public final class Operations {
    * @param last the index of the last event that counts; ignored if the violation is that the
    *     operation never completes
    */
-  public String retrySummary(ClientOperation operation, int last) {
+  public String retrySummary(TimelineOperation operation, int last) {
     boolean runStalls =
         Findings.mainViolation(timeline.trace())
             .filter(finding -> finding.kind() == Finding.Kind.PROGRESS)
@@ -205,7 +205,7 @@ public final class Operations {
   }
 
   /** The receiver of each request that was sent for an operation up to an event, sorted. */
-  private List<Integer> receivers(ClientOperation operation, int last) {
+  private List<Integer> receivers(TimelineOperation operation, int last) {
     return bySend.keySet().stream()
         .filter(sent -> sent <= last && at(sent).equals(Optional.of(operation)))
         .map(sent -> ((Send) timeline.event(sent)).to())
@@ -256,12 +256,12 @@ public final class Operations {
   }
 
   /** The operation with this client id and operation number. */
-  Optional<ClientOperation> withId(RequestedOperation.Id id) {
+  Optional<TimelineOperation> withId(RequestedOperation.Id id) {
     return byId.getOrDefault(id, Set.of()).stream().map(RequestedOperation::operation).findFirst();
   }
 
   /** A client's requests for an operation, and their replies. */
-  public List<Arrow> messages(ClientOperation operation) {
+  public List<Arrow> messages(TimelineOperation operation) {
     return timeline.arrows().stream()
         .filter(
             arrow -> arrow.isOfClient(timeline) && at(arrow.start()).equals(Optional.of(operation)))
@@ -276,7 +276,7 @@ public final class Operations {
   /**
    * The operation that an event belongs to. If the event carries a batch, this is the first one.
    */
-  public Optional<ClientOperation> at(int index) {
+  public Optional<TimelineOperation> at(int index) {
     if (all.isEmpty() || index < 0 || index >= timeline.size()) {
       return Optional.empty();
     }
@@ -299,17 +299,17 @@ public final class Operations {
   }
 
   /** The distinct operations that the given events belong to. */
-  public List<ClientOperation> at(Collection<Integer> indexes) {
+  public List<TimelineOperation> at(Collection<Integer> indexes) {
     return indexes.stream().flatMap(index -> at(index).stream()).distinct().toList();
   }
 
   /** The index of the first event at which a server knows that an operation is chosen, or -1. */
-  public int chosenAt(ClientOperation operation) {
+  public int chosenAt(TimelineOperation operation) {
     return chosenIndexes.getOrDefault(operation, -1);
   }
 
   /** Breaks ties between operations that are chosen at the same event, as in a batch. */
-  int rank(ClientOperation operation) {
+  int rank(TimelineOperation operation) {
     return chosenOrder.getOrDefault(operation, 0);
   }
 

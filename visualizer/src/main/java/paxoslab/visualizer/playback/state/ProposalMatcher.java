@@ -72,7 +72,7 @@ record ProposalMatcher(
     return operationBeingHandled(proposal).filter(candidates::contains).or(() -> lastPlausible);
   }
 
-  private static boolean containsArguments(List<String> strings, ClientOperation operation) {
+  private static boolean containsArguments(List<String> strings, TimelineOperation operation) {
     return strings.contains(operation.key())
         && (operation.isRead() || strings.contains(operation.written()));
   }

@@ -13,7 +13,7 @@ import paxoslab.wire.Value;
  *
  * @param operation the operation that the application called
  */
-public record RequestedOperation(Id id, ClientOperation operation) {
+public record RequestedOperation(Id id, TimelineOperation operation) {
 
   /** The id in a record's fields {@code clientId} and {@code opId}; empty if it lacks them. */
   static Optional<Id> id(Value.Struct record) {
@@ -31,7 +31,7 @@ public record RequestedOperation(Id id, ClientOperation operation) {
    * or propose a different string. Where the value is ambiguous, the result keeps what the client
    * requested.
    */
-  ClientOperation asProposedIn(@Nullable Object value) {
+  TimelineOperation asProposedIn(@Nullable Object value) {
     if (!(value instanceof Value.Struct record)
         || operation.isRead()
         || !operation.label().isEmpty()) {

@@ -28,7 +28,7 @@ record SerialReplay(Timeline timeline) {
    * The index at which an operation took effect: where a server first knew that it was chosen, or
    * else replied to it; -1 if it never did.
    */
-  int effectIndex(ClientOperation operation) {
+  int effectIndex(TimelineOperation operation) {
     return timeline.cached(List.of(SerialReplay.class, operation), () -> findEffect(operation));
   }
 
@@ -36,12 +36,12 @@ record SerialReplay(Timeline timeline) {
    * Orders operations by when they take effect, and within one instance by their position in its
    * batch.
    */
-  Comparator<ClientOperation> order() {
+  Comparator<TimelineOperation> order() {
     return Comparator.comparingInt(this::effectIndex)
         .thenComparingInt(Operations.of(timeline)::rank);
   }
 
-  private int findEffect(ClientOperation operation) {
+  private int findEffect(TimelineOperation operation) {
     Operations operations = Operations.of(timeline);
     int chosen = operations.chosenAt(operation);
     // A write that no instance has chosen has no effect, whatever reply its client got.
@@ -53,12 +53,12 @@ record SerialReplay(Timeline timeline) {
   }
 
   /** The result that the sequential model gives an operation; "" if the model has none. */
-  String expectedResult(ClientOperation operation) {
+  String expectedResult(TimelineOperation operation) {
     return resultAfter(operationsBetween(0, effectIndex(operation)), operation);
   }
 
   /** False if the sequential model's result differs from the one that the client got. */
-  boolean confirms(ClientOperation operation) {
+  boolean confirms(TimelineOperation operation) {
     String expected = expectedResult(operation);
     return expected.isEmpty() || expected.equals(resultText(timeline, operation));
   }
@@ -68,10 +68,10 @@ record SerialReplay(Timeline timeline) {
    * tries each further reply to {@code repeated} as the moment of that execution, until the model
    * gives that result.
    */
-  Optional<Version> findRepetition(ClientOperation repeated, ClientOperation wrong) {
+  Optional<Version> findRepetition(TimelineOperation repeated, TimelineOperation wrong) {
     int end = effectIndex(wrong);
     for (int laterReply : successfulReplies(repeated, end).skip(1).toArray()) {
-      List<ClientOperation> order = new ArrayList<>(operationsBetween(0, laterReply));
+      List<TimelineOperation> order = new ArrayList<>(operationsBetween(0, laterReply));
       String value = resultAfter(order, repeated);
       order.add(repeated);
       order.addAll(operationsBetween(laterReply, end));
@@ -83,29 +83,29 @@ record SerialReplay(Timeline timeline) {
   }
 
   /** True if executing an operation twice differs from executing it once, as for an append. */
-  boolean accumulates(ClientOperation operation) {
+  boolean accumulates(TimelineOperation operation) {
     return !queryStateAfter(List.of(operation), state -> state)
         .equals(queryStateAfter(List.of(operation, operation), state -> state));
   }
 
-  private List<ClientOperation> operationsBetween(int first, int end) {
+  private List<TimelineOperation> operationsBetween(int first, int end) {
     return Operations.of(timeline).all().stream()
         .filter(operation -> effectIndex(operation) >= first && effectIndex(operation) < end)
         .sorted(order())
         .toList();
   }
 
-  private String resultAfter(List<ClientOperation> before, ClientOperation operation) {
+  private String resultAfter(List<TimelineOperation> before, TimelineOperation operation) {
     return queryStateAfter(before, state -> state.answer(toModelOperation(timeline, operation)))
         .map(value -> Wording.value(value, Integer.MAX_VALUE))
         .orElse("");
   }
 
   private <T> Optional<T> queryStateAfter(
-      List<ClientOperation> operations, Function<State, @Nullable T> query) {
+      List<TimelineOperation> operations, Function<State, @Nullable T> query) {
     Optional<State> state = Labs.model(timeline.trace().header().lab()).map(Model::initial);
     try {
-      for (ClientOperation operation : operations) {
+      for (TimelineOperation operation : operations) {
         state = state.map(before -> before.after(toModelOperation(timeline, operation)));
       }
       return state.map(query);
@@ -115,7 +115,7 @@ record SerialReplay(Timeline timeline) {
   }
 
   /** The indexes before {@code end} at which a server replies to an operation with success. */
-  private IntStream successfulReplies(ClientOperation operation, int end) {
+  private IntStream successfulReplies(TimelineOperation operation, int end) {
     return IntStream.range(operation.call(), end)
         .filter(
             i ->
@@ -129,7 +129,7 @@ record SerialReplay(Timeline timeline) {
    * The index of the reply that the client used. A write took effect when that server first replied
    * to it, even if the reply was lost.
    */
-  private int replyIndex(ClientOperation operation) {
+  private int replyIndex(TimelineOperation operation) {
     int completion = operation.isPending() ? -1 : timeline.cause(operation.result());
     if (completion >= 0 && timeline.event(completion) instanceof TraceEvent.Timeout) {
       // The client gave up. In a store on Paxos, only an instance would show an effect.
@@ -146,14 +146,14 @@ record SerialReplay(Timeline timeline) {
   }
 
   /** A client's result as text; "–" for none. */
-  static String resultText(Timeline timeline, ClientOperation operation) {
+  static String resultText(Timeline timeline, TimelineOperation operation) {
     TraceEvent end = operation.isPending() ? null : timeline.event(operation.result());
     return Wording.value(
         end instanceof TraceEvent.Result result ? result.value() : null, Integer.MAX_VALUE);
   }
 
   /** An operation as the lab's model knows it. */
-  static Operation toModelOperation(Timeline timeline, ClientOperation operation) {
+  static Operation toModelOperation(Timeline timeline, TimelineOperation operation) {
     TraceEvent.Call call = (TraceEvent.Call) timeline.event(operation.call());
     return new Operation(
         operation.client(), call.op(), "", call.arguments(), null, call.t(), Operation.PENDING);

@@ -29,7 +29,7 @@ public final class ServerStores {
   /**
    * The writes that, according to a violation, weren't deduplicated. They apply whenever chosen.
    */
-  private final Set<ClientOperation> repeatedWrites = new HashSet<>();
+  private final Set<TimelineOperation> repeatedWrites = new HashSet<>();
 
   /** The operations chosen in an instance, and the event at which a server knows of them. */
   private record LearnedInstance(
@@ -90,7 +90,7 @@ public final class ServerStores {
    * For an operation executed more than once, the index at which a server first learns each
    * instance that holds it; otherwise empty.
    */
-  public List<Integer> repeatedDecisions(ClientOperation operation) {
+  public List<Integer> repeatedDecisions(TimelineOperation operation) {
     if (!repeatedWrites.contains(operation)) {
       return List.of();
     }
@@ -107,7 +107,7 @@ public final class ServerStores {
   /** Abbreviates a long value to the text that was written twice, with an ellipsis for the rest. */
   public String abbreviate(String value) {
     return repeatedWrites.stream()
-        .map(ClientOperation::written)
+        .map(TimelineOperation::written)
         .filter(text -> !text.isEmpty() && value.contains(text))
         .findFirst()
         .map(Pattern::quote)
@@ -123,8 +123,8 @@ public final class ServerStores {
   }
 
   /** Maps each chosen operation, in log order, to the form in which its server proposed it. */
-  Map<ClientOperation, ClientOperation> operationsInLogOrder() {
-    Map<ClientOperation, ClientOperation> logged = new LinkedHashMap<>();
+  Map<TimelineOperation, TimelineOperation> operationsInLogOrder() {
+    Map<TimelineOperation, TimelineOperation> logged = new LinkedHashMap<>();
     for (LearnedInstance entry : learned) {
       for (RequestedOperation requested : entry.operations()) {
         logged.putIfAbsent(requested.operation(), requested.asProposedIn(entry.value()));

@@ -72,7 +72,7 @@ public final class ShardHistory {
    * @param isRepeat true if the operation had already taken effect once
    */
   public record Effect(
-      ClientOperation operation,
+      TimelineOperation operation,
       RequestedOperation.Id id,
       String object,
       int group,
@@ -87,7 +87,7 @@ public final class ShardHistory {
    * @param to the group that has it
    * @param index the event at which the other group rejects the request
    */
-  public record Wait(ClientOperation operation, int from, int to, int index, String object) {}
+  public record Wait(TimelineOperation operation, int from, int to, int index, String object) {}
 
   private ShardHistory(Timeline timeline, Parts declaration) {
     this.timeline = timeline;
@@ -219,8 +219,8 @@ public final class ShardHistory {
    * The operations on the followed objects that the diagram shows. If a violation captions its
    * events, these are only the operations that are captioned, are blamed, or changed an object.
    */
-  public List<ClientOperation> operations() {
-    Set<ClientOperation> relevant = new HashSet<>(violationObjects.operations());
+  public List<TimelineOperation> operations() {
+    Set<TimelineOperation> relevant = new HashSet<>(violationObjects.operations());
     effects().forEach(effect -> relevant.add(effect.operation()));
     Set<Integer> captioned = FindingText.captionsUpTo(timeline, timeline.size()).keySet();
     captioned.forEach(index -> Operations.of(timeline).at(index).ifPresent(relevant::add));
@@ -236,7 +236,7 @@ public final class ShardHistory {
   }
 
   /** True if a violation blames the operation, for example because it took effect twice. */
-  public boolean isBlamed(ClientOperation operation) {
+  public boolean isBlamed(TimelineOperation operation) {
     return violationObjects.operations().contains(operation);
   }
 

@@ -86,7 +86,7 @@ final class ShardScanner {
     Arrays.fill(ownerByShard, groupNamed(declaration.owner()));
     trackedObjects.addAll(violationObjects.all());
     Operations.of(timeline).all().stream()
-        .map(ClientOperation::objects)
+        .map(TimelineOperation::objects)
         .filter(touched -> touched.size() > 1)
         .forEach(trackedObjects::addAll);
     scan();
@@ -189,7 +189,7 @@ final class ShardScanner {
     }
     String object = strings.get(0);
     String argument = strings.get(strings.size() - 1);
-    ClientOperation operation = Operations.of(timeline).at(index).orElse(null);
+    TimelineOperation operation = Operations.of(timeline).at(index).orElse(null);
     boolean comesFromGroup = groupOf(reply.to()) >= 0;
     if (operation == null
         && comesFromGroup
@@ -198,7 +198,7 @@ final class ShardScanner {
       // A swap between two groups never completed, but the read proves that this group wrote its
       // half.
       operation =
-          Operations.of(timeline).withId(id).filter(ClientOperation::isPending).orElse(null);
+          Operations.of(timeline).withId(id).filter(TimelineOperation::isPending).orElse(null);
     }
     int group = groupOf(reply.from());
     boolean isRepeat = effects.stream().anyMatch(effect -> effect.id().equals(id));
@@ -248,7 +248,7 @@ final class ShardScanner {
     }
     RequestedOperation.id(request.body())
         .flatMap(Operations.of(timeline)::withId)
-        .filter(ClientOperation::isPending)
+        .filter(TimelineOperation::isPending)
         .filter(operation -> waits.stream().noneMatch(wait -> wait.operation().equals(operation)))
         .ifPresent(operation -> waits.add(new Wait(operation, from, to, index, strings.get(0))));
   }

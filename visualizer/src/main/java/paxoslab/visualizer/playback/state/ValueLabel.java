@@ -35,7 +35,7 @@ public final class ValueLabel {
           ? Wording.quoted(ServerStores.of(timeline).abbreviate(text.text()), limit)
           : Wording.value(value, limit);
     }
-    ClientOperation first = operations.get(0).asProposedIn(value);
+    TimelineOperation first = operations.get(0).asProposedIn(value);
     String client = timeline.laneName(first.client());
     String batchSuffix = operations.size() == 1 ? "" : " +" + (operations.size() - 1);
     if (!first.label().isEmpty()) {

@@ -24,7 +24,7 @@ import paxoslab.wire.Value;
  * @param all the main object and those that an operation touches together with it
  * @param operations the operations that violations blame
  */
-record ViolationObjects(String main, List<String> all, Set<ClientOperation> operations) {
+record ViolationObjects(String main, List<String> all, Set<TimelineOperation> operations) {
   /** Maximum number of objects that fit into a diagram. */
   private static final int MAX_OBJECTS = 2;
 
@@ -46,7 +46,7 @@ record ViolationObjects(String main, List<String> all, Set<ClientOperation> oper
 
   static ViolationObjects of(Timeline timeline) {
     Operations operations = Operations.of(timeline);
-    Set<ClientOperation> blamed = new HashSet<>();
+    Set<TimelineOperation> blamed = new HashSet<>();
     timeline
         .trace()
         .findings()
@@ -54,30 +54,30 @@ record ViolationObjects(String main, List<String> all, Set<ClientOperation> oper
     String main =
         Findings.mainViolation(timeline.trace())
             .flatMap(finding -> blamedOperation(finding, timeline))
-            .map(ClientOperation::key)
+            .map(TimelineOperation::key)
             .or(
                 () ->
                     operations.all().stream()
                         .filter(operation -> isKey(operation.key(), timeline))
                         .findFirst()
-                        .map(ClientOperation::key))
-            .or(() -> operations.all().stream().findFirst().map(ClientOperation::key))
+                        .map(TimelineOperation::key))
+            .or(() -> operations.all().stream().findFirst().map(TimelineOperation::key))
             .orElse("");
     Set<String> all = new LinkedHashSet<>(List.of(main));
-    Stream<List<String>> touched = operations.all().stream().map(ClientOperation::objects);
+    Stream<List<String>> touched = operations.all().stream().map(TimelineOperation::objects);
     touched.filter(objects -> objects.contains(main)).forEach(all::addAll);
     return new ViolationObjects(main, all.stream().limit(MAX_OBJECTS).sorted().toList(), blamed);
   }
 
   /** True if a violation says that an operation took effect more than once. */
-  static boolean isRepeated(ClientOperation operation, Timeline timeline) {
+  static boolean isRepeated(TimelineOperation operation, Timeline timeline) {
     return timeline.trace().findings().stream()
         .filter(finding -> finding.kind() == Finding.Kind.REPEATED)
         .anyMatch(finding -> blamedOperation(finding, timeline).equals(Optional.of(operation)));
   }
 
   /** The operation with a wrong result or, for other violations, the first one in the evidence. */
-  static Optional<ClientOperation> blamedOperation(Finding finding, Timeline timeline) {
+  static Optional<TimelineOperation> blamedOperation(Finding finding, Timeline timeline) {
     List<Integer> cause =
         finding.kind() == Finding.Kind.WRONG_ANSWER ? List.of() : finding.evidence();
     return Stream.concat(cause.stream(), Stream.of(finding.at()))

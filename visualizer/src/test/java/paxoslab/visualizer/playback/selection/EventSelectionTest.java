@@ -36,9 +36,9 @@ import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.visualizer.sample.CommitRuns;
 import paxoslab.visualizer.sample.TraceBuilder;
 
@@ -289,7 +289,7 @@ class EventSelectionTest {
   @Test
   void theLossOfAnOperationsFirstRequestIsShown() throws IOException {
     Timeline run = run("docs/gallery/15-minority.jsonl");
-    ClientOperation served = Operations.of(run).all().get(1);
+    TimelineOperation served = Operations.of(run).all().get(1);
     BitSet shown = selection(run).focusedOn(List.of(served.result()));
     assertThat(run.arrows())
         .filteredOn(arrow -> arrow.from() == served.client() && shown.get(arrow.start()))

@@ -50,7 +50,7 @@ class ClausesTest {
   @Test
   void callIsNotRelabelledInsideALongerName() throws IOException {
     Timeline run = new Timeline(ShardRuns.toldToOne(folder));
-    ClientOperation operation = Operations.of(run).all().get(0);
+    TimelineOperation operation = Operations.of(run).all().get(0);
     String call = OperationText.call(SerialReplay.toModelOperation(run, operation));
     FindingText text = new FindingText(run.trace().findings().get(0), run);
 

@@ -239,7 +239,7 @@ class OnlyProvenStateTest {
   @Test
   void aViolationThatIsOnlyDetectedAtAResultDoesNotMakeThatResultWrong() throws IOException {
     Timeline run = recorded("counter/gallery/01-one-client");
-    ClientOperation last = Operations.of(run).all().get(1);
+    TimelineOperation last = Operations.of(run).all().get(1);
     int at = run.event(last.result()).id();
     Finding inside = new Finding("save-restore", Severity.HARD, at, 0, "", List.of(), null);
     Finding wrong = Finding.of(LabRules.LINEARIZABLE, "").at(at, last.client());

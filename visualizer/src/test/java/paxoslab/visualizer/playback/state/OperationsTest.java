@@ -32,18 +32,18 @@ class OperationsTest {
     return EventQuery.parse(query, run).matches().get(0);
   }
 
-  private ClientOperation operationLabelled(String text) {
+  private TimelineOperation operationLabelled(String text) {
     return operations.all().stream().filter(o -> o.text(9).equals(text)).findFirst().orElseThrow();
   }
 
   @Test
   void anOperationBeginsWithItsCallAndEndsWithItsResult() {
-    ClientOperation get = operationLabelled("get(k)");
+    TimelineOperation get = operationLabelled("get(k)");
     assertThat(run.event(get.call())).isInstanceOf(TraceEvent.Call.class);
     assertThat(run.event(get.result())).isInstanceOf(TraceEvent.Result.class);
     assertThat(get.read()).isEqualTo("a");
     assertThat(operationLabelled("append(k, \"c\")").isPending()).isTrue();
-    assertThat(operations.all()).extracting(ClientOperation::key).containsOnly("k");
+    assertThat(operations.all()).extracting(TimelineOperation::key).containsOnly("k");
   }
 
   @Test
@@ -194,7 +194,7 @@ class OperationsTest {
 
   @Test
   void counterpartLinksAnOperationAndItsInstanceBothWays() {
-    ClientOperation append = operationLabelled("append(k, \"b\")");
+    TimelineOperation append = operationLabelled("append(k, \"b\")");
     int instance = operations.counterpart(append.call());
     assertThat(run.event(instance))
         .isInstanceOfSatisfying(

@@ -19,7 +19,7 @@ import paxoslab.wire.Brief;
  * @param result the event at which it completed, or -1 if the run ended first
  * @param label the label of an operation in a lab other than Paxos, such as {@code add(5)}; else ""
  */
-public record ClientOperation(
+public record TimelineOperation(
     int client,
     String op,
     String key,
@@ -45,8 +45,8 @@ public record ClientOperation(
   }
 
   /** A copy with a different kind of write or a different written value. */
-  ClientOperation withWrite(String kind, String text) {
-    return new ClientOperation(client, kind, key, objects, text, read, call, result, label);
+  TimelineOperation withWrite(String kind, String text) {
+    return new TimelineOperation(client, kind, key, objects, text, read, call, result, label);
   }
 
   /** The value that a put or an append leaves at its key. */
