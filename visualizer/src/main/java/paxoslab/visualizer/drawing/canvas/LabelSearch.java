@@ -321,7 +321,10 @@ final class LabelSearch {
     } else if (ownLine == null) {
       return true;
     }
-    boolean hidesArrowhead = contains(box.grown(area.px(LabelAnchor.MARGIN)), ownLine.end());
+    // A ribbon's lane may be a line without points, which has no end.
+    boolean hidesArrowhead =
+        !ownLine.points().isEmpty()
+            && contains(box.grown(area.px(LabelAnchor.MARGIN)), ownLine.end());
     if (hidesArrowhead || touchesEdge(box)) {
       return false;
     }

@@ -56,6 +56,13 @@ class LabelsTest {
   }
 
   @Test
+  void aRibbonIsLabelledEvenIfItsLaneHasNoLine() {
+    labels.within(labels.line(List.of()), new Box(50, 90, 100, 20), 0, "term 2", FONT, 0);
+
+    assertThat(written()).extracting(Mark.Words::text).containsExactly("term 2");
+  }
+
+  @Test
   void noLabelHidesItsArrowhead() {
     Polyline message = line(20, 100, 180, 100);
     labels.reserve(new Box(0, 95, 125, 10));
