@@ -77,7 +77,9 @@ final class TestSettingsReader {
       points = test.points() + pointsSplitOffFrom(id);
     }
     int total = orDefault(points, test == null ? 0 : test.points());
-    if (secretPoints != null && secretPoints > total) {
+    // The default points of another lab's test are only known when that lab is graded.
+    boolean isTotalKnown = points != null || test != null;
+    if (secretPoints != null && isTotalKnown && secretPoints > total) {
       entry.reportError(
           "secretPoints",
           "test %s has %d secretPoints of %d points; make it no more than points"

@@ -49,6 +49,18 @@ class CourseRubricTest {
         .sum();
   }
 
+  @Test
+  void secretPointsOfAnotherLabsTestAreAccepted() {
+    List<LessonMethod> gradedLab = SUITE.subList(0, 1);
+    RubricReader reader =
+        new RubricReader(
+            "rubric.json", gradedLab, SUITE, ConsensusProtocol.all(ProjectRoot.ofProcess()));
+
+    CourseRubric rubric = reader.read("{lessons: [{id: B18, secretPoints: 5}]}", "");
+
+    assertThat(rubric.selectTests(gradedLab)).hasSize(1);
+  }
+
   /** B24 was worth 15 points before B27 was split from it. */
   @Test
   void aFileThatPredatesASplitTestKeepsItsTotal() {
