@@ -156,7 +156,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     for (Path stage : earlierStages(course)) {
       if (stages.isEmpty() && !Files.isDirectory(stage)) {
         throw new CourseException(
-            "the earlier stage %s is gone; name byLab folder with --after, or delete %s"
+            "the earlier stage %s is gone; name its folder with --after, or delete %s"
                 .formatted(
                     stage,
                     course.results().root().resolve(SavedGradingInputs.EARLIER_STAGES_FILE)));

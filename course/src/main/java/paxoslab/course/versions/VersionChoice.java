@@ -98,7 +98,7 @@ final class VersionChoice {
   }
 
   /**
-   * Implements the table "Which version counts" in {@code docs/instructor/grading-reference.md}.
+   * Implements the section "Which version counts" in {@code docs/instructor/grading-reference.md}.
    * Two kinds of version get more lenient rules: one that the staff named with {@code --regrade},
    * and an imported one, which was inferred from a result that already counted.
    */
