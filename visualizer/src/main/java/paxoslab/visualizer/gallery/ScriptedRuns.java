@@ -168,8 +168,9 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
       LessonRunner runner = new LessonRunner(solution, pool);
       long totalEvents = 0;
       while (totalEvents < MAX_EVENTS) {
-        progress.accept("%s, seed %d".formatted(test.id(), attempt));
-        SeedRun run = runner.run(test, attempt == 0 ? preferredSeed : attempt);
+        long seed = attempt == 0 ? preferredSeed : attempt;
+        progress.accept("%s, seed %d".formatted(test.id(), seed));
+        SeedRun run = runner.run(test, seed);
         attempt++;
         totalEvents += Math.max(MIN_EVENTS_PER_RUN, run.events());
         if (run.passed() == shouldPass && run.events() > 0) {
