@@ -150,7 +150,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     return labScriptedServers;
   }
 
-  /** Stops a server permanently. */
+  /** Stops a server. It stays down unless the test restarts it. */
   public void kill(int server) {
     cluster.peer(server).kill();
   }

@@ -12,7 +12,7 @@
  * sim}, {@code solution}, {@code trace}, {@code trace.files}, {@code wire}.
  *
  * <pre>{@code
- * Replay.Outcome outcome = TurnReplay.replayAll(Path.of("target/lab/run/1"), 1);
+ * TurnReplay.Outcome outcome = TurnReplay.replayAll(Path.of("target/lab/run/1"), 1);
  * }</pre>
  */
 package paxoslab.net;

@@ -39,7 +39,7 @@ class PackageExamplesTest {
       Finding finding;
       Shrinker.Experiment experiment;
       RunResult failing;
-      GradingSettings job;
+      GradingSettings settings;
       ResultFolder results;
       CourseRubric rubric;
       List<Grade> grades;
@@ -76,11 +76,13 @@ class PackageExamplesTest {
     List<JavaFileObject> files = new ArrayList<>();
     // The visualizer's examples include commands.
     List<SourcePackage> packages =
-        SourcePackage.all().stream().filter(one -> !one.module().equals("visualizer")).toList();
-    for (SourcePackage one : packages) {
-      Matcher example = EXAMPLE.matcher(one.info());
+        SourcePackage.all().stream()
+            .filter(sourcePackage -> !sourcePackage.module().equals("visualizer"))
+            .toList();
+    for (SourcePackage sourcePackage : packages) {
+      Matcher example = EXAMPLE.matcher(sourcePackage.info());
       if (example.find()) {
-        files.add(file(source(one.name(), example.group(1), packages)));
+        files.add(file(source(sourcePackage.name(), example.group(1), packages)));
       }
     }
     assertThat(files).hasSizeGreaterThan(20);

@@ -26,7 +26,7 @@ import paxoslab.report.ResultsFile;
  * results back and merges them.
  *
  * @param ballots the number of ballots that each proposer may use; 0 for no limit
- * @param runs the number of schedules run
+ * @param runs the number of schedules run; an exhaustive search doesn't count a failing one
  * @param complete for an exhaustive search: true if every schedule was checked
  * @param gaps for an exhaustive search: the reasons why it isn't complete
  * @param abandoned for a random search: the number of runs that reached the limit on events, if any

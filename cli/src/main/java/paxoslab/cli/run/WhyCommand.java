@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 /**
  * The command {@code ./lab why}, which prints the detailed explanations that the last {@code ./lab
  * test} saved in a {@link WhyFile}. With {@code --code}, it also replays the failed run to list the
- * lines that ran at the failure.
+ * lines that ran at the failure, but only once all hints have been shown.
  *
  * <p>Hints are revealed gradually: each request for the same problem shows one more.
  */

@@ -22,9 +22,9 @@ import paxoslab.wire.Value;
  * {@code done} for the instances that it has applied. This class compares those calls with the
  * decisions and replies.
  *
- * <p>Each {@code explain} method tests for one kind of bug. It returns the violation with the cause
- * put first, as in "s1 answered c0's get(k) #2, but instance 4 had chosen c1's get(k) #2. Then …",
- * or empty if the run doesn't show that bug. The parameter {@code others} holds the other
+ * <p>Each {@code explain} method tests for one family of bugs. It returns the violation with the
+ * cause put first, as in "s1 answered c0's get(k) #2, but instance 4 had chosen c1's get(k) #2.
+ * Then …", or empty if the run doesn't show that bug. The parameter {@code others} holds the other
  * operations on the key that were called before the wrong get completed.
  *
  * <p>A {@link Finding} is immutable: {@code at} returns a copy with another event and blamed node,

@@ -175,9 +175,8 @@ final class NodeExecutor {
   }
 
   /**
-   * Runs a server's call of its own Paxos peer as inline code, so that the peer can't wait in it.
-   * Probes stop or alter only the server's code, so the peer's branches are hidden from them
-   * meanwhile.
+   * Runs a server's call of its own Paxos peer as inline code, so that the peer can't wait in it. A
+   * probe should alter only the server's code, so the peer's branches aren't counted meanwhile.
    */
   void runPeerCall(String description, Runnable body) {
     LocalTask caller = currentTask;
@@ -276,7 +275,10 @@ final class NodeExecutor {
     effects.add(new Effect.SetTimer(timer, micros));
   }
 
-  /** Hides the latest timer from the simulator and frees its number; the caller must fire it. */
+  /**
+   * Hides the latest timer from the simulator and frees its number; the caller must fire it. This
+   * lets {@link MissedTicks} run several overdue ticks in one turn.
+   */
   void withdrawTimer(Effect.SetTimer latest) {
     effects.soFar().remove(latest);
     nextTimer--;

@@ -49,15 +49,26 @@ record PathToMilestone(
       Timeline run, int divergence, int targetSend, @Nullable Kind fate, int instance) {
     Arrow original =
         run.arrows().leaving(targetSend).filter(arrow -> !arrow.copy()).findFirst().orElse(null);
-    // With a duplicate, the runs diverge only at its arrival, but the original's effects count.
-    int firstEffect =
-        original == null || original.end() < 0 ? divergence : Math.min(divergence, original.end());
     List<Milestone> all = Protocol.of(run).milestones(instance);
-    // If no milestone follows, use those reached while the target was in flight.
-    boolean noneFollows = all.stream().allMatch(milestone -> milestone.index() < firstEffect);
-    int since = original != null && noneFollows ? targetSend : firstEffect;
-    List<Milestone> later = all.stream().filter(milestone -> milestone.index() >= since).toList();
-    return new PathToMilestone(run, divergence, original, fate, instance, later, /* goal= */ null);
+    int since = firstAffectedEvent(divergence, original);
+    if (original != null && milestonesSince(since, all).isEmpty()) {
+      // No milestone follows, so use those reached while the target was in flight.
+      since = targetSend;
+    }
+    return new PathToMilestone(
+        run, divergence, original, fate, instance, milestonesSince(since, all), /* goal= */ null);
+  }
+
+  /**
+   * The divergence, or the target's arrival if that is earlier. A run with a duplicate diverges
+   * only when the duplicate arrives, but the original's effects count too.
+   */
+  private static int firstAffectedEvent(int divergence, @Nullable Arrow target) {
+    return target == null || target.end() < 0 ? divergence : Math.min(divergence, target.end());
+  }
+
+  private static List<Milestone> milestonesSince(int index, List<Milestone> milestones) {
+    return milestones.stream().filter(milestone -> milestone.index() >= index).toList();
   }
 
   /** True for the run with the user's change, and false for its parent. */
@@ -129,18 +140,24 @@ record PathToMilestone(
   }
 
   /**
-   * If the goal is reached without the target, the request after a timeout that leads there. The
-   * first one from the node that made the target's call is preferred, and otherwise the last one
-   * from any node.
+   * Finds the request that a timeout triggered and that the goal depends on, if the goal is reached
+   * without the target. It is the first such request of the node that made the target's call, or
+   * else the last one of any node.
    */
   Optional<Arrow> requestAfterTimeout() {
     if (target == null || goalDependsOnTarget()) {
       return Optional.empty();
     }
-    int caller = requester(target);
-    return messagesToGoal().stream()
-        .filter(this::followsTimeout)
-        .reduce((earlier, later) -> earlier.from() == caller ? earlier : later);
+    Arrow lastFound = null;
+    for (Arrow message : messagesToGoal()) {
+      if (followsTimeout(message)) {
+        if (message.from() == requester(target)) {
+          return Optional.of(message);
+        }
+        lastFound = message;
+      }
+    }
+    return Optional.ofNullable(lastFound);
   }
 
   /**
@@ -174,9 +191,11 @@ record PathToMilestone(
    * another server, or that server's reply.
    */
   Optional<Arrow> substituteForTarget(PathToMilestone other) {
+    if (target == null || goalDependsOnTarget() || fate == Kind.TWICE) {
+      return Optional.empty();
+    }
     // The unchanged run needs a substitute only to contrast with a run that relies on the target.
-    boolean mayBeReplaced = isChangedRun() ? fate != Kind.TWICE : other.goalDependsOnTarget();
-    if (target == null || goalDependsOnTarget() || !mayBeReplaced) {
+    if (!isChangedRun() && !other.goalDependsOnTarget()) {
       return Optional.empty();
     }
     return messagesToGoal().stream()
@@ -205,7 +224,7 @@ record PathToMilestone(
     return message.kind() == Arrow.Kind.REQUEST ? message.from() : message.to();
   }
 
-  /** True for a request triggered by a timer or timeout after the divergence. */
+  /** True if a timer or timeout after the divergence triggered the message. */
   private boolean followsTimeout(Arrow message) {
     int cause = Origins.trigger(run, message.start());
     return cause >= divergence && Origins.isTimerOrTimeout(run.event(cause));

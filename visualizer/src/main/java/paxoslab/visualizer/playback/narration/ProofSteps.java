@@ -72,7 +72,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
 
   /**
    * Makes captions for a violation that supplies none: one for each of its last key events, and its
-   * message at the event that detects it.
+   * message at the event that detects it. A caption under the key {@link #NO_EVENT} belongs to no
+   * event.
    */
   private TreeMap<Integer, String> defaultCaptions(String reason) {
     // Don't blame a missing event on the node that happened to act last.

@@ -36,10 +36,10 @@ import paxoslab.wire.ValueText;
  * Supplies the visualizer with state and labels for every lab other than Paxos, such as Raft,
  * primary-backup or a sharded store.
  *
- * <p>This class knows none of these protocols. Each lab declares what its messages mean, and from
- * that {@link Roles} infers the servers' roles and terms, and {@link ServerTable} their logs and
- * other state. This class formats their results. If the lab's service is replicated by Paxos, the
- * servers' state comes from the Paxos layer instead.
+ * <p>Each lab declares what its messages mean, and from that {@link Roles} infers the servers'
+ * roles and terms, and {@link ServerTable} their logs and other state. This class formats their
+ * results. If the lab's service is replicated by Paxos, the servers' state comes from the Paxos
+ * layer instead.
  *
  * <p>An {@code index} is an event's position in the timeline, and a {@code lane} is a node's
  * number. An <i>epoch</i> is a term, view or ballot, whichever the lab uses.
