@@ -26,7 +26,7 @@ final class ScramblingClassLoader extends ClassLoader {
   private static final Pattern SPARED =
       Pattern.compile(
           "paxoslab\\.(api|child|guard|intake|faults|reference|sim|solution|trace|wire|visualizer\\.wording)\\..*"
-              + "|paxoslab\\.lab\\.(Sentences|LabLoader).*");
+              + "|paxoslab\\.lab\\.(LabelTemplates|LabLoader).*");
 
   /** Parts of those templates that other classes look for. */
   private static final Set<String> TEMPLATES = Set.of(" up to", " to ");
