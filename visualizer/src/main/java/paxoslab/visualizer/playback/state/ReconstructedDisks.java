@@ -130,7 +130,8 @@ public final class ReconstructedDisks {
         disksByPeer.computeIfAbsent(disk.peer(), peer -> new PeerDiskState()).apply(i, disk);
       } else if (events.get(i) instanceof Kill kill && disksByPeer.containsKey(kill.peer())) {
         disksByPeer.get(kill.peer()).makeDurable(i, write -> !lostWriteIds.contains(write.id()));
-      } else if (timeline.carries(i) != null) {
+      } else if (disksByPeer.containsKey(timeline.lane(i)) && timeline.carries(i) != null) {
+        // A message sent before the peer's first write can't reveal anything on its disk.
         lastSent.set(i, timeline.lane(i), i);
       }
     }
