@@ -25,8 +25,7 @@ import paxoslab.lab.Moment;
  * In a {@link View}, "" means that no server has that role.
  *
  * <p>{@code a.follows(b)} means that b came before a or, if a is a reply, before its request
- * arrived. {@code at(...)} helps the report find the student's line. See {@code
- * docs/author/invariants.md}.
+ * arrived. {@code at(...)} helps the report find the student's line.
  */
 final class BackupLaws {
   private BackupLaws() {}

@@ -22,8 +22,7 @@ import paxoslab.lab.Moment;
  * that view. A server is <i>idle</i> if it pings but has no role.
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
- * reports it as a violation. {@code at(...)} helps the report find the student's line. See {@code
- * docs/author/invariants.md}.
+ * reports it as a violation. {@code at(...)} helps the report find the student's line.
  */
 final class StuckViewDiagnosis {
   /** Milliseconds without a ping after which the handout considers a server dead. */

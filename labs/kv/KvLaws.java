@@ -24,8 +24,7 @@ import paxoslab.lab.Moment;
  * {@code breaks} reports a violation immediately, and {@code explains} only if the client's result
  * turns out to be wrong.
  *
- * <p>{@code at(...)} helps the report find the student's line. See {@code
- * docs/author/invariants.md}.
+ * <p>{@code at(...)} helps the report find the student's line.
  */
 final class KvLaws {
   private KvLaws() {}

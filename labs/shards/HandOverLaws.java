@@ -36,7 +36,7 @@ import shards.api.SwapArgs;
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
  * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
- * before its request arrived. See {@code docs/author/invariants.md}.
+ * before its request arrived.
  */
 final class HandOverLaws {
   /** What a hand-over lacks of an acknowledged write. Each has its own invariant. */

@@ -14,8 +14,7 @@ import raft.api.SnapshotArgs;
  * that snapshot, or it continues after its own newer snapshot, which the follower never received.
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
- * reports it as a violation. {@code at(...)} helps the report find the student's line. See {@code
- * docs/author/invariants.md}.
+ * reports it as a violation. {@code at(...)} helps the report find the student's line.
  */
 final class AfterSnapshotLaw {
   /** Milliseconds for which a leader may keep resending while a reply is in flight. */

@@ -27,7 +27,7 @@ import raft.api.WriteReply;
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
  * reports it as a violation. {@code at(...)} and {@code decidedAt(...)} help the report find the
- * student's line. See {@code docs/author/invariants.md}.
+ * student's line.
  */
 final class CommitLaws {
   /** Stands for the term of an entry that no message has shown. */

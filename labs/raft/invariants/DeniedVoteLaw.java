@@ -22,7 +22,7 @@ import raft.api.VoteArgs;
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
  * reports it as a violation. A <i>played</i> server is scripted by the test. {@code decidedAt(...)}
- * helps the report find the student's line. See {@code docs/author/invariants.md}.
+ * helps the report find the student's line.
  */
 final class DeniedVoteLaw {
   private static final int MIN_DENIED_TERMS = 3;

@@ -18,8 +18,7 @@ import raft.api.VoteArgs;
  * Detects a server that leads without a majority of votes, and shows the replies that it got.
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
- * reports it as a violation. {@code at(...)} helps the report find the student's line. See {@code
- * docs/author/invariants.md}.
+ * reports it as a violation. {@code at(...)} helps the report find the student's line.
  */
 final class ElectedByMajorityLaw {
   /** A reply that a candidate received to its vote request for this term. */

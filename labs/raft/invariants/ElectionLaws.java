@@ -22,7 +22,7 @@ import raft.api.VoteReply;
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
  * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
  * before its request arrived. {@code at(...)} and {@code decidedAt(...)} help the report find the
- * student's line. See {@code docs/author/invariants.md}.
+ * student's line.
  */
 final class ElectionLaws {
   /** Identifies a vote, to recognize a reply that only repeats it. */

@@ -21,8 +21,7 @@ import raft.api.VoteReply;
  * themselves by their addresses.
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
- * reports it as a violation. {@code at(...)} helps the report find the student's line. See {@code
- * docs/author/invariants.md}.
+ * reports it as a violation. {@code at(...)} helps the report find the student's line.
  */
 final class ElectionWinnerLaws {
   /** A winner may wait for its disk before it sends anything. */

@@ -29,8 +29,7 @@ import raft.api.WriteReply;
  * <p>The maps identify a client's operation by the list of its clientId and opId.
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
- * reports it as a violation. {@code at(...)} helps the report find the student's line. See {@code
- * docs/author/invariants.md}.
+ * reports it as a violation. {@code at(...)} helps the report find the student's line.
  */
 final class FreshReadLaw {
   /** A write whose client has received an ok, with the index and term of its entry. */

@@ -18,8 +18,7 @@ import raft.api.VoteArgs;
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
  * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
- * before its request arrived. {@code at(...)} helps the report find the student's line. See {@code
- * docs/author/invariants.md}.
+ * before its request arrived. {@code at(...)} helps the report find the student's line.
  */
 final class HeartbeatLaw {
   /** Milliseconds: the shortest election timeout, less some time for the disk. */

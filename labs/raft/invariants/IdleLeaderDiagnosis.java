@@ -30,8 +30,7 @@ import raft.api.WriteArgs;
  * {@code word} is its command.
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
- * reports it as a violation. {@code at(...)} helps the report find the student's line. See {@code
- * docs/author/invariants.md}.
+ * reports it as a violation. {@code at(...)} helps the report find the student's line.
  */
 final class IdleLeaderDiagnosis {
   /** How long a client or follower must have made no progress before the leader is blamed. */

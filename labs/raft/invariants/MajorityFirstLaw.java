@@ -20,7 +20,7 @@ import raft.api.WriteReply;
  * Detects a server that treats an entry as committed too early, and finds the likely cause.
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
- * reports it as a violation. See {@code docs/author/invariants.md}.
+ * reports it as a violation.
  */
 final class MajorityFirstLaw {
   private final ServerLogs<List<Integer>> logs;

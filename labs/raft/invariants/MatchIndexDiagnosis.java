@@ -30,7 +30,7 @@ import raft.api.VoteArgs;
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code
  * a.follows(b)} means that b came before a or, if a is a reply, before its request arrived. A
  * <i>played</i> server is scripted by the test. {@code at(...)} helps the report find the student's
- * line. See {@code docs/author/invariants.md}.
+ * line.
  */
 final class MatchIndexDiagnosis {
   /**

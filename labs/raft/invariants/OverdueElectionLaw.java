@@ -30,8 +30,7 @@ import raft.api.WriteArgs;
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
  * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
- * before its request arrived. A <i>played</i> server is scripted by the test. See {@code
- * docs/author/invariants.md}.
+ * before its request arrived. A <i>played</i> server is scripted by the test.
  */
 final class OverdueElectionLaw {
   /** The longest election timeout that the handout allows. */

@@ -20,8 +20,7 @@ import raft.api.VoteArgs;
  * without a leader.
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
- * reports it as a violation. {@code at(...)} helps the report find the student's line. See {@code
- * docs/author/invariants.md}.
+ * reports it as a violation. {@code at(...)} helps the report find the student's line.
  */
 final class RandomTimeoutLaw {
   /** Two random timers hardly ever coincide in this many terms, even with a 100 ms tick. */

@@ -17,7 +17,7 @@ import raft.api.VoteReply;
  *
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
  * reports it as a violation. {@code at(...)} and {@code decidedAt(...)} help the report find the
- * student's line. See {@code docs/author/invariants.md}.
+ * student's line.
  */
 final class TermLaws {
   /** A server that waits for several replies may read one only when its slowest call ends. */

@@ -30,7 +30,7 @@ import raft.api.VoteArgs;
  * <p>A {@link Moment} is one event at one node, which its texts call {@code {p}}. {@code breaks}
  * reports it as a violation. {@code a.follows(b)} means that b came before a or, if a is a reply,
  * before its request arrived. {@code at(...)} and {@code decidedAt(...)} help the report find the
- * student's line. See {@code docs/author/invariants.md}.
+ * student's line.
  */
 final class UnseenEntryLaws {
   private final ServerLogs<List<Integer>> logs;
