@@ -283,6 +283,11 @@ public final class Guard implements GuardControl {
     return err;
   }
 
+  /** Returns an object that is about to be printed, or null if that output will be discarded. */
+  public static @Nullable Object printed(@Nullable Object value) {
+    return runtime().discardsOutput() ? null : value;
+  }
+
   public static void initializing() {
     initializers++;
   }

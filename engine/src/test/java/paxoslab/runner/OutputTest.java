@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.PrintedLines;
@@ -145,6 +147,56 @@ class OutputTest {
     SeedRun run = new LessonRunner(prints, pool).run(WAITS, 1);
 
     assertThat(lines(run)).hasSize(2).noneMatch(line -> line.contains("asked"));
+  }
+
+  /** Runs a peer whose status begins with a statement, which may use {@code counter}. */
+  private SeedRun runCountingConversions(String statement) {
+    String code =
+        """
+        int conversions;
+        Object counter = new Object() { public String toString() { return "#" + ++conversions; } };
+        void print(int seq) { %s }
+        public Status status(int seq) { print(seq); return new Status(Fate.PENDING, null); }
+        public void start(int seq, Object value) {
+          max = seq;
+          env.spawn(() -> { env.sleep(Duration.ofSeconds(1)); print(seq); });
+        }
+        """;
+    return new LessonRunner(PeerSource.peer(code.formatted(statement)), pool).run(WAITS, 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "System.out.println(counter);",
+        "System.out.println(seq * 2L + \" \" + (seq > 0 ? 0.5 : seq) + new int[0].length + counter);",
+        "System.err.print(counter + (seq > 0 ? \"x\" : \"\") + '\\n');",
+        "System.out.println(seq == 0 ? \"first \" + counter : \"later\");",
+        "System.out.println(String.format(\"%d %s\", seq, counter));",
+        "System.out.println(\"at \" + \"%d %s\".formatted(seq, counter));",
+        "env.log(\"counter \" + counter);"
+      })
+  void objectsInDiscardedOutputAreNotConvertedToText(String statement) {
+    SeedRun run = runCountingConversions(statement);
+
+    assertThat(run.failure()).isEmpty();
+    assertThat(lines(run)).last().asString().endsWith("#1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "String text = \"\" + counter; System.out.println(text);",
+        "String text; System.out.println(text = \"\" + counter);",
+        "System.out.println((\"\" + counter).strip());",
+        "new java.io.PrintStream(new java.io.ByteArrayOutputStream()).print(\"\" + counter);"
+            + " env.log(\"#%d\", conversions);"
+      })
+  void textThatPolledCodeCanReadIsStillBuilt(String statement) {
+    SeedRun run = runCountingConversions(statement);
+
+    assertThat(run.failure()).isEmpty();
+    assertThat(lines(run)).last().asString().contains("#").doesNotEndWith("#1");
   }
 
   @Test

@@ -343,6 +343,11 @@ final class HostRuntime implements GuardRuntime {
   }
 
   @Override
+  public boolean discardsOutput() {
+    return node.output.polled;
+  }
+
+  @Override
   public Error refuse(String message) {
     return fault(HostRules.REFUSED, message);
   }

@@ -21,7 +21,7 @@ final class NodeOutput {
 
   /**
    * The number of discarded lines that count as one event's work in the {@link
-   * paxoslab.host.WorkMeter}, because the student's code still builds them.
+   * paxoslab.host.WorkMeter}, because the student's code may still build them.
    */
   private static final int LINES_PER_EVENT = 4;
 

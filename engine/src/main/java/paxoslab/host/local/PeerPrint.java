@@ -23,6 +23,13 @@ final class PeerPrint extends PrintStream {
     }
   }
 
+  @Override
+  public void println(@Nullable Object value) {
+    if (!node.output.discardIfPolled()) {
+      super.println(value);
+    }
+  }
+
   /** The process's own output. */
   static PrintStream processOutput() {
     return System.out;

@@ -112,6 +112,7 @@ final class MethodRewriter extends GeneratorAdapter {
         number.line = RecordMethods.GENERATED_LINE;
       }
     }
+    PrintedObjects.instrument(owner, method);
     MethodRewriter rewriter = new MethodRewriter(owner, method, student, out);
     if (stops && !generated) {
       LineStops.add(method);

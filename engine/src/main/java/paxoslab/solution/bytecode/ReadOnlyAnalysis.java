@@ -7,11 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.commons.AnalyzerAdapter;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -24,10 +21,10 @@ import org.objectweb.asm.tree.VarInsnNode;
  * Proves that a method only reads an array or collection, and neither changes it nor lets it
  * escape. {@link ConstantTables} uses this to allow static lookup tables in a student's code.
  *
- * <p>Starting at the instruction that pushes the reference, the analysis uses the height of the
- * operand stack to find the instruction that consumes it. That must be a known read-only use, and
- * anything unknown counts as a change. If the use stores the reference in a local variable, or
- * yields a view or a mutable element, the analysis follows that in the same way.
+ * <p>Starting at the instruction that pushes the reference, the analysis finds the instruction that
+ * consumes it. That must be a known read-only use, and anything unknown counts as a change. If the
+ * use stores the reference in a local variable, or yields a view or a mutable element, the analysis
+ * follows that in the same way.
  *
  * <p>The parameter {@code mutableLevels} says how deeply mutable objects are nested: 2 for an
  * {@code int[][]}, 1 for a {@code List<String>}, and 0 for an immutable value, with which the
@@ -94,8 +91,6 @@ final class ReadOnlyAnalysis {
           java/util/stream/ DoubleStream.of IntStream.of LongStream.of
           """);
 
-  private static final int NO_STACK = -1;
-
   private record Use(AbstractInsnNode push, int mutableLevels) {}
 
   private final MethodNode method;
@@ -103,18 +98,11 @@ final class ReadOnlyAnalysis {
   /** The references that were already followed, so that the analysis of a loop terminates. */
   private final Set<Use> visited = new HashSet<>();
 
-  /** The stack's height before each instruction; {@link #NO_STACK} after a goto or a return. */
-  private final int[] stackHeights;
+  private final OperandStack stack;
 
   ReadOnlyAnalysis(ClassNode owner, MethodNode method) {
     this.method = method;
-    stackHeights = new int[method.instructions.size() + 1];
-    AnalyzerAdapter analyzer =
-        new AnalyzerAdapter(owner.name, method.access, method.name, method.desc, null);
-    for (AbstractInsnNode insn : method.instructions) {
-      insn.accept(analyzer);
-      stackHeights[index(insn) + 1] = analyzer.stack == null ? NO_STACK : analyzer.stack.size();
-    }
+    this.stack = new OperandStack(owner, method);
   }
 
   /** True if the method only reads the object that this instruction pushes. */
@@ -122,46 +110,9 @@ final class ReadOnlyAnalysis {
     if (mutableLevels == 0 || !visited.add(new Use(push, mutableLevels))) {
       return true;
     }
-    int height = stackHeights[index(push) + 1];
-    for (AbstractInsnNode insn = push.getNext(); insn != null; insn = insn.getNext()) {
-      int slotsAbove = stackHeights[index(insn)] - height;
-      if (slotsAbove == 0
-          && insn instanceof JumpInsnNode jump
-          && jump.getOpcode() == Opcodes.GOTO
-          && index(jump.label) > index(jump)) {
-        // The reference is the result of one branch of a ?: expression, so skip the other branch.
-        insn = jump.label;
-      } else if (!isPseudoInstruction(insn) && operandSlots(insn) > slotsAbove) {
-        return isReadOnlyUse(insn, slotsAbove, mutableLevels);
-      }
-    }
-    return false;
-  }
-
-  /**
-   * Returns how many slots at the top of the stack an instruction may take a reference from. A cast
-   * counts as taking none, because it leaves the reference in place.
-   */
-  private int operandSlots(AbstractInsnNode insn) {
-    int opcode = insn.getOpcode();
-    if (insn instanceof MethodInsnNode call) {
-      return argumentSlots(call.desc) + (opcode == Opcodes.INVOKESTATIC ? 0 : 1);
-    } else if (insn instanceof InvokeDynamicInsnNode call) {
-      return argumentSlots(call.desc);
-    } else if (isArrayLoad(opcode)) {
-      return 2;
-    } else if (opcode <= Opcodes.ALOAD) {
-      // These opcodes only push a constant or a local variable.
-      return 0;
-    }
-    int heightAfter = stackHeights[index(insn) + 1];
-    return switch (opcode) {
-      case Opcodes.GETSTATIC, Opcodes.NEW, Opcodes.IINC, Opcodes.CHECKCAST -> 0;
-      case Opcodes.DUP_X1, Opcodes.DUP2, Opcodes.SWAP -> 2;
-      case Opcodes.DUP_X2, Opcodes.DUP2_X1 -> 3;
-      case Opcodes.DUP2_X2 -> 4;
-      default -> heightAfter == NO_STACK ? 1 : Math.max(1, stackHeights[index(insn)] - heightAfter);
-    };
+    OperandStack.Consumer consumer = stack.consumerOf(push);
+    return consumer != null
+        && isReadOnlyUse(consumer.instruction(), consumer.slotsAbove(), mutableLevels);
   }
 
   /**
@@ -172,7 +123,7 @@ final class ReadOnlyAnalysis {
    */
   private boolean isReadOnlyUse(AbstractInsnNode insn, int slotsAbove, int mutableLevels) {
     if (insn instanceof MethodInsnNode call) {
-      boolean isReceiver = slotsAbove == argumentSlots(call.desc);
+      boolean isReceiver = slotsAbove == OperandStack.argumentSlots(call.desc);
       return isReceiver
           ? isReadOnlyCall(call, mutableLevels)
           : mutableLevels == 1 && ARGUMENT_READERS.contains(call.owner + "." + call.name);
@@ -180,7 +131,7 @@ final class ReadOnlyAnalysis {
       return loadsAfter(store).stream().allMatch(load -> isOnlyRead(load, mutableLevels));
     }
     return insn.getOpcode() == Opcodes.ARRAYLENGTH
-        || (isArrayLoad(insn.getOpcode()) && isOnlyRead(insn, mutableLevels - 1));
+        || (OperandStack.isArrayLoad(insn.getOpcode()) && isOnlyRead(insn, mutableLevels - 1));
   }
 
   private boolean isReadOnlyCall(MethodInsnNode call, int mutableLevels) {
@@ -224,8 +175,7 @@ final class ReadOnlyAnalysis {
    */
   private List<AbstractInsnNode> successors(AbstractInsnNode insn) {
     List<AbstractInsnNode> next = new ArrayList<>();
-    boolean fallsThrough = isPseudoInstruction(insn) || stackHeights[index(insn) + 1] != NO_STACK;
-    if (fallsThrough && insn.getNext() != null) {
+    if (stack.fallsThrough(insn) && insn.getNext() != null) {
       next.add(insn.getNext());
     }
     if (insn instanceof JumpInsnNode jump) {
@@ -247,19 +197,5 @@ final class ReadOnlyAnalysis {
 
   private int index(AbstractInsnNode insn) {
     return method.instructions.indexOf(insn);
-  }
-
-  /** True for a label, a line number or a frame. */
-  private static boolean isPseudoInstruction(AbstractInsnNode insn) {
-    return insn.getOpcode() < 0;
-  }
-
-  private static boolean isArrayLoad(int opcode) {
-    return opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD;
-  }
-
-  /** Returns the stack slots of a method's arguments, without the receiver, which ASM includes. */
-  private static int argumentSlots(String descriptor) {
-    return (Type.getArgumentsAndReturnSizes(descriptor) >> 2) - 1;
   }
 }
