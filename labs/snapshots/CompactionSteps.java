@@ -43,11 +43,7 @@ final class CompactionSteps {
   static void expectCompacted(Service<Writer> raft, int server) {
     String name = raft.name(server);
     int commitIndex = raft.latest(EntriesArgs.class).map(EntriesArgs::leaderCommit).orElse(0);
-    int snapshotIndex =
-        raft.onDisk(server, Snapshot.class).stream()
-            .mapToInt(Snapshot::lastIncludedIndex)
-            .max()
-            .orElse(0);
+    int snapshotIndex = snapshotIndex(raft, server);
     String snapshot =
         snapshotIndex == 0 ? "no Snapshot" : "a snapshot up to entry " + snapshotIndex;
     raft.expect(
@@ -61,6 +57,14 @@ final class CompactionSteps {
         "%s's disk has %d entries and %s; the limit is %d entries"
             .formatted(name, entries, snapshot, Snapshot.MOST_ENTRIES),
         "When does a server create a snapshot, and what does it then delete from its disk?");
+  }
+
+  /** The last index that a snapshot on the server's disk covers; 0 if there is none. */
+  static int snapshotIndex(Service<Writer> raft, int server) {
+    return raft.onDisk(server, Snapshot.class).stream()
+        .mapToInt(Snapshot::lastIncludedIndex)
+        .max()
+        .orElse(0);
   }
 
   /**

@@ -34,13 +34,7 @@ class CrashLessons {
     for (int round = 0; round < 2; round++) {
       writeAndWait(raft, 0, MANY_WRITES);
       raft.run(millis(300));
-      for (int server = 0; server < raft.servers(); server++) {
-        raft.crash(server);
-      }
-      raft.run(millis(100));
-      for (int server = 0; server < raft.servers(); server++) {
-        raft.restart(server);
-      }
+      crashAndRestartAll(raft);
     }
     writeAndWait(raft, 0, 1);
     expectCompacted(raft);
@@ -56,6 +50,16 @@ class CrashLessons {
         raft.restart(follower);
       }
       raft.await();
+    }
+  }
+
+  private static void crashAndRestartAll(Service<Writer> raft) {
+    for (int server = 0; server < raft.servers(); server++) {
+      raft.crash(server);
+    }
+    raft.run(millis(100));
+    for (int server = 0; server < raft.servers(); server++) {
+      raft.restart(server);
     }
   }
 
@@ -104,6 +108,13 @@ class CrashLessons {
     raft.run(seconds(2));
     writeAndWait(raft, 0, 1);
     expectCompacted(raft);
+    raft.added("restart-from-snapshots", () -> restartFromSnapshots(raft));
+  }
+
+  /** The random crashes may all have hit servers that had no snapshot yet. Now each has one. */
+  private static void restartFromSnapshots(Service<Writer> raft) {
+    crashAndRestartAll(raft);
+    writeAndWait(raft, 0, 1);
   }
 
   @Lesson(

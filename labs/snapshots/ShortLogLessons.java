@@ -13,6 +13,7 @@ import static raft.Steps.write;
 import static snapshots.CompactionSteps.MANY_WRITES;
 import static snapshots.CompactionSteps.expectCompacted;
 import static snapshots.CompactionSteps.makeLeader;
+import static snapshots.CompactionSteps.snapshotIndex;
 import static snapshots.CompactionSteps.writeAndWait;
 
 import java.util.List;
@@ -73,6 +74,23 @@ class ShortLogLessons {
     }
     writeAndWait(raft, 0, 1);
     expectCompacted(raft);
+    raft.added("compacted-candidate", () -> campaignAfterCompaction(raft));
+  }
+
+  /** A follower becomes a candidate directly after it has created a snapshot. */
+  private static void campaignAfterCompaction(Service<Writer> raft) {
+    int follower = (leader(raft) + 1) % 3;
+    int oldIndex = snapshotIndex(raft, follower);
+    for (int writes = 0;
+        writes < MANY_WRITES && snapshotIndex(raft, follower) == oldIndex;
+        writes++) {
+      writeAndWait(raft, 0, 1);
+      raft.run(millis(150)); // The next heartbeat tells the follower that the entry is committed.
+    }
+    cutOff(raft, follower);
+    raft.run(seconds(1));
+    raft.heal();
+    writeAndWait(raft, 0, 1);
   }
 
   @Lesson(

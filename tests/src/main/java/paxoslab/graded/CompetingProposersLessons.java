@@ -30,6 +30,17 @@ class CompetingProposersLessons {
   @Lesson(id = "B02")
   void differentValues(@Peers(3) Cluster cluster) {
     contend(cluster, 10);
+    cluster.added("late-rivals", () -> proposeBeforeTheAnnouncement(cluster, 10));
+  }
+
+  /** p0's value is chosen, but only promises can tell its rivals, who must then adopt it. */
+  private static void proposeBeforeTheAnnouncement(Cluster cluster, int seq) {
+    cluster.rule(MessageFilter.requests(ChooseArgs.class).late(millis(400)));
+    cluster.peer(0).start(seq, "first");
+    cluster.awaitDecided(seq, 1);
+    cluster.peer(1).start(seq, "second");
+    cluster.peer(2).start(seq, "third");
+    cluster.awaitDecided(seq, 3);
   }
 
   /** All peers start all instances, and messages overtake each other. */
@@ -151,6 +162,18 @@ class CompetingProposersLessons {
   @Lesson(id = "B11")
   void nineContend(@Peers(9) Cluster cluster) {
     contend(cluster, 2);
+    cluster.added("overtaken-accepts", () -> overtakeAccepts(cluster, 2));
+  }
+
+  /** p0's accepts arrive after the last peer's prepares, and before that peer's accepts. */
+  private static void overtakeAccepts(Cluster cluster, int seq) {
+    cluster.rule(MessageFilter.requests(AcceptArgs.class).late(millis(300)));
+    cluster.peer(0).start(seq, "older");
+    cluster.run(millis(150));
+    cluster.peer(cluster.size() - 1).start(seq, "newer");
+    cluster.run(millis(150));
+    cluster.clearRules();
+    cluster.awaitDecided(seq, cluster.size());
   }
 
   @Lesson(id = "B12")

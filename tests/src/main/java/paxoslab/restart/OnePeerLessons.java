@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
@@ -24,6 +25,7 @@ import paxoslab.junit.Topic;
 import paxoslab.restart.ScriptedProposers.Round;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
+import paxoslab.sim.Verdict;
 
 /**
  * Tests that a restarted peer honours the promises, votes and ballots that it sent before.
@@ -110,6 +112,31 @@ class OnePeerLessons {
     cluster.heal();
     cluster.peer(1).start(0, "c");
     cluster.awaitDecided(0, 3);
+    cluster.added("own-vote-lost", () -> crashBeforeOwnVoteIsDurable(cluster, 1));
+  }
+
+  /**
+   * The crash above may keep p0's own vote, which p0 then adopts. This one keeps no unsynced write.
+   */
+  private static void crashBeforeOwnVoteIsDurable(Cluster cluster, int seq) {
+    AtomicBoolean acceptSent = new AtomicBoolean();
+    cluster.rule(
+        (message, choices) -> {
+          if (message.request() instanceof AcceptArgs accept && accept.seq() == seq) {
+            acceptSent.set(true);
+          }
+          return Verdict.PASS;
+        });
+    cluster.partition("0 1 | 2");
+    cluster.peer(0).start(seq, "a");
+    // Each step is shorter than a sync.
+    for (int waitedMillis = 0; waitedMillis < 2_000 && !acceptSent.get(); waitedMillis++) {
+      cluster.run(millis(1));
+    }
+    CrashGroup.crash(cluster, 0);
+    cluster.partition("0 2 | 1");
+    cluster.peer(0).start(seq, "b");
+    cluster.awaitDecided(seq, 2);
   }
 
   @Lesson(id = "P05")
