@@ -140,7 +140,15 @@ class SnapshotLessons {
     paxos.kill(awaitLeader(paxos));
     paxos.restart(lagging);
     tryToElect(paxos, lagging);
+    paxos.added("longer-election", () -> keepTryingToElect(paxos, lagging));
     appendAndWait(paxos, 0, 2);
+  }
+
+  /** The other server may outbid this one several times, because it promises its own ballots. */
+  private static void keepTryingToElect(Service<Appender> paxos, int server) {
+    for (int attempt = 0; attempt < 4 && awaitLeader(paxos) != server; attempt++) {
+      tryToElect(paxos, server);
+    }
   }
 
   @Lesson(id = "H19", points = 2, seeds = 6, title = "Stale messages; a crash during a snapshot")

@@ -33,13 +33,14 @@ class CompetingProposersLessons {
     cluster.added("late-rivals", () -> proposeBeforeTheAnnouncement(cluster, 10));
   }
 
-  /** p0's value is chosen, but only promises can tell its rivals, who must then adopt it. */
+  /** Of the last three peers, one gets its value chosen. Only promises can tell the other two. */
   private static void proposeBeforeTheAnnouncement(Cluster cluster, int seq) {
-    cluster.rule(MessageFilter.requests(ChooseArgs.class).late(millis(400)));
-    cluster.peer(0).start(seq, "first");
+    int winner = cluster.size() - 3;
+    cluster.rule(MessageFilter.requests(ChooseArgs.class).from(winner).late(millis(400)));
+    cluster.peer(winner).start(seq, "first");
     cluster.awaitDecided(seq, 1);
-    cluster.peer(1).start(seq, "second");
-    cluster.peer(2).start(seq, "third");
+    cluster.peer(winner + 1).start(seq, "second");
+    cluster.peer(winner + 2).start(seq, "third");
     cluster.awaitDecided(seq, 3);
   }
 
@@ -157,6 +158,7 @@ class CompetingProposersLessons {
   @Lesson(id = "B10")
   void sevenContend(@Peers(7) Cluster cluster) {
     contend(cluster, 3);
+    cluster.added("overtaken-accepts", () -> overtakeAccepts(cluster, 3));
   }
 
   @Lesson(id = "B11")
@@ -264,6 +266,7 @@ class CompetingProposersLessons {
       cluster.peer(4).start(seq, "other heir");
       cluster.awaitDecided(seq, 4 - seq);
     }
+    cluster.added("late-rivals", () -> proposeBeforeTheAnnouncement(cluster, 2));
   }
 
   @Lesson(id = "B17")

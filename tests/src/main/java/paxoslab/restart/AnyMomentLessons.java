@@ -33,19 +33,19 @@ class AnyMomentLessons {
                 : Verdict.PASS);
     proposeRepeatedly(cluster, /* instances= */ 1, /* rounds= */ 6);
     stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 1);
-    cluster.added("after-promise", () -> crashAfterAPromise(cluster));
+    cluster.added("after-promise", () -> crashAfterAPromise(cluster, 1));
   }
 
   /** p1 crashes after its promise to p2, and then gets the older accept of p0. */
-  private static void crashAfterAPromise(Cluster cluster) {
+  private static void crashAfterAPromise(Cluster cluster, int seq) {
     cluster.rule(MessageFilter.requests(AcceptArgs.class).from(0).to(1).late(millis(400)));
     cluster.rule(MessageFilter.requests(AcceptArgs.class).lost());
     cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).from(1).to(2).crash(millis(10)));
-    cluster.peer(0).start(1, "older");
+    cluster.peer(0).start(seq, "older");
     cluster.run(millis(100));
-    cluster.peer(2).start(1, "newer");
+    cluster.peer(2).start(seq, "newer");
     cluster.run(millis(350));
-    stopFaultsAndDecide(cluster, /* fromSeq= */ 1, /* toSeq= */ 2);
+    stopFaultsAndDecide(cluster, seq, seq + 1);
   }
 
   @Lesson(id = "S02")
@@ -93,6 +93,7 @@ class AnyMomentLessons {
     }
     cluster.heal();
     stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 2);
+    cluster.added("after-promise", () -> crashAfterAPromise(cluster, 2));
   }
 
   @Lesson(id = "S05")

@@ -1,11 +1,22 @@
 package paxoslab.restart;
 
+import java.time.Duration;
 import java.util.Iterator;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import paxoslab.api.AcceptArgs;
+import paxoslab.graded.Durations;
 import paxoslab.junit.Cluster;
+import paxoslab.sim.Verdict;
 
 /** Steps on several peers that the crash tests share. */
 final class CrashGroup {
+  /** A quarter of a sync, so that a crash can interrupt one. */
+  private static final Duration POLL_INTERVAL = Durations.micros(500);
+
+  /** Enough for a proposer that first waits for two calls to time out. */
+  private static final int MAX_POLLS = 2_200;
+
   private CrashGroup() {}
 
   /** Crashes these peers at the same time, and restarts them from their disks. */
@@ -34,5 +45,28 @@ final class CrashGroup {
   /** Unused instances for the rounds of a test: 0, {@code step}, and so on. */
   static Iterator<Integer> instances(int step) {
     return Stream.iterate(0, seq -> seq + step).iterator();
+  }
+
+  /**
+   * Lets p0 propose "a". Once the victim has sent an accept request or its reply to another peer,
+   * it crashes, loses all unsynced writes, and restarts. A crash by a rule may keep such writes
+   * instead.
+   */
+  static void proposeAndCrashInPhaseTwo(Cluster cluster, int seq, int victim) {
+    AtomicBoolean sent = new AtomicBoolean();
+    cluster.rule(
+        (message, choices) -> {
+          if (message.from() == victim
+              && message.request() instanceof AcceptArgs accept
+              && accept.seq() == seq) {
+            sent.set(true);
+          }
+          return Verdict.PASS;
+        });
+    cluster.peer(0).start(seq, "a");
+    for (int polls = 0; polls < MAX_POLLS && !sent.get(); polls++) {
+      cluster.run(POLL_INTERVAL);
+    }
+    crash(cluster, victim);
   }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
@@ -25,7 +24,6 @@ import paxoslab.junit.Topic;
 import paxoslab.restart.ScriptedProposers.Round;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
-import paxoslab.sim.Verdict;
 
 /**
  * Tests that a restarted peer honours the promises, votes and ballots that it sent before.
@@ -79,6 +77,16 @@ class OnePeerLessons {
   @Lesson(id = "P03")
   void replyAndCrash(@Peers(3) Cluster cluster) {
     crashAcceptorAfterItsReply(cluster);
+    cluster.added("vote-lost", () -> loseUnsyncedVote(cluster, 1));
+  }
+
+  /** p1 loses its unsynced writes right after it votes, and must then report that vote to p2. */
+  private static void loseUnsyncedVote(Cluster cluster, int seq) {
+    cluster.partition("0 1 | 2");
+    CrashGroup.proposeAndCrashInPhaseTwo(cluster, seq, /* victim= */ 1);
+    cluster.partition("0 | 1 2");
+    cluster.peer(2).start(seq, "c");
+    cluster.awaitDecided(seq, 2);
   }
 
   /** The acceptor p1 crashes right after it sends the reply that makes "a" chosen. */
@@ -119,21 +127,8 @@ class OnePeerLessons {
    * The crash above may keep p0's own vote, which p0 then adopts. This one keeps no unsynced write.
    */
   private static void crashBeforeOwnVoteIsDurable(Cluster cluster, int seq) {
-    AtomicBoolean acceptSent = new AtomicBoolean();
-    cluster.rule(
-        (message, choices) -> {
-          if (message.request() instanceof AcceptArgs accept && accept.seq() == seq) {
-            acceptSent.set(true);
-          }
-          return Verdict.PASS;
-        });
     cluster.partition("0 1 | 2");
-    cluster.peer(0).start(seq, "a");
-    // Each step is shorter than a sync.
-    for (int waitedMillis = 0; waitedMillis < 2_000 && !acceptSent.get(); waitedMillis++) {
-      cluster.run(millis(1));
-    }
-    CrashGroup.crash(cluster, 0);
+    CrashGroup.proposeAndCrashInPhaseTwo(cluster, seq, /* victim= */ 0);
     cluster.partition("0 2 | 1");
     cluster.peer(0).start(seq, "b");
     cluster.awaitDecided(seq, 2);
@@ -203,6 +198,12 @@ class OnePeerLessons {
     for (int seq = 1; seq <= 3; seq++) {
       duplicatePrepare(cluster, seq);
     }
+    cluster.added(
+        "vote-lost",
+        () -> {
+          cluster.rule(requests(AcceptArgs.class).from(0).to(1).twice(millis(1)));
+          loseUnsyncedVote(cluster, 4);
+        });
   }
 
   /**

@@ -204,6 +204,7 @@ class PartitionedStoreLessons {
     repartition(store, 25);
     store.await();
     ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2, 3, 4), "k0");
+    store.added("missed-instance", () -> readAboveAHole(store));
   }
 
   @Lesson(id = "N08")
@@ -320,6 +321,7 @@ class PartitionedStoreLessons {
     // The scripted ending needs only one size of group.
     if (store.servers() == 3) {
       store.added("write-above-hole", () -> writeAboveAHole(store));
+      store.added("abandoned-instance", () -> abandonAnInstance(store, /* server= */ 1));
     }
   }
 
