@@ -161,7 +161,11 @@ public final class CompileCache {
       Map<String, byte[]> classes = new LinkedHashMap<>();
       for (int remaining = in.readInt(); remaining > 0; remaining--) {
         String name = in.readUTF();
-        byte[] bytes = new byte[in.readInt()];
+        int length = in.readInt();
+        if (length < 0 || length > in.available()) {
+          return null;
+        }
+        byte[] bytes = new byte[length];
         in.readFully(bytes);
         classes.put(name, bytes);
       }

@@ -120,9 +120,9 @@ final class LineDecoder {
         line.integers("marks"),
         line.has("law") ? readLabInvariant(line) : null,
         readSteps(line, "steps"),
-        line.has("facts") ? readFacts(line.get("facts")) : Facts.NONE,
-        line.has("summary") ? readSummary(line.get("summary")) : Summary.NONE,
-        line.has("origin") ? readOrigin(line.get("origin")) : Origin.DETECTED);
+        line.has("facts") ? readFacts(line.get("facts").requireObject()) : Facts.NONE,
+        line.has("summary") ? readSummary(line.get("summary").requireObject()) : Summary.NONE,
+        line.has("origin") ? readOrigin(line.get("origin").requireObject()) : Origin.DETECTED);
   }
 
   private static Facts readFacts(JsonValue facts) throws TraceFormatException {
@@ -162,6 +162,7 @@ final class LineDecoder {
     List<Finding.Step> steps = new ArrayList<>();
     if (line.has(field)) {
       for (JsonValue step : line.get(field).items()) {
+        step.requireObject();
         steps.add(
             new Finding.Step(
                 step.get("event").intValue(),

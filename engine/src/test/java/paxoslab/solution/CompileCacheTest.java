@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,6 +74,19 @@ class CompileCacheTest {
     Files.write(kept(), java.util.Arrays.copyOf(whole, whole.length - 10));
     assertThat(constants("first", folder)).contains("first");
     assertThat(kept()).hasBinaryContent(whole);
+  }
+
+  @Test
+  void fileWithAnImpossibleLengthIsReplaced() throws IOException {
+    constants("first", folder);
+    byte[] whole = Files.readAllBytes(kept());
+    int lengthOffset = new String(whole, ISO_8859_1).indexOf(NAME) + NAME.length();
+    for (int length : List.of(-1, Integer.MAX_VALUE)) {
+      Files.write(kept(), ByteBuffer.wrap(whole.clone()).putInt(lengthOffset, length).array());
+
+      assertThat(constants("first", folder)).contains("first");
+      assertThat(kept()).hasBinaryContent(whole);
+    }
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,19 @@ class TraceReaderErrorsTest {
     assertThatExceptionOfType(IOException.class)
         .isThrownBy(() -> TraceReader.read(dir))
         .withMessageContaining("is a directory");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"facts,1", "summary,true", "steps,[1]", "steps,[null]", "law,1", "origin,1"})
+  void partOfAViolationWithTheWrongTypeIsAFormatError(String field, String value)
+      throws IOException {
+    String violation = "{'kind':'finding','rule':'r','text':'t','%s':%s}\n".formatted(field, value);
+    Path file =
+        Files.writeString(dir.resolve("t.jsonl"), (HEADER + HEAL + violation).replace('\'', '"'));
+
+    assertThatExceptionOfType(TraceFormatException.class)
+        .isThrownBy(() -> TraceReader.read(file))
+        .withMessageContaining('"' + field + '"');
   }
 
   @Test
