@@ -30,8 +30,9 @@ import paxoslab.wire.Place;
  * @param task the oldest of these tasks; null if the entry only lists calls whose task or callback
  *     has ended
  * @param count the number of these tasks
- * @param calls one series for each receiver. A series consists of the latest consecutive calls with
- *     the same request type and outcome, followed by those still in flight.
+ * @param calls for each receiver, at most one series for the awaited work and one for other work. A
+ *     series consists of the latest consecutive calls with the same request type and outcome,
+ *     followed by those still in flight.
  */
 public record StalledTask(
     int node,
@@ -57,6 +58,10 @@ public record StalledTask(
     NO_CALLS,
     /** It made only other calls. */
     UNRELATED_WORK
+  }
+
+  static boolean isStale(Send call, TaskSnapshot task) {
+    return task.since() - call.t() > STALE_MICROS;
   }
 
   /** The line at which it waits or last waited; null if none is known. */
@@ -202,8 +207,8 @@ public record StalledTask(
       text = Brief.fitWords(Step.label(call.reply(), eventText), MAX_MESSAGE_LENGTH);
     }
     long sameOutcomeCount = series.stream().filter(other -> other.kind() == call.kind()).count();
-    if (task != null && task.since() - call.request().t() > STALE_MICROS) {
-      text += ", back at " + VirtualTime.format(call.request().t());
+    if (task != null && isStale(call.request(), task)) {
+      text += "; sent at " + VirtualTime.format(call.request().t());
     }
     if (sameOutcomeCount > 1) {
       text += String.format(Locale.ROOT, " (%,d such calls)", sameOutcomeCount);

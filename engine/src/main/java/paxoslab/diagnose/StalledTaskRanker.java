@@ -179,8 +179,16 @@ public final class StalledTaskRanker {
     TaskSnapshot oldest = group.get(0);
     List<Send> calls =
         group.stream().flatMap(this::callsOf).sorted(Comparator.comparingInt(Send::id)).toList();
-    return new StalledTask(
-        node, relevance(oldest), oldest, group.size(), latestSeriesPerReceiver(calls.stream()));
+    List<List<CallOutcome>> shown = latestSeriesPerReceiver(calls.stream().filter(isAwaited));
+    boolean hasAwaitedCalls = !shown.isEmpty();
+    // One loop may serve all instances. Its other calls matter only if it is still making them.
+    for (List<CallOutcome> series : latestSeriesPerReceiver(calls.stream())) {
+      Send last = series.get(series.size() - 1).request();
+      if (!hasAwaitedCalls || (!isAwaited.test(last) && !StalledTask.isStale(last, oldest))) {
+        shown.add(series);
+      }
+    }
+    return new StalledTask(node, relevance(oldest), oldest, group.size(), shown);
   }
 
   /**

@@ -88,6 +88,25 @@ class StallReportTest {
     assertThat(stall.facts().tasks()).singleElement().asString().contains("ended", "500 ms");
   }
 
+  @Test
+  void pollingLoopShowsItsCallsForTheAwaitedInstanceAndNotOldCallsForOthers() {
+    String loop =
+        """
+        for (String other : peers) env.call(other, new PrepareArgs(7, me + 3));
+        for (int tick = 0; tick >= 0; tick++) env.sleep(Duration.ofMillis(100));
+        """;
+    try (CarrierPool pool = new CarrierPool()) {
+      Finding stall =
+          new LessonRunner(GoodPeer.but(BACKOFF, loop), pool).run(TEST, 1).failure().orElseThrow();
+
+      assertThat(stall.facts().tasks())
+          .singleElement()
+          .asString()
+          .contains("p1 p2")
+          .doesNotContain("instance 7");
+    }
+  }
+
   /** Also checks that the evidence has the timeouts of both lost prepares. */
   private static Finding stallOf(Solution peer) {
     try (CarrierPool pool = new CarrierPool()) {
