@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 import paxoslab.recorder.Tape.Shape;
 import paxoslab.wire.Place;
 
@@ -16,19 +15,14 @@ final class FieldsRead {
   private FieldsRead() {}
 
   /**
-   * Returns the paths of the fields that a line read in its last execution in a {@link Turn},
-   * followed by those that its callees read. If there are none, falls back to the fields that
-   * earlier lines of its method read without changing them, latest first. Omits constants and
-   * references to mutable objects.
+   * Returns the paths of the fields that the line at an index read in a {@link Turn}, followed by
+   * those that its callees read. If there are none, falls back to the fields that earlier lines of
+   * its method read without changing them, latest first. Omits constants and references to mutable
+   * objects.
    */
-  static Set<String> by(Turn turn, Place place) {
-    List<RecordedLine> lines =
-        Stream.concat(turn.earlierLines.stream(), turn.lines.stream()).toList();
-    int last = lines.stream().map(RecordedLine::place).toList().lastIndexOf(place);
-    if (last < 0) {
-      return Set.of();
-    }
-    List<RecordedLine> backwards = linesBackToMethodEntry(lines, last);
+  static Set<String> by(Turn turn, List<RecordedLine> lines, int index) {
+    Place place = lines.get(index).place();
+    List<RecordedLine> backwards = linesBackToMethodEntry(lines, index);
     // A statement that spans several lines, or that waits, passes its first line more than once.
     int statementLength =
         backwards.stream().map(RecordedLine::place).toList().lastIndexOf(place) + 1;

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.solution.bytecode.TracedClasses;
@@ -301,8 +304,51 @@ public final class Recording {
    */
   Stream<String> fieldsRead(int event, Place place) {
     return turn(event).filter(turn -> !turn.isTwinCheck()).stream()
-        .flatMap(turn -> FieldsRead.by(turn, place).stream())
+        .flatMap(turn -> fieldsRead(turn, event, place).stream())
         .filter(path -> !history(path).isEmpty());
+  }
+
+  private Set<String> fieldsRead(Turn turn, int event, Place place) {
+    List<RecordedLine> lines =
+        Stream.concat(turn.earlierLines.stream(), turn.lines.stream()).toList();
+    OptionalInt sending =
+        sendingIndex(event, place, turn.lines.stream().map(RecordedLine::place).toList());
+    int index =
+        sending.isPresent()
+            ? turn.earlierLines.size() + sending.getAsInt()
+            : lines.stream().map(RecordedLine::place).toList().lastIndexOf(place);
+    return index < 0 ? Set.of() : FieldsRead.by(turn, lines, index);
+  }
+
+  /**
+   * Finds the execution of a line that sent an event's request, if the line went on to send other
+   * requests in that step, as a loop over instances does. Of a broadcast, the last copy counts.
+   *
+   * @param stepLines the lines that ran in the event's step
+   * @return an index into those; empty also if the executions can't be matched with the requests
+   */
+  public OptionalInt sendingIndex(int event, Place place, List<Place> stepLines) {
+    Turn turn = turnsByEvent.get(event);
+    if (turn == null || !(run.event(event).orElse(null) instanceof TraceEvent.Send selected)) {
+      return OptionalInt.empty();
+    }
+    List<Object> requests = new ArrayList<>();
+    for (int id : turn.events) {
+      if (run.event(id).orElse(null) instanceof TraceEvent.Send send
+          && place.toString().equals(send.at())) {
+        requests.add(send.msg());
+      }
+    }
+    int sentSoFar = requests.lastIndexOf(selected.msg()) + 1;
+    int[] executions =
+        IntStream.range(0, stepLines.size()).filter(i -> stepLines.get(i).equals(place)).toArray();
+    if (sentSoFar == 0 || sentSoFar == requests.size() || executions.length == 0) {
+      return OptionalInt.empty();
+    }
+    // A statement that spans several lines passes its first line more than once for each request.
+    return executions.length % requests.size() == 0
+        ? OptionalInt.of(executions[executions.length / requests.size() * sentSoFar - 1])
+        : OptionalInt.empty();
   }
 
   /** True if the recording includes the twin check, and the check got as far as calling restore. */

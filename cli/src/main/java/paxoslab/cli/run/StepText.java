@@ -107,6 +107,16 @@ record StepText(
         + (focusIsMarked ? recapOfMarkedLine(rows, step) : "");
   }
 
+  /** Returns the listing of a step's first lines, whose last one is the focus. */
+  String firstLines(NodeStep step, int count) {
+    List<ExecutedLine> kept = step.lines().subList(0, count);
+    NodeStep beginning =
+        new NodeStep(
+            step.event(), step.events(), step.earlierLines(), kept, step.changes(), step.notices());
+    return lines(beginning, kept.get(count - 1).place())
+        + omissionNote(step.lines().size() - count);
+  }
+
   private boolean isAbbreviated() {
     return detail == Detail.ABBREVIATED;
   }

@@ -2,12 +2,14 @@ package paxoslab.cli.run;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.run.DebuggerLayout.Detail;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
+import paxoslab.debug.ExecutedLine;
 import paxoslab.debug.FailingStep;
 import paxoslab.debug.NodeStep;
 import paxoslab.debug.Position;
@@ -232,7 +234,21 @@ final class VarsReport {
         + "\n"
         + title.formatted(nodeName)
         + " (│ values, * changed fields)\n"
-        + stepText.lines(step, position.line());
+        + listing(step, position);
+  }
+
+  /** Lists a step, but not the iterations of a loop that follow the position's request. */
+  private String listing(NodeStep step, Position position) throws DebugException {
+    Place line = position.line();
+    if (line != null && stepText.detail() == Detail.ABBREVIATED) {
+      List<Place> places = step.lines().stream().map(ExecutedLine::place).toList();
+      OptionalInt sending =
+          debugger.record(position.node()).sendingIndex(position.event(), line, places);
+      if (sending.isPresent()) {
+        return stepText.firstLines(step, sending.getAsInt() + 1);
+      }
+    }
+    return stepText.lines(step, line);
   }
 
   /**

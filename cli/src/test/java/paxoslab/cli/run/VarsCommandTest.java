@@ -130,6 +130,27 @@ class VarsCommandTest {
   }
 
   @Test
+  void requestFromALoopIsShownWithTheIterationThatSentIt() throws IOException {
+    writeWithEnv(
+        """
+        for (int round = 1; round <= 40; round++) {
+          env.call("p0", new PrepareArgs(seq, round));
+        }
+        """);
+    lab.run("test", "--only", "A01");
+    TraceEvent tenthRequest =
+        TraceReader.read(root.resolve(TRACE)).trace().events().stream()
+            .filter(TraceEvent.Send.class::isInstance)
+            .toList()
+            .get(9);
+
+    assertThat(lab.run("vars", TRACE, "--at", "" + tenthRequest.id())).isZero();
+    assertThat(lab.out())
+        .containsPattern("round\\b.* 10\\b")
+        .doesNotContainPattern("round\\b.* 39\\b|round = 40");
+  }
+
+  @Test
   void aNameThatSeveralObjectsUseShowsTheChangesOfAll() throws IOException {
     write(
         SolutionFinder.SKELETON_SOURCES,
