@@ -125,6 +125,11 @@ public class ShardServer implements ShardService {
         followMaster(turn);
       } else {
         handOver(turn);
+        // This server may have missed the decision that delivered a shard, and hear of no later
+        // one.
+        if (turn % 10 == 0) {
+          log.propose("nothing");
+        }
       }
     }
   }
