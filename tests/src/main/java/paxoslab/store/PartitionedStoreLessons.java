@@ -316,13 +316,19 @@ class PartitionedStoreLessons {
               or = {4, 5},
               clients = 3)
           Store store) {
+    // The scripts need only one size of group. They come first, because they use particular
+    // servers, and the swarm may leave a server hundreds of instances behind.
+    if (store.servers() == 3) {
+      store.added(
+          "scripted-opening",
+          () -> {
+            writeAboveAHole(store);
+            abandonAnInstance(store, /* server= */ 1);
+            store.clearRules();
+          });
+    }
     // Runs random operations and faults, under which a bare majority must make progress.
     Swarm.of(store).play();
-    // The scripted ending needs only one size of group.
-    if (store.servers() == 3) {
-      store.added("write-above-hole", () -> writeAboveAHole(store));
-      store.added("abandoned-instance", () -> abandonAnInstance(store, /* server= */ 1));
-    }
   }
 
   /**

@@ -117,6 +117,11 @@ class GeneratedPeersTest {
     assertPasses(Combination.of(Freedom.RESENDS_CHOOSE), store("batching"), tests("K04"), 141, 141);
   }
 
+  @Test
+  void slowServerNeedNotCatchUpWithTheWholeSwarm() throws IOException {
+    assertPasses(Combination.seeded(160), store(REFERENCE), tests("N13"), 160, 160);
+  }
+
   /** A store's sources; none for the reference, which is compiled separately. */
   private static Map<String, String> store(String name) throws IOException {
     return name.equals(REFERENCE) ? Map.of() : CorrectStoresTest.sources(name);
