@@ -68,6 +68,8 @@ final class LaneHeaders extends DiagramPainter {
   private static final double MIN_LANE_HEIGHT_FOR_DETAILS = 50;
   private static final double MIN_LANE_HEIGHT_ABOVE_VALUE_ROW = 64;
 
+  private static final int MIN_LANE_HEIGHT_ABOVE_HEADINGS = 70;
+
   /** How far a detail line may extend into the lanes, which start with free space. */
   private static final double LANE_OVERLAP = 16;
 
@@ -242,6 +244,10 @@ final class LaneHeaders extends DiagramPainter {
             .allMatch(lane -> timeline.isClient(lane) || rowStatus(lane).isPresent());
   }
 
+  private boolean hasInstanceHeading() {
+    return table.hasBallots() && Acceptors.of(timeline).manyInstances();
+  }
+
   private void drawHeadings(double preferredBaseline) {
     Font font = plainFont(14);
     // Near the top edge, the headings move closer to their columns.
@@ -249,7 +255,7 @@ final class LaneHeaders extends DiagramPainter {
     if (baseline > preferredBaseline + font.size() || hasOnlyStatuses()) {
       return; // There is no room above the lanes, or no row has ballots.
     }
-    if (table.hasBallots() && Acceptors.of(timeline).manyInstances()) {
+    if (hasInstanceHeading()) {
       sketch.words(
           sketch.px(DiagramSizes.LEFT_MARGIN), baseline, "#" + instance, font, theme.second());
     }
@@ -397,6 +403,11 @@ final class LaneHeaders extends DiagramPainter {
     // A subtitle must not touch the heading of the row of values below the lanes.
     boolean hasValueRow = plan.hasObject();
     boolean crowded = hasValueRow && view.laneHeight() < sketch.px(MIN_LANE_HEIGHT_ABOVE_VALUE_ROW);
+    // Nor may a client's subtitle touch the instance's number above the first server.
+    crowded |=
+        timeline.isClient(lane)
+            && hasInstanceHeading()
+            && view.laneHeight() < sketch.px(MIN_LANE_HEIGHT_ABOVE_HEADINGS);
     if (group != null) {
       String servers = group.nodes().size() + " servers";
       sketch.fitted(left, nextBaseline, width - left, servers, font, theme.second());

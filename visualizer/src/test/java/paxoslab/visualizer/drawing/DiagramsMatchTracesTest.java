@@ -55,6 +55,8 @@ class DiagramsMatchTracesTest {
       Set.of(
           "paxos/acceptor-refuses-after-own-done",
           "paxos/client-gives-up-after-minutes",
+          "paxos/store-proposes-above-max",
+          "paxos/store-yields-to-who-began",
           "design/snapshot-lacks-results",
           "backup/server-knows-only-the-latest-number",
           "kv/client-stays-with-one-server",

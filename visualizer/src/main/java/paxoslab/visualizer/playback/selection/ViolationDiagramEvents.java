@@ -89,7 +89,17 @@ final class ViolationDiagramEvents {
       events.or(EventSelection.of(run).forSelectedEvent(run.indexOf(violation)));
     }
     addNetworkFaults(events);
+    addEarlierCrashes(events, candidate.nextSetBit(0));
     return events;
+  }
+
+  /** A candidate has its own crashes, but the added context may begin before its first event. */
+  private void addEarlierCrashes(BitSet events, int candidateStart) {
+    for (int index = events.nextSetBit(0) + 1; index < candidateStart; index++) {
+      if (Origins.isCrashOrRestart(run.event(index))) {
+        events.set(index);
+      }
+    }
   }
 
   /** True if the violation concerns done() and min(), with which Paxos discards old instances. */
