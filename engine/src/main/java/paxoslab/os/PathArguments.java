@@ -3,6 +3,7 @@ package paxoslab.os;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * Writes paths for the command line of another JVM. On Windows, Java loses the characters of its
@@ -16,7 +17,7 @@ public final class PathArguments {
    * relative if the code page lacks one of the path's characters.
    */
   public static String format(Path path) {
-    return format(path, Path.of("").toAbsolutePath(), codePage());
+    return format(path, Path.of("").toAbsolutePath(), codePage().newEncoder()::canEncode);
   }
 
   static Charset codePage() {
@@ -24,9 +25,8 @@ public final class PathArguments {
     return Charset.isSupported(name) ? Charset.forName(name) : Charset.defaultCharset();
   }
 
-  static String format(Path path, Path directory, Charset charset) {
-    if (charset.newEncoder().canEncode(path.toString())
-        || !Objects.equals(path.getRoot(), directory.getRoot())) {
+  static String format(Path path, Path directory, Predicate<String> canEncode) {
+    if (canEncode.test(path.toString()) || !Objects.equals(path.getRoot(), directory.getRoot())) {
       return path.toString();
     }
     return path.equals(directory) ? "." : directory.relativize(path).toString();

@@ -1,22 +1,21 @@
 package paxoslab.os;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class PathArgumentsTest {
   @Test
   void aPathIsRelativeOnlyIfTheCodePageLacksOneOfItsCharacters() {
-    // This code page lacks the percent sign, which a path may have in every locale.
-    Charset arabic = Charset.forName("IBM864");
+    // In some locales a path can only be ASCII, so this code page lacks an ASCII character.
+    Predicate<String> lacksPercent = text -> !text.contains("%");
     Path lab = Path.of("100%/lab").toAbsolutePath();
 
-    assertThat(PathArguments.format(lab, lab, UTF_8)).isEqualTo(lab.toString());
-    assertThat(PathArguments.format(lab, lab, arabic)).isEqualTo(".");
-    assertThat(PathArguments.format(lab, lab.resolve("labs"), arabic)).isEqualTo("..");
-    assertThat(PathArguments.format(lab.resolve("lib"), lab, arabic)).isEqualTo("lib");
+    assertThat(PathArguments.format(lab, lab, text -> true)).isEqualTo(lab.toString());
+    assertThat(PathArguments.format(lab, lab, lacksPercent)).isEqualTo(".");
+    assertThat(PathArguments.format(lab, lab.resolve("labs"), lacksPercent)).isEqualTo("..");
+    assertThat(PathArguments.format(lab.resolve("lib"), lab, lacksPercent)).isEqualTo("lib");
   }
 }
