@@ -98,7 +98,7 @@ class DirectoryEntriesTest {
     assertThat(refusal(dir))
         .isEqualTo("x/PaxosPeer.java can't be read (access denied); fix its permissions");
     Files.setPosixFilePermissions(file.getParent(), PosixFilePermissions.fromString("---------"));
-    assertThat(refusal(dir)).isEqualTo("x can't be read (access denied); fix its permissions");
+    assertThat(refusal(dir)).isEqualTo("x/ can't be read (access denied); fix its permissions");
     Files.setPosixFilePermissions(file.getParent(), PosixFilePermissions.fromString("rwx------"));
   }
 

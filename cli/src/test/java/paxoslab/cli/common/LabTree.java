@@ -48,7 +48,9 @@ record LabTree(Path root, Path tools, List<Process> started) implements AutoClos
       """;
 
   static LabTree in(Path folder) throws IOException {
-    LabTree tree = new LabTree(folder.resolve("tree"), folder.resolve("tools"), new ArrayList<>());
+    // The launcher resolves links, and the temporary folder of macOS is behind one.
+    Path real = Files.createDirectories(folder).toRealPath();
+    LabTree tree = new LabTree(real.resolve("tree"), real.resolve("tools"), new ArrayList<>());
     for (String file : List.of("lab", BUILD)) {
       Path copy = tree.root.resolve(file);
       Files.createDirectories(copy.getParent());
