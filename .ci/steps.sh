@@ -13,3 +13,8 @@ step() {
     exit 1
   fi
 }
+
+# first_block LANGUAGE PAGE
+first_block() {
+  awk -v fence='```' -v language="$1" 'inside && $0 == fence { exit } inside; $0 == fence language { inside = 1 }' "$2"
+}
