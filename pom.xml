@@ -111,7 +111,7 @@
       <dependency>
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
-        <version>2.5</version>
+        <version>2.7</version>
       </dependency>
       <!-- JUnit runs the graded suite (tests, main code) and every module's own tests. -->
       <dependency>

@@ -20,11 +20,11 @@
       <groupId>paxoslab</groupId>
       <artifactId>graded-tests</artifactId>
     </dependency>
-    <!-- Rosters and grades are CSV; the last version that needs no other library. -->
+    <!-- Rosters and grades are CSV. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-csv</artifactId>
-      <version>1.10.0</version>
+      <version>1.14.1</version>
     </dependency>
     <!-- Gradescope's export tells names and times in YAML. -->
     <dependency>

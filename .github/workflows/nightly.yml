@@ -10,7 +10,7 @@ permissions:
 jobs:
   all-cases:
     if: github.event_name == 'workflow_dispatch' || github.event.repository.private == false
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 240
     steps:
       - uses: actions/checkout@v7
@@ -25,7 +25,7 @@ jobs:
         run: mvn -B verify -Pnightly
   windows-student:
     if: github.event_name == 'workflow_dispatch' || github.event.repository.private == false
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     # The script installs Debian's Wine.
     container: debian:12
     timeout-minutes: 30

@@ -18,7 +18,7 @@ concurrency: release
 jobs:
   build:
     if: github.event_name == 'workflow_dispatch' || github.event.repository.private == false
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
       contents: write
@@ -57,7 +57,7 @@ jobs:
           fi
   publish:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       pages: write

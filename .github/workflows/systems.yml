@@ -12,7 +12,7 @@ permissions:
 jobs:
   lint:
     if: github.event_name == 'workflow_dispatch' || github.event.repository.private == false
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
@@ -28,7 +28,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        system: [ubuntu-latest, macos-latest, windows-latest]
+        system: [ubuntu-24.04, macos-latest, windows-latest]
         java: ["17", "21", "25"]
     runs-on: ${{ matrix.system }}
     timeout-minutes: 60
