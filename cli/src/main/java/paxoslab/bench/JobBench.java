@@ -70,9 +70,7 @@ public final class JobBench {
         Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList()) {
       // A process that has ended keeps its last reading.
       handle.info().totalCpuDuration().ifPresent(time -> cpuTimeByPid.put(handle.pid(), time));
-      if (handle.pid() != process.pid()) {
-        bytes += residentBytes(Path.of("/proc", String.valueOf(handle.pid()))).orElse(0);
-      }
+      bytes += residentBytes(Path.of("/proc", String.valueOf(handle.pid()))).orElse(0);
     }
     peakBytes = Math.max(peakBytes, bytes);
   }

@@ -10,8 +10,11 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.host.CarrierPool;
 import paxoslab.solution.Solution;
@@ -36,9 +39,10 @@ class ChildBenchTest {
   }
 
   @Tag("ci")
-  @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
-  void jobIsMeasuredWithAllItsProcesses() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"exec '%s' '%s'", "'%s' '%s'; true"})
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
+  void jobIsMeasuredWithAllItsProcesses(String script) throws Exception {
     Path busy = folder.resolve("Busy.java");
     Files.writeString(
         busy,
@@ -47,7 +51,7 @@ class ChildBenchTest {
             + " while (used.getCurrentThreadCpuTime() < 600_000_000L) {} } }");
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     List<Figure> figures =
-        new JobBench(List.of("/bin/sh", "-c", java + " " + busy + "; true")).measure();
+        new JobBench(List.of("/bin/sh", "-c", script.formatted(java, busy))).measure();
 
     assertThat(figures).extracting(Figure::unit).containsExactly("CPU-s", "MB resident", "minutes");
     assertThat(figures.get(0).value()).isBetween(0.2, 60.0);
