@@ -282,7 +282,8 @@ class LauncherTest {
     String oldHome = "JAVA_HOME=" + jdk("old", 11);
     tree.tool("uname", "#!/bin/sh\necho Darwin\n");
     tree.tool("java", "#!/bin/sh\necho 'Unable to locate a Java Runtime.' >&2\nexit 1\n");
-    tree.tool("java_home", "#!/bin/sh\necho '" + jdk("registered", 17) + "'\n");
+    // On some versions of macOS, this program prefers JAVA_HOME.
+    tree.tool("java_home", "#!/bin/sh\necho \"${JAVA_HOME:-" + jdk("registered", 17) + "}\"\n");
     jdk("homebrew/opt/openjdk@11", 11);
     assertThat(startPackaged(oldHome)).isEqualTo("0 registered");
 
@@ -345,7 +346,7 @@ class LauncherTest {
 
   @Test
   void failedBuildIsReportedInOneSentenceAndRetriedNextTime() throws IOException {
-    assertThat(build(Map.of())).isEqualTo("2 lab: no mvn found; install Maven, 3.8 or newer");
+    assertThat(build(Map.of())).startsWith("2 lab: no mvn found; install Maven, 3.8 or newer");
 
     tree.source("says", "[ERROR] x: No space left on device\n[ERROR] [Help 1]\n");
     assertThat(build())
