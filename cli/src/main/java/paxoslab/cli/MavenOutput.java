@@ -25,11 +25,14 @@ final class MavenOutput {
     OWN_FAILURES
   }
 
+  /** Surefire itself sets this. Editors pass on only the properties that the pom lists. */
+  static final String SUREFIRE_PROPERTY = "surefire.test.class.path";
+
   private MavenOutput() {}
 
-  /** True in a JVM that the pom of a course or of {@code lessons} started. */
+  /** True in a JVM that Maven started with the pom of a course or of {@code lessons}. */
   static boolean isUsed() {
-    return Boolean.getBoolean("lab.brief");
+    return Boolean.getBoolean("lab.brief") && !System.getProperty(SUREFIRE_PROPERTY, "").isEmpty();
   }
 
   /** The name has Maven's process id, so nobody writes to a file that a killed build left. */

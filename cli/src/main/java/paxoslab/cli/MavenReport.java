@@ -18,9 +18,11 @@ import paxoslab.bundle.TestSources;
 import paxoslab.cli.MavenOutput.Section;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.FileErrors;
+import paxoslab.cli.common.GradedBase;
 import paxoslab.cli.common.Terminal;
 import paxoslab.cli.run.ReplayText;
 import paxoslab.config.ProjectRoot;
+import paxoslab.course.rubric.Base;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.CodeLines;
 import paxoslab.report.FailedTests;
@@ -40,6 +42,7 @@ import paxoslab.runner.jupiter.LabProperties;
 import paxoslab.runner.jupiter.LessonListener;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SolutionName;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Header;
@@ -66,7 +69,7 @@ public final class MavenReport implements LessonListener {
   private final Set<List<String>> ownMistakes = new HashSet<>();
 
   private final TestFailures failures =
-      new TestFailures(Boolean.getBoolean("lab.brief"), Terminal.ofProject()::adapt);
+      new TestFailures(MavenOutput.isUsed(), Terminal.ofProject()::adapt);
 
   /** By lesson that failed: its explanation, which needs the events of its runs. */
   private final Map<String, WhyFile.HintSeries> why = new LinkedHashMap<>();
@@ -135,10 +138,22 @@ public final class MavenReport implements LessonListener {
   }
 
   @Override
+  public String inUsersShell(String text) {
+    return Terminal.ofProject().adapt(text);
+  }
+
+  @Override
   public String defaultSolution() {
     String solution = DefaultSolution.choose(Assignment.of(Part.A), root);
     boolean needsDisk = System.getProperty("lab.part", "").equals(Part.D.name());
     return needsDisk && !solution.equals(DefaultSolution.STUB) ? SolutionFinder.DURABLE : solution;
+  }
+
+  @Override
+  public boolean gradesStoreOnReference() {
+    return GradedBase.of(Assignment.of(Part.B), course, root)
+        .filter(graded -> graded.isHandedOut() && graded.base() == Base.REFERENCE)
+        .isPresent();
   }
 
   @Override
@@ -238,9 +253,10 @@ public final class MavenReport implements LessonListener {
   }
 
   private Report report(Header played) {
+    SolutionName name = SolutionName.parse(solution(played));
     // Maven runs tests in a module's directory, but people call it from the project's.
-    RunAgain again = new RunAgain(root, root, solution(played));
-    CodeLines code = new CodeLines(SolutionFinder.sources(solution(played), root).files());
+    RunAgain again = new RunAgain(root, root, name.servers(), name.base(), /* hasPeers= */ true);
+    CodeLines code = new CodeLines(SolutionFinder.sources(name.servers(), root).files());
     return new Report(Palette.PLAIN, again, traces::traceOf, hints(), code);
   }
 

@@ -32,17 +32,21 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 import paxoslab.cli.common.Lab;
+import paxoslab.config.ProjectRoot;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
+import paxoslab.junit.Store;
 import paxoslab.junit.Topic;
 import paxoslab.report.QuietPeer;
 import paxoslab.report.Tiny;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
+import paxoslab.runner.OwnLessons;
 import paxoslab.runner.SeedRun;
+import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 
@@ -52,6 +56,7 @@ import paxoslab.trace.Trace;
 class MavenReportTest {
   @TempDir private Path root;
   private final Map<String, String> before = new LinkedHashMap<>();
+  private final Path project = ProjectRoot.ofProcess();
   private final PrintStream console = System.out;
   private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
@@ -61,6 +66,7 @@ class MavenReportTest {
     set("lab.root", root.toString());
     set("lab.trace", "");
     set("lab.brief", "true");
+    set(MavenOutput.SUREFIRE_PROPERTY, "classes");
   }
 
   @AfterEach
@@ -89,7 +95,11 @@ class MavenReportTest {
   }
 
   private Events play(Class<?> lessons, Map<String, String> sources) throws IOException {
-    set("lab.solution", new Lab(root).solution("peer", sources).toString());
+    return play(lessons, new Lab(root).solution("peer", sources).toString());
+  }
+
+  private Events play(Class<?> lessons, String solution) {
+    set("lab.solution", solution);
     return EngineTestKit.engine("junit-jupiter")
         .enableImplicitConfigurationParameters(true)
         .selectors(selectClass(lessons))
@@ -136,11 +146,58 @@ class MavenReportTest {
   }
 
   @Test
-  void aLessonOfAnotherLabSaysHowItIsPlayed() throws IOException {
+  void gradedTestOfAnotherLabFailsWithItsCommand() throws IOException {
+    new Lab(root).solution("labs/counter/api", Map.of("CounterLab.java", "@Lesson(id = \"Z01\")"));
+
     Events events = play(OfAnotherLab.class, QuietPeer.sources());
 
-    assertThat(message(events)).endsWith("run it with ./lab test --lab paxoslab.cli");
+    assertThat(message(events)).contains("lab test --only Z01");
     assertThat(root.resolve("target/lab/results.json")).doesNotExist();
+  }
+
+  @Test
+  void ownTestOfAnotherLabIsSkippedWithItsCommand() throws IOException {
+    assertThat(skipMessage()).contains("lab test --only Z01", OwnLessons.SOURCES);
+
+    new Lab(root).solution(OwnLessons.SOURCES, Map.of("Mine.java", "@Lesson(id = \"Z01\")"));
+    assertThat(skipMessage()).contains("lab test --only Z01").doesNotContain(OwnLessons.SOURCES);
+  }
+
+  private String skipMessage() throws IOException {
+    return firstException(play(OfAnotherLab.class, QuietPeer.sources()).aborted()).getMessage();
+  }
+
+  @Test
+  void studentsSourcesAreTestedInsteadOfTheEditorsClasses() throws IOException {
+    // The class path has the stub, which would fail.
+    new Lab(root).solution(SolutionFinder.SKELETON_SOURCES, QuietPeer.sources());
+
+    play(Tiny.class, "skeleton").assertStatistics(s -> s.succeeded(2).failed(0));
+  }
+
+  static class OfTheStore {
+    @Lesson(id = "X01", seeds = 1)
+    void put(@Servers(value = 3, clients = 1) Store store) {
+      store.client(0).put("key", "value");
+      store.await();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"B, reference, 1", "A B, reference, 1", "A B, own, 0"})
+  void storeRunsOnTheBaseThatTheCourseGrades(String labs, String base, int passed)
+      throws IOException {
+    Map<String, String> files =
+        new LinkedHashMap<>(SolutionFinder.sources("reference", project).files());
+    new Lab(root).solution(SolutionFinder.REFERENCE_SOURCES, files);
+    files.replaceAll((name, text) -> text.replace("paxoslab.reference", "paxoslab.student"));
+    files.putAll(QuietPeer.sources());
+    Files.writeString(
+        root.resolve("course.json"),
+        "{\"labs\": \"%s\", \"paxos\": \"reference\", \"base\": \"%s\"}".formatted(labs, base));
+
+    play(OfTheStore.class, files).assertStatistics(s -> s.succeeded(passed).failed(1 - passed));
+    assertThat(printed()).contains(passed + " of 1 ");
   }
 
   @Test
@@ -157,7 +214,8 @@ class MavenReportTest {
 
   @Test
   void inAnIdeTheMessageIsTheWholeStory() throws IOException {
-    set("lab.brief", "false");
+    // An editor passes on the pom's properties, but has none of those that Surefire adds.
+    set(MavenOutput.SUREFIRE_PROPERTY, "");
 
     Events events = play(QuietPeer.with("Math.max(max, seq)", "seq + 1"));
 
@@ -366,7 +424,11 @@ class MavenReportTest {
   }
 
   private static Throwable failure(Events events) {
-    return events.failed().stream()
+    return firstException(events.failed());
+  }
+
+  private static Throwable firstException(Events events) {
+    return events.stream()
         .findFirst()
         .flatMap(e -> e.getPayload(TestExecutionResult.class))
         .flatMap(TestExecutionResult::getThrowable)

@@ -130,8 +130,8 @@ final class StudentProject {
     } else if (path.equals(".vscode/launch.json")) {
       String jar = "\"classPaths\": [\"${workspaceFolder}/" + harnessJar() + "\"]";
       adapted =
-          text.replace(
-              "\"projectName\": \"cli\"", "\"projectName\": \"" + NAME + "\",\n      " + jar);
+          text.replace("\"cli\"", "\"" + NAME + "\"")
+              .replace("\"mainClass\"", jar + ",\n      \"mainClass\"");
     } else {
       return content;
     }

@@ -59,12 +59,17 @@ class EditorSettingsTest {
   }
 
   @Test
-  void vsCodeStartsTheCommandLine() throws IOException {
+  void vsCodeStartsTheCommandLineOrAttachesToIt() throws IOException {
     JsonObject file = JsonParser.parseString(read(".vscode/launch.json")).getAsJsonObject();
     JsonArray launches = file.getAsJsonArray("configurations");
     assertThat(launches).hasSizeGreaterThan(2);
+    List<String> attachedTo = new ArrayList<>();
     for (JsonElement element : launches) {
       JsonObject launch = element.getAsJsonObject();
+      if (launch.get("request").getAsString().equals("attach")) {
+        attachedTo.add(launch.get("hostName").getAsString() + ":" + launch.get("port"));
+        continue;
+      }
       assertStarts(
           launch.get("name").getAsString(),
           new Launch(
@@ -73,6 +78,7 @@ class EditorSettingsTest {
               String.join(" ", words(launch.getAsJsonArray("vmArgs")))));
       assertThat(launch.get("cwd").getAsString()).isEqualTo("${workspaceFolder}");
     }
+    assertThat(attachedTo).containsExactly("127.0.0.1:5005");
   }
 
   @Test

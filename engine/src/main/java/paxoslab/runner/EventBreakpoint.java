@@ -24,6 +24,9 @@ public final class EventBreakpoint {
   /** The method on which the user sets the breakpoint. */
   public static final String METHOD = Breakpoint.class.getName() + ".atEvent";
 
+  /** VS Code ignores a function breakpoint in any other form. */
+  private static final String VS_CODE_METHOD = Breakpoint.class.getName() + "#atEvent";
+
   private final int event;
   private final int node;
   private final String nodeName;
@@ -112,8 +115,13 @@ public final class EventBreakpoint {
 
   /** Says how to stop there, in several lines. */
   public String instructions() {
-    return "To stop once in %s %s, set a breakpoint on\n  %s\nThat step begins: %s"
-        .formatted(nodeName, describePosition(), METHOD, stepDescription);
+    return """
+    To stop once in %s %s, set a breakpoint on
+      %s
+    or, in VS Code, a function breakpoint on
+      %s
+    That step begins: %s"""
+        .formatted(nodeName, describePosition(), METHOD, VS_CODE_METHOD, stepDescription);
   }
 
   private String describePosition() {

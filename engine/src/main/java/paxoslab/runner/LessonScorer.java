@@ -47,7 +47,7 @@ final class LessonScorer {
       MeasuredRun measured = schedule.run(seed);
       worked |= measured.serviceWorked();
       SeedRun run = measured.run();
-      if (finishedRuns.isEmpty() && run.passed()) {
+      if (finishedRuns.isEmpty() && run.passed() && !options.debugged()) {
         run = DeterminismCheck.check(runs, test, run);
       }
       run = checkSoloReplay(run);
@@ -64,6 +64,9 @@ final class LessonScorer {
       }
     }
     LessonResult result = new LessonResult(test, finishedRuns);
+    if (options.debugged()) {
+      return result;
+    }
     InstalledLab lab = test.lab();
     if (lab != null
         && result.passed()

@@ -2,7 +2,7 @@ package paxoslab.runner;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ public final class PeerOutput {
    * @param runner repeats a passing run, whose events were not kept
    * @param command gives the command that runs only the test with this id
    */
-  public String text(Supplier<LessonRunner> runner, UnaryOperator<String> command) {
+  public String text(Function<LessonMethod, LessonRunner> runner, UnaryOperator<String> command) {
     if (firstRunWithOutput == null || (testCount == 1 && anyFailed)) {
       return "";
     } else if (testCount > 1) {
@@ -53,7 +53,11 @@ public final class PeerOutput {
           command.apply(firstRunWithOutput.test.id()));
     }
     List<String> lines =
-        new PrintedLines(runner.get().run(firstRunWithOutput.test, firstRunWithOutput.seed).trace())
+        new PrintedLines(
+                runner
+                    .apply(firstRunWithOutput.test)
+                    .run(firstRunWithOutput.test, firstRunWithOutput.seed)
+                    .trace())
             .lines();
     int omitted = lines.size() - MAX_LINES;
     return "\nOutput with seed %d\n".formatted(firstRunWithOutput.seed)

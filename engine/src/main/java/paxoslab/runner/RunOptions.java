@@ -16,9 +16,22 @@ import org.jspecify.annotations.Nullable;
  * @param seed the only seed to run, or null
  * @param keepTraces true to keep the events of passed runs too
  * @param chosen the seeds of some lessons, by id; they take precedence over the other options
+ * @param debugged true to run each seed exactly once, because any further run would hit the user's
+ *     breakpoints too
  */
 public record RunOptions(
-    int seeds, @Nullable Long seed, boolean keepTraces, Map<String, List<Long>> chosen) {
+    int seeds,
+    @Nullable Long seed,
+    boolean keepTraces,
+    Map<String, List<Long>> chosen,
+    boolean debugged) {
+  /** Says what {@link #debugged} leaves out. */
+  public static final String DEBUGGER_NOTICE =
+      """
+      Under a debugger, each seed runs once. The explanation of a failure (its
+      shortest run and the search for its cause) is left out, as are the checks that
+      need further runs. Run without the debugger for these and for your grade.""";
+
   /** Copies the chosen seeds. */
   public RunOptions {
     chosen = Map.copyOf(chosen);
@@ -26,7 +39,7 @@ public record RunOptions(
 
   /** The same seeds for every lesson, or each lesson's own. */
   public RunOptions(int seeds, @Nullable Long seed, boolean keepTraces) {
-    this(seeds, seed, keepTraces, Map.of());
+    this(seeds, seed, keepTraces, Map.of(), /* debugged= */ false);
   }
 
   /** Each lesson's own seeds; the events of passed runs are dropped. */
@@ -36,7 +49,7 @@ public record RunOptions(
 
   /** These seeds for these lessons, by id. */
   public static RunOptions seeds(Map<String, List<Long>> chosen) {
-    return new RunOptions(0, null, false, chosen);
+    return new RunOptions(0, null, false, chosen, /* debugged= */ false);
   }
 
   /** True unless some test runs with other seeds than its own. */
@@ -54,7 +67,12 @@ public record RunOptions(
             changed.put(test.id(), List.copyOf(all));
           }
         });
-    return new RunOptions(seeds, seed, keepTraces, changed);
+    return new RunOptions(seeds, seed, keepTraces, changed, debugged);
+  }
+
+  /** These options, with {@link #debugged} set if this JVM was started for a debugger. */
+  public RunOptions inThisJvm() {
+    return new RunOptions(seeds, seed, keepTraces, chosen, EventBreakpoint.isDebugged());
   }
 
   /** True if the user wants to see the seeds after a failing one too. */

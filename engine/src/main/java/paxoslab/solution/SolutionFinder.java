@@ -157,7 +157,7 @@ public final class SolutionFinder {
   }
 
   /**
-   * Takes classes that a build has already compiled, so that an IDE's breakpoints and lines match.
+   * Takes classes that a build has already compiled.
    *
    * @param peerClass the binary name of the class that implements Paxos; all of its package is
    *     taken
@@ -166,26 +166,8 @@ public final class SolutionFinder {
    */
   public static Solution fromClassPath(String peerClass, ClassLoader loader) {
     Map<String, byte[]> classes = ClassFiles.ofPackage(peerClass, loader);
-    return build(peerClass, classes, Digest.ofBytes(classes));
-  }
-
-  /**
-   * As {@link #fromClassPath(String, ClassLoader)}, with the digest that {@link #find} would give:
-   * the same solution, however it was compiled.
-   *
-   * @param sources the directory of the sources that the classes were compiled from
-   */
-  public static Solution fromClassPath(String peerClass, ClassLoader loader, Path sources) {
-    if (!Files.isDirectory(sources)) {
-      return fromClassPath(peerClass, loader);
-    }
-    String digest = Digest.ofTexts(read(nameOf(peerClass), sources, packageOf(peerClass)).files());
-    return build(peerClass, ClassFiles.ofPackage(peerClass, loader), digest);
-  }
-
-  private static Solution build(String peerClass, Map<String, byte[]> classes, String digest) {
     Sources none = new Sources(nameOf(peerClass), packageOf(peerClass), Map.of(), List.of());
-    return SolutionBuilder.build(none, peerClass, digest, classes);
+    return SolutionBuilder.build(none, peerClass, Digest.ofBytes(classes), classes);
   }
 
   private static String nameOf(String peerClass) {

@@ -180,6 +180,9 @@ final class TestRound {
         new RoundRecord(files.beginWhyFiles(), solution, request.tests(), report, surroundings);
     Progress progress = new Progress(surroundings);
     Listener listener = new Listener(progress, results, cancelled);
+    if (options.debugged()) {
+      listener.show(RunOptions.DEBUGGER_NOTICE + "\n\n");
+    }
     try (results;
         progress) {
       gradeAllLabs(listener);
@@ -207,7 +210,7 @@ final class TestRound {
    */
   void runExtraSearch() throws IOException {
     LessonMethod test = request.tests().get(0);
-    if (ExtraSearch.isAvailableFor(test)) {
+    if (ExtraSearch.isAvailableFor(test) && !options.debugged()) {
       ExtraSearch search =
           new ExtraSearch(
               solution,
@@ -273,11 +276,13 @@ final class TestRound {
   private String peerOutputSection() {
     if (request.child()) {
       return ""; // The section may need a rerun, and sandboxed code must not run in this process.
+    } else if (options.debugged()) {
+      return ""; // Each line was shown when it was printed.
     }
     try (CarrierPool pool = new CarrierPool()) {
       // The section gets a runner for that rerun, and the command that runs a single test.
       return peerOutput.text(
-          () -> new LessonRunner(labOf(testsToRun.get(0)).solution, pool), report.again()::only);
+          test -> new LessonRunner(labOf(test).solution, pool), report.again()::only);
     }
   }
 
@@ -286,7 +291,7 @@ final class TestRound {
   }
 
   private boolean passesOnReference(LessonMethod test) {
-    return labOf(test).passesOnReference(test, options);
+    return !options.debugged() && labOf(test).passesOnReference(test, options);
   }
 
   /** Returns the builder of the commands that a report suggests for repeating or viewing a run. */
@@ -399,7 +404,7 @@ final class TestRound {
         Palette palette = surroundings.palette();
         show(result.passed() ? palette.good(id + " passes.") : palette.bad(id + " fails."));
         show("\n\n");
-      } else if (!anyTestFailed && !request.isJson()) {
+      } else if (!anyTestFailed && !request.isJson() && !options.debugged()) {
         result
             .firstFailure()
             .flatMap(SeedRun::failure)

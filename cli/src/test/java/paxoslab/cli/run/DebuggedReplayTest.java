@@ -114,13 +114,11 @@ class DebuggedReplayTest {
   }
 
   /** For each stop in these methods, the method that is so many frames up. */
-  private static List<String> stops(VirtualMachine vm, String type, int up, String... methods)
+  static List<String> stops(VirtualMachine vm, String type, int up, String... methods)
       throws Exception {
-    ClassPrepareRequest first = vm.eventRequestManager().createClassPrepareRequest();
-    first.addClassFilter(type);
-    first.addCountFilter(1);
-    first.enable();
-    vm.resume();
+    ClassPrepareRequest loads = vm.eventRequestManager().createClassPrepareRequest();
+    loads.addClassFilter(type);
+    loads.enable();
     List<String> stops = new ArrayList<>();
     try {
       while (true) {

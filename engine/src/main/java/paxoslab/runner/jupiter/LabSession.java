@@ -2,12 +2,10 @@ package paxoslab.runner.jupiter;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.PrintedLines;
 import paxoslab.host.CarrierPool;
@@ -18,8 +16,10 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.PeerOutput;
+import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
@@ -27,8 +27,10 @@ import paxoslab.trace.TraceReader;
 /** The parts that all lessons of a JUnit run share: solution, threads, and listener. */
 final class LabSession {
   private final LabProperties properties = LabProperties.fromSystem();
+  private final RunOptions options = properties.options().inThisJvm();
   private final Solution solution;
-  private final LessonRunner runner;
+  private final LessonRunner ownBaseRunner;
+  private @Nullable LessonRunner referenceBaseRunner;
   private final @Nullable Trace replayed;
   private final @Nullable EventBreakpoint breakpoint;
   private final PeerOutput output = new PeerOutput();
@@ -43,11 +45,15 @@ final class LabSession {
     Path recorded = properties.traceFile();
     replayed = recorded == null ? null : read(recorded);
     String named = properties.solution();
-    solution = solution(named == null ? defaultSolution() : named, properties.root());
-    boolean debugged = EventBreakpoint.isDebugged();
+    // The class path has the solution too, but an editor's compiler differs from the grader's.
+    solution = SolutionFinder.find(named == null ? defaultSolution() : named, properties.root());
+    boolean debugged = options.debugged();
     pool.quiet(!debugged);
     breakpoint = replayed != null && debugged ? breakpoint(replayed) : null;
-    runner = new LessonRunner(breakpoint == null ? solution : breakpoint.arm(solution, pool), pool);
+    ownBaseRunner = newRunner(solution);
+    if (debugged && replayed == null) {
+      show(RunOptions.DEBUGGER_NOTICE);
+    }
   }
 
   private @Nullable EventBreakpoint breakpoint(Trace recorded) {
@@ -76,18 +82,21 @@ final class LabSession {
     return listeners.isEmpty() ? "skeleton" : listeners.get(0).defaultSolution();
   }
 
-  /** A student's peer as it was compiled for the class path, which an editor may change. */
-  private static Solution solution(String name, Path root) {
-    if (!name.equals("skeleton")) {
-      return SolutionFinder.find(name, root);
+  private LessonRunner newRunner(Solution tested) {
+    return new LessonRunner(breakpoint == null ? tested : breakpoint.arm(tested, pool), pool);
+  }
+
+  private LessonRunner runnerFor(LessonMethod lesson) {
+    boolean isStudentsStore =
+        lesson.isStore() && solution.peerClass().startsWith(SolutionCompiler.STUDENT_PACKAGE);
+    if (!isStudentsStore || listeners.stream().noneMatch(LessonListener::gradesStoreOnReference)) {
+      return ownBaseRunner;
     }
-    Path sources = root.resolve(SolutionFinder.SKELETON_SOURCES);
-    if (Files.isDirectory(sources) && ToolProvider.getSystemJavaCompiler() != null) {
-      // A build may accept a newer Java, or classes that the grader's compiler doesn't have.
-      SolutionFinder.find("skeleton", root);
+    if (referenceBaseRunner == null) {
+      Solution reference = SolutionFinder.find("reference", properties.root());
+      referenceBaseRunner = newRunner(solution.onPeersOf(reference));
     }
-    return SolutionFinder.fromClassPath(
-        "paxoslab.student.PaxosPeer", LabSession.class.getClassLoader(), sources);
+    return referenceBaseRunner;
   }
 
   /** True unless a trace of another lesson is to be replayed. */
@@ -105,19 +114,22 @@ final class LabSession {
   }
 
   LessonResult play(LessonMethod lesson) {
-    LessonResult result =
-        replayed == null
-            ? shortener.shorten(runner, runner.run(lesson, properties.options()))
-            : replay(lesson, replayed);
+    LessonResult result = replayed == null ? run(lesson) : replay(lesson, replayed);
     output.add(result);
     listeners.forEach(listener -> listener.finished(result));
     return result;
   }
 
+  private LessonResult run(LessonMethod lesson) {
+    LessonRunner runner = runnerFor(lesson);
+    LessonResult result = runner.run(lesson, options);
+    return options.debugged() ? result : shortener.shorten(runner, result);
+  }
+
   private LessonResult replay(LessonMethod lesson, Trace recorded) {
     Optional<EventBreakpoint> stop = Optional.ofNullable(breakpoint);
     stop.map(EventBreakpoint::instructions).ifPresent(this::show);
-    SeedRun again = runner.replay(lesson, recorded);
+    SeedRun again = runnerFor(lesson).replay(lesson, recorded);
     if (pool.isQuiet()) {
       new PrintedLines(again.trace()).linesComparedWith(recorded).forEach(this::show);
     }
@@ -136,7 +148,7 @@ final class LabSession {
   /** Ends the session: no lesson follows. */
   void close() {
     if (replayed == null && pool.isQuiet()) {
-      output.text(() -> runner, "./lab test --only "::concat).lines().forEach(this::show);
+      output.text(this::runnerFor, "./lab test --only "::concat).lines().forEach(this::show);
     }
     listeners.forEach(LessonListener::allFinished);
     pool.close();

@@ -1,15 +1,24 @@
 package paxoslab.runner.jupiter;
 
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.opentest4j.TestAbortedException;
+import paxoslab.config.ProjectRoot;
+import paxoslab.junit.Lesson;
 import paxoslab.junit.Service;
+import paxoslab.lab.DeclaredIds;
+import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
+import paxoslab.runner.OwnLessons;
 
 /**
  * Runs a test under each of its seeds instead of calling its method once. {@code @Lesson} finds
@@ -26,13 +35,8 @@ public final class LessonInterceptor implements InvocationInterceptor {
       ExtensionContext context)
       throws Throwable {
     invocation.skip();
-    Class<?> type = method.getExecutable().getDeclaringClass();
     if (List.of(method.getExecutable().getParameterTypes()).contains(Service.class)) {
-      Assumptions.assumeFalse(
-          type.getPackageName().isEmpty(), "./lab test --only ID runs your own test");
-      throw new AssertionError(
-          "%s needs its lab, which JUnit doesn't know: run it with ./lab test --lab %s"
-              .formatted(type.getSimpleName(), type.getPackageName()));
+      throw needsCommand(method.getExecutable().getAnnotation(Lesson.class).id());
     }
     LabSession session =
         context
@@ -48,5 +52,30 @@ public final class LessonInterceptor implements InvocationInterceptor {
     if (!result.passed()) {
       throw session.failure(result);
     }
+  }
+
+  /**
+   * JUnit can't run a test of a lab other than Paxos, because the lab loads its own classes. A
+   * student's test is skipped. A graded one fails, so that a build can't pass without running it.
+   */
+  private static Throwable needsCommand(String id) {
+    Path root = ProjectRoot.ofProcess();
+    String typed = "./lab test --only " + id;
+    String command =
+        ServiceLoader.load(LessonListener.class)
+            .findFirst()
+            .map(listener -> listener.inUsersShell(typed))
+            .orElse(typed);
+    String problem = id + " needs its lab, which JUnit can't load; ";
+    if (OwnLessons.declares(id, root)) {
+      return new TestAbortedException(problem + "run " + command);
+    }
+    for (String lab : Labs.names(root)) {
+      if (DeclaredIds.ofLab(lab, root).contains(id.toUpperCase(Locale.ROOT))) {
+        return new AssertionError(problem + "run " + command);
+      }
+    }
+    return new TestAbortedException(
+        problem + "move it to %s, and run %s".formatted(OwnLessons.SOURCES, command));
   }
 }

@@ -15,6 +15,12 @@ public interface LessonListener {
   /** The solution to test unless {@code lab.solution} names one. */
   String defaultSolution();
 
+  /** True if the course runs the store of part B on the reference Paxos. */
+  boolean gradesStoreOnReference();
+
+  /** The text with its commands as the user must type them. */
+  String inUsersShell(String text);
+
   /** Receives the result of a lesson. */
   void finished(LessonResult result);
 
