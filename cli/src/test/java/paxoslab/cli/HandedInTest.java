@@ -1,5 +1,7 @@
 package paxoslab.cli;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -91,6 +93,7 @@ class HandedInTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a link needs a privilege")
   void rejectedSubmissionGetsAOneSentenceErrorAndNoPoints() throws IOException {
     Path ada = lab.solution("ada", files);
     Files.createSymbolicLink(ada.resolve("Helper.java"), ada.resolve("PaxosPeer.java"));

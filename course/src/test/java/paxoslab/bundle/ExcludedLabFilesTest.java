@@ -1,5 +1,6 @@
 package paxoslab.bundle;
 
+import org.junit.jupiter.api.condition.EnabledIf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -60,6 +61,7 @@ class ExcludedLabFilesTest {
 
   /** Each link to a section is understood. */
   @Test
+  @EnabledIf(InstalledGit.CONDITION)
   void pagesOfACourseWithAllLabsStayAsTheyAre() throws IOException {
     Path root = ProjectRoot.ofProcess();
     for (String path : ProjectFiles.of(root)) {

@@ -1,5 +1,6 @@
 package paxoslab.bundle;
 
+import org.junit.jupiter.api.condition.EnabledIf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ProjectCopyTest {
   @Test
+  @EnabledIf(InstalledGit.CONDITION)
   void untrackedFilesAreCopiedAndStayUntracked(@TempDir Path root, @TempDir Path copy)
       throws IOException {
     StaffTree tree = StaffTree.in(root);

@@ -1,5 +1,6 @@
 package paxoslab.bundle;
 
+import org.junit.jupiter.api.condition.EnabledIf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -23,6 +24,7 @@ class StaffPackageTest {
   }
 
   @Test
+  @EnabledIf(InstalledGit.CONDITION)
   void holdsTheUntrackedFilesThatGradingReads(@TempDir Path root) throws IOException {
     String[] graded = {"course.json", "labs/mine/Lab.java", "lessons/src/hidden/Exam.java"};
     StaffTree tree = StaffTree.in(root);

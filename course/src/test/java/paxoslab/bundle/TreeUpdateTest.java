@@ -1,5 +1,6 @@
 package paxoslab.bundle;
 
+import org.junit.jupiter.api.condition.EnabledIf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -340,6 +341,7 @@ class TreeUpdateTest {
 
   /** Three ways in which courses hand the lab out, with the same fix in week five. */
   @Test
+  @EnabledIf(InstalledGit.CONDITION)
   void cloneIsUpdatedByGitAndTemplateCopyByTheCommand() throws Exception {
     Path course = unpacked("course", FIRST);
     git(course, "init", "-q", "-b", "main");

@@ -69,13 +69,15 @@ class TarEntriesTest {
     "a\\..\\x, climbs out of the submission",
   })
   void pathsOutsideTheSubmissionAreRejected(String path, String why) throws IOException {
+    // On Windows, the library turns backslashes into slashes.
+    TarArchiveEntry entry = new TarArchiveEntry(path, true);
     Path tar =
         tar(
             out -> {
               peer(out);
-              add(out, new TarArchiveEntry(path, true), bytes("x"));
+              add(out, entry, bytes("x"));
             });
-    assertThat(refusal(tar)).isEqualTo(path + " " + why + "; pack it with ./lab submit");
+    assertThat(refusal(tar)).isEqualTo(entry.getName() + " " + why + "; pack it with ./lab submit");
   }
 
   @Test

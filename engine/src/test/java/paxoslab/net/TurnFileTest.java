@@ -1,5 +1,6 @@
 package paxoslab.net;
 
+import org.junit.jupiter.api.AfterEach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,11 +25,26 @@ class TurnFileTest {
 
   @TempDir private Path folder;
   private Path path;
+  private final List<TurnFile> opened = new ArrayList<>();
 
   @BeforeEach
   void create() throws IOException {
     path = folder.resolve("turns");
     TurnFile.create(path, LIFE);
+  }
+
+  /** Windows can't delete a folder with an open file. */
+  @AfterEach
+  void close() throws IOException {
+    for (TurnFile file : opened) {
+      file.channel().close();
+    }
+  }
+
+  private TurnFile resume(long maxBytes) throws IOException {
+    TurnFile file = TurnFile.resume(path, maxBytes);
+    opened.add(file);
+    return file;
   }
 
   private List<TurnFile.Entry> entries() throws IOException {
@@ -49,20 +65,20 @@ class TurnFileTest {
   @Test
   void truncatedEntryIsIgnoredAndOverwrittenByTheNext() throws IOException {
     TurnFile.Dropped dropped = new TurnFile.Dropped(7, CALL, true, Why.LATE);
-    TurnFile first = TurnFile.resume(path, 1_000);
+    TurnFile first = resume(1_000);
     first.write(turn(5, 0, null, "a"));
     first.write(turn(6, 1, CALL, "b"));
     Files.write(path, new byte[] {0, 0, 0, 9, 1}, StandardOpenOption.APPEND);
     assertThat(entries()).containsExactly(turn(5, 0, null, "a"), turn(6, 1, CALL, "b"));
 
-    TurnFile.resume(path, 1_000).write(dropped);
+    resume(1_000).write(dropped);
 
     assertThat(entries()).containsExactly(turn(5, 0, null, "a"), turn(6, 1, CALL, "b"), dropped);
   }
 
   @Test
   void fullFileRejectsFurtherEntries() throws IOException {
-    TurnFile file = TurnFile.resume(path, 1 << 20);
+    TurnFile file = resume(1 << 20);
     TurnFile.Turn turn = turn(5, 0, null, "x".repeat(600 << 10));
     file.write(turn);
 

@@ -1,5 +1,7 @@
 package paxoslab.cli.bundle;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -23,6 +25,7 @@ class ExampleLessonTest {
 
   @Tag("ci")
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a link needs a privilege")
   void referenceOfEachLabPassesTheGeneratedExampleTest() throws IOException {
     for (String folder : List.of("labs", "reference-solution", "lab-skeleton")) {
       Files.createSymbolicLink(root.resolve(folder), PROJECT.resolve(folder));
