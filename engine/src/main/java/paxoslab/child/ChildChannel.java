@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 import paxoslab.host.Host;
 import paxoslab.recorder.Tape;
@@ -78,13 +79,14 @@ final class ChildChannel {
     reply(Frame.DONE, token, body -> body.i64(work));
   }
 
-  void sendEffects(long token, List<Effect> effects) throws IOException {
+  void sendEffects(long token, @Nullable WakeUpBatch batch, List<Effect> effects)
+      throws IOException {
     try {
-      reply(Frame.EFFECTS, token, body -> HostCodecs.EFFECTS.write(body, effects));
+      reply(Frame.EFFECTS, token, body -> writeTurns(body, batch, effects));
     } catch (FrameWriter.TooLongException e) {
       String text = "more than " + (maxFrameBytes >> 20) + " MB in messages while no time passed";
       Effect fault = new Effect.Fault(HostRules.BUSY_LOOP.id(), text, null, List.of());
-      reply(Frame.EFFECTS, token, body -> HostCodecs.EFFECTS.write(body, List.of(fault)));
+      reply(Frame.EFFECTS, token, body -> writeTurns(body, batch, List.of(fault)));
     }
   }
 
@@ -117,8 +119,9 @@ final class ChildChannel {
   }
 
   /** Sends the child's last reply. Later ones are dropped, in case the stuck task resumes. */
-  synchronized void sendStuck(long token, Effect.Fault fault) throws IOException {
-    reply(Frame.STUCK, token, body -> HostCodecs.EFFECTS.write(body, List.of(fault)));
+  synchronized void sendStuck(long token, @Nullable WakeUpBatch batch, Effect.Fault fault)
+      throws IOException {
+    reply(Frame.STUCK, token, body -> writeTurns(body, batch, List.of(fault)));
     closed = true;
   }
 
@@ -130,5 +133,12 @@ final class ChildChannel {
     writer.begin(kind, token);
     body.accept(writer);
     writer.writeTo(out);
+  }
+
+  private static void writeTurns(FrameWriter body, @Nullable WakeUpBatch batch, List<Effect> last) {
+    if (batch != null) {
+      HostCodecs.EFFECTS.write(body, batch.sleeps());
+    }
+    HostCodecs.EFFECTS.write(body, last);
   }
 }

@@ -1,7 +1,10 @@
 package paxoslab.child;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 import paxoslab.host.Host;
@@ -11,6 +14,7 @@ import paxoslab.host.Stimulus;
 import paxoslab.host.Task;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.WaitingTask;
+import paxoslab.host.WakeUpPlan;
 import paxoslab.host.WorkMeter;
 
 /** A proxy for a peer in the child JVM: forwards its stimuli, and validates its effects. */
@@ -24,10 +28,22 @@ final class ChildHost implements Host {
   /** The effects of the latest stimulus, which {@link #begin} fetches and {@link #end} returns. */
   private List<Effect> effects = List.of();
 
+  /** The effects of the turns that the child has taken already; shared by all hosts of a run. */
+  private final Queue<List<Effect>> turnsAhead;
+
+  /** The plan that begins with the next turn, if there is one. */
+  private @Nullable WakeUpPlan plan;
+
   /** A peer's tasks: how many are alive (running, ready or waiting), and which are waiting. */
   private record Tasks(int alive, List<WaitingTask> waiting) {}
 
-  ChildHost(ChildProcess child, int peer, NodeList nodes, WorkMeter work) {
+  ChildHost(
+      ChildProcess child,
+      int peer,
+      NodeList nodes,
+      WorkMeter work,
+      Queue<List<Effect>> turnsAhead) {
+    this.turnsAhead = turnsAhead;
     this.work = work;
     this.child = child;
     this.peer = peer;
@@ -37,21 +53,65 @@ final class ChildHost implements Host {
   @Override
   public void begin(long nowMicros, Stimulus stimulus) {
     validator.onStimulus(stimulus);
-    Consumer<FrameWriter> body =
-        out -> HostCodecs.STIMULUS.write(out.i32(peer).i64(nowMicros), stimulus);
     try {
-      effects =
-          child.request(Frame.STIMULUS, body, Frame.EFFECTS, in -> readEffects(in, nowMicros));
+      if (turnsAhead.isEmpty()) {
+        fetchTurns(nowMicros, stimulus);
+      } else if (!(stimulus instanceof Stimulus.TimerFired)) {
+        throw child.abandonForProtocolError("more wake-ups than were due");
+      }
+      effects = validate(turnsAhead.remove(), nowMicros);
     } catch (LostChildException e) {
       String reason = String.valueOf(e.getMessage());
       effects = List.of(new Effect.Fault(ChildHosts.RULE, reason, null, List.of()));
     }
   }
 
-  private List<Effect> readEffects(FrameReader reply, long nowMicros) throws BrokenFrameException {
-    List<Effect> received = disk.unpack(HostCodecs.EFFECTS.read(reply));
-    validator.check(received, nowMicros);
-    return received;
+  private void fetchTurns(long nowMicros, Stimulus stimulus) throws LostChildException {
+    WakeUpPlan offered = plan;
+    plan = null;
+    if (offered == null) {
+      Consumer<FrameWriter> body =
+          out -> HostCodecs.STIMULUS.write(out.i32(peer).i64(nowMicros), stimulus);
+      turnsAhead.add(child.request(Frame.STIMULUS, body, Frame.EFFECTS, HostCodecs.EFFECTS::read));
+    } else {
+      Consumer<FrameWriter> body = out -> HostCodecs.WAKE_UP_PLAN.write(out, offered);
+      turnsAhead.addAll(child.request(Frame.WAKE_UPS, body, Frame.EFFECTS, ChildHost::readTurns));
+    }
+  }
+
+  private static List<List<Effect>> readTurns(FrameReader reply) throws BrokenFrameException {
+    List<List<Effect>> turns = new ArrayList<>();
+    for (Effect sleep : HostCodecs.EFFECTS.read(reply)) {
+      List<Effect> turn = List.of(sleep);
+      if (!WakeUpPlan.onlySleeps(turn)) {
+        throw new BrokenFrameException("a wake-up after a turn that didn't only sleep");
+      }
+      turns.add(turn);
+    }
+    turns.add(HostCodecs.EFFECTS.read(reply));
+    return turns;
+  }
+
+  private List<Effect> validate(List<Effect> packed, long nowMicros) throws LostChildException {
+    try {
+      List<Effect> received = disk.unpack(packed);
+      validator.check(received, nowMicros);
+      return received;
+    } catch (BrokenFrameException e) {
+      throw child.abandonForProtocolError(String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public boolean takesPlans() {
+    return true;
+  }
+
+  @Override
+  public void offer(Supplier<WakeUpPlan> offered) {
+    if (turnsAhead.isEmpty()) {
+      plan = offered.get();
+    }
   }
 
   @Override

@@ -1,9 +1,12 @@
 package paxoslab.child;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.ClassCopy;
+import paxoslab.host.Effect;
 import paxoslab.host.Host;
 import paxoslab.host.HostFactory;
 import paxoslab.host.NodeList;
@@ -85,9 +88,10 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
     } catch (LostChildException e) {
       // The first stimulus finds the child lost, and reports the reason.
     }
+    Queue<List<Effect>> turnsAhead = new ArrayDeque<>();
     List<Host> hosts = new ArrayList<>();
     for (int node = 0; node < nodes.size(); node++) {
-      hosts.add(new ChildHost(running, node, nodes, stage.work()));
+      hosts.add(new ChildHost(running, node, nodes, stage.work(), turnsAhead));
     }
     return hosts;
   }

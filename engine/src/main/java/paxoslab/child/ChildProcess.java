@@ -241,7 +241,7 @@ final class ChildProcess implements AutoCloseable {
     }
   }
 
-  private LostChildException abandonForProtocolError(String problem) {
+  LostChildException abandonForProtocolError(String problem) {
     return abandon(name + " broke the protocol: " + problem);
   }
 

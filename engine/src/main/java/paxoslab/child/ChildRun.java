@@ -15,7 +15,9 @@ import paxoslab.host.Host;
 import paxoslab.host.HostFactory;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
+import paxoslab.host.Stimulus;
 import paxoslab.host.StuckTaskException;
+import paxoslab.host.WakeUpPlan;
 
 /**
  * Serves one run of a test in the child JVM. It passes each stimulus from the parent to a host, and
@@ -30,6 +32,9 @@ final class ChildRun implements Conductor {
 
   /** The token of the latest request, which the reply must repeat. */
   private volatile long token;
+
+  /** The batch of the current turn; null if the parent asked for a single turn. */
+  private volatile @Nullable WakeUpBatch batch;
 
   ChildRun(
       ChildChannel channel,
@@ -51,7 +56,7 @@ final class ChildRun implements Conductor {
       stage.run(this);
       stage.stop(hosts);
     } catch (StuckTaskException e) {
-      channel.sendStuck(token, e.why());
+      channel.sendStuck(token, batch, e.why());
       // The active thread is stuck, so this process can't continue.
       Runtime.getRuntime().halt(0);
     }
@@ -63,10 +68,18 @@ final class ChildRun implements Conductor {
   public @Nullable Cue next() {
     try {
       while (true) {
+        WakeUpBatch running = batch;
+        if (running != null) {
+          WakeUpPlan.WakeUp due = running.current();
+          return new Cue(hosts.get(due.node()), due.micros(), new Stimulus.TimerFired(due.timer()));
+        }
         FrameReader frame = channel.read();
         token = frame.token;
         if (frame.kind == Frame.CLOSE) {
           return null;
+        } else if (frame.kind == Frame.WAKE_UPS) {
+          batch = new WakeUpBatch(HostCodecs.WAKE_UP_PLAN.read(frame));
+          continue;
         }
         Host host = hosts.get(frame.i32());
         if (frame.kind == Frame.STIMULUS) {
@@ -86,9 +99,14 @@ final class ChildRun implements Conductor {
 
   @Override
   public void ended(Host host, List<Effect> effects) {
+    WakeUpBatch running = batch;
+    if (running != null && running.advance(effects)) {
+      return;
+    }
+    batch = null;
     try {
       channel.sendEffects(
-          token, disks.computeIfAbsent(host, node -> new DiskPatches()).pack(effects));
+          token, running, disks.computeIfAbsent(host, node -> new DiskPatches()).pack(effects));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -35,6 +35,12 @@ final class Frame {
   /** A question about the details of one peer's tasks; answered by TASKS. */
   static final int ASK_SNAPSHOTS = 8;
 
+  /**
+   * A {@link paxoslab.host.WakeUpPlan}; answered like the STIMULUS of its last turn, but the body
+   * begins with the sleeps of the turns before that.
+   */
+  static final int WAKE_UPS = 9;
+
   // From the child.
   /** The child has started and hidden its pipes. Sent once, without a request, with token 0. */
   static final int HELLO = 16;

@@ -37,6 +37,7 @@ import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.WaitingTask;
+import paxoslab.host.WakeUpPlan;
 import paxoslab.solution.LabKit;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionRole;
@@ -161,8 +162,7 @@ public final class HostCodecs {
           record(Stimulus.AuditTexts.class, BOOL),
           record(Stimulus.CompareTwins.class, BOOL),
           record(Stimulus.HoldTasks.class, INT),
-          record(Stimulus.Unbatched.class),
-          record(Stimulus.LateTick.class, INT, LONG));
+          record(Stimulus.Unbatched.class));
 
   /** A source location, such as the student's line that caused an effect; null if unknown. */
   private static final Codec<@Nullable String> LOCATION =
@@ -217,6 +217,9 @@ public final class HostCodecs {
               LOCATION));
 
   public static final Codec<List<Effect>> EFFECTS = list(EFFECT);
+
+  static final Codec<WakeUpPlan> WAKE_UP_PLAN =
+      record(WakeUpPlan.class, list(record(WakeUpPlan.WakeUp.class, INT, INT, LONG)), LONG, INT);
 
   static final Codec<List<WaitingTask>> TASKS =
       list(record(WaitingTask.class, BOOL, BOOL, LOCATION, LONG));

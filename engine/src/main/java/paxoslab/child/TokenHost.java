@@ -1,9 +1,11 @@
 package paxoslab.child;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
@@ -12,6 +14,7 @@ import paxoslab.host.Stimulus;
 import paxoslab.host.Task;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.WaitingTask;
+import paxoslab.host.WakeUpPlan;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Patch;
 import paxoslab.wire.Value;
@@ -80,7 +83,13 @@ final class TokenHost implements Host {
     if (recording != null && !stopping) {
       recording.add(now, currentStimulus, effects);
     }
-    return effects.stream().filter(effect -> !isClaim(effect)).map(this::forSimulator).toList();
+    List<Effect> translated = new ArrayList<>(effects.size());
+    for (Effect effect : effects) {
+      if (!isClaim(effect)) {
+        translated.add(forSimulator(effect));
+      }
+    }
+    return translated;
   }
 
   /**
@@ -131,6 +140,16 @@ final class TokenHost implements Host {
   }
 
   // ---- delegated ----
+
+  @Override
+  public boolean takesPlans() {
+    return delegate.takesPlans();
+  }
+
+  @Override
+  public void offer(Supplier<WakeUpPlan> plan) {
+    delegate.offer(plan);
+  }
 
   @Override
   public @Nullable Task nextTask() {

@@ -1,6 +1,7 @@
 package paxoslab.host;
 
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,14 @@ public interface Host {
    * @param nowMicros virtual time in microseconds since the run began; never falls
    */
   void begin(long nowMicros, Stimulus stimulus);
+
+  /** True if the node lives in the child process, where {@link #offer} saves round trips. */
+  default boolean takesPlans() {
+    return false;
+  }
+
+  /** Called before a timer's turn, from which the child may run ahead as the plan allows. */
+  default void offer(Supplier<WakeUpPlan> plan) {}
 
   /** The next task of this turn to run, or null if all of them wait. */
   @Nullable Task nextTask();

@@ -72,8 +72,6 @@ public final class IsolatedPeer implements Conductor {
       calls.clear();
     } else if (stimulus instanceof Stimulus.TimerFired fired) {
       return timers.remove(fired.timer());
-    } else if (stimulus instanceof Stimulus.LateTick tick) {
-      return timers.remove(tick.timer());
     } else if (stimulus instanceof Stimulus.ReplyArrived reply) {
       return calls.remove(reply.call());
     }

@@ -52,9 +52,6 @@ public final class NodeLimits {
   /** How much that limit rises with each turn, up to {@link #MAX_WAITING_TASKS}. */
   public static final int WAITING_PER_TURN = 10;
 
-  /** The shortest period of a polling loop that the simulator doesn't treat as runaway code. */
-  public static final long MIN_TICK_MICROS = 5_000;
-
   private NodeLimits() {}
 
   /** The message for peers that have filled this JVM's heap. */

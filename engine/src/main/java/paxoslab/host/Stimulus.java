@@ -38,12 +38,6 @@ public sealed interface Stimulus {
   /** A timer that this peer set has run out. */
   record TimerFired(int timer) implements Stimulus {}
 
-  /**
-   * The timer of a polling loop ran out some time ago. The loop makes up for the ticks that it has
-   * missed since then, until one of them has an effect.
-   */
-  record LateTick(int timer, long lateMicros) implements Stimulus {}
-
   /** The application calls {@code start(seq, value)}. */
   record Start(int seq, Value value) implements Stimulus {}
 

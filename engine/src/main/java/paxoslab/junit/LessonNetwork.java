@@ -208,13 +208,20 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
   }
 
   /**
+   * Lets {@code max} pass, but ends early once {@code min} has passed and there have been 150,000
+   * events. So the wait stays cheap for a node that polls, and still outlasts its timeouts.
+   */
+  public void runBetween(Duration min, Duration max) {
+    player.runBetween(min, max);
+  }
+
+  /**
    * Runs steps that were added to a test after its release. A new trace records the choice {@code
    * added/NAME}. Older traces lack that choice, so they replay without these steps.
    */
   public void added(String name, Runnable steps) {
     player.runDeferredStarts();
-    // A new run always draws 1, and a replay reads 0 for a choice that its trace lacks.
-    if (world.choices().drawn("added/" + name, uniform -> 1) != 0) {
+    if (player.hasAddition(name)) {
       steps.run();
     }
   }

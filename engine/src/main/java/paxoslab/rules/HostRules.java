@@ -1,6 +1,7 @@
 package paxoslab.rules;
 
 import static paxoslab.rules.RuleEntry.rule;
+import static paxoslab.rules.Severity.ADVICE;
 import static paxoslab.rules.Severity.HARD;
 
 import java.util.List;
@@ -62,6 +63,11 @@ public final class HostRules {
       rule(HARD, TASKS, "busy-loop", "No task spins")
           .says("Code never keeps looping or sending while no virtual time passes.")
           .asks("What would have to change for this loop to end, and which code could change it?");
+  public static final RuleEntry FAST_POLLING =
+      rule(ADVICE, PERMITTED, "fast-polling", "A loop doesn't poll every few milliseconds")
+          .says("A task that waits for long should sleep for 10 ms or more, or await a future.")
+          .asks("Which code changes what this loop checks? Could it complete a future instead?");
+
   public static final RuleEntry DEEP_RECURSION =
       rule(HARD, TASKS, "deep-recursion", "Recursion ends")
           .says("A method does not call itself endlessly.")
@@ -111,6 +117,7 @@ public final class HostRules {
           WAIT_REFUSED,
           STUCK,
           BUSY_LOOP,
+          FAST_POLLING,
           DEEP_RECURSION,
           TASK_LEAK,
           RUN_LIMITS,

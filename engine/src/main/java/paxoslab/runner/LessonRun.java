@@ -92,7 +92,6 @@ final class LessonRun implements ReplayableRun {
   private List<String> steps = List.of();
   private List<List<String>> parts = List.of();
   private boolean randomized;
-  private boolean longSleepNoticed;
   private FailureStack stack = FailureStack.NONE;
 
   /**
@@ -138,11 +137,6 @@ final class LessonRun implements ReplayableRun {
   /** True if the test generates a different scenario for each seed. */
   boolean isRandomized() {
     return randomized;
-  }
-
-  /** True if the simulator lengthened an idle task's sleep, and that may have changed the run. */
-  boolean wasLongSleepNoticed() {
-    return longSleepNoticed;
   }
 
   /** Makes this run report the {@link Effort} of each execution to the consumer. */
@@ -239,7 +233,6 @@ final class LessonRun implements ReplayableRun {
         world.listen(received -> stimulusListener.accept(received, world.nextEvent()));
       }
       Finding failure = runAndCatchFailure(world, supervisor, hosts);
-      longSleepNoticed = world.wasLongSleepNoticed();
       SeedRun run = buildResult(world, supervisor, collectFindings(world, supervisor, failure));
       effortMeter.accept(Effort.runCost(lesson, run));
       pool.work().addChecks(supervisor.configurations());

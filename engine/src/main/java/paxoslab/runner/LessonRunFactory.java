@@ -27,8 +27,7 @@ record LessonRunFactory(
   /** Creates a {@link #newSeededRun} run and executes it. */
   MeasuredRun executeSeeded(LessonMethod lesson, long seed, Map<Shortcut, Long> shortcuts) {
     LessonRun run = newSeededRun(lesson, seed, shortcuts, ClassCopy.ANY);
-    return new MeasuredRun(
-        run.execute(), run.wasLongSleepNoticed(), run.hasWorked(), run.isRandomized());
+    return new MeasuredRun(run.execute(), run.hasWorked(), run.isRandomized());
   }
 
   /** A run with these choices, which is abandoned after {@code maxEvents} events. */

@@ -4,16 +4,13 @@ package paxoslab.runner;
  * A finished run of one test with one seed, together with observations that the runner needs and
  * that the trace doesn't record.
  *
- * @param longSleepNoticed true if a task acted late because the simulator had lengthened its idle
- *     sleeps to save time. {@link ShortcutRunner} may then repeat the run with exact sleeps
  * @param serviceWorked true if the student's service did something useful, such as completing an
  *     operation. {@link LessonScorer} uses it to recognize a solution that passes only by doing
  *     nothing
  * @param randomized true if the test generates a different scenario for each seed
  */
-record MeasuredRun(
-    SeedRun run, boolean longSleepNoticed, boolean serviceWorked, boolean randomized) {
+record MeasuredRun(SeedRun run, boolean serviceWorked, boolean randomized) {
   MeasuredRun withRun(SeedRun updatedRun) {
-    return new MeasuredRun(updatedRun, longSleepNoticed, serviceWorked, randomized);
+    return new MeasuredRun(updatedRun, serviceWorked, randomized);
   }
 }

@@ -31,6 +31,9 @@ public final class ScriptPlayer {
   /** The most events during {@link #runUpTo}, which is far below a run's limit on events. */
   private static final int MAX_LONG_WAIT_EVENTS = 40_000;
 
+  /** The events after which {@link #runBetween} may end. No reference solution has as many. */
+  private static final int MAX_FULL_WAIT_EVENTS = 150_000;
+
   private final World world;
   private final Supervisor supervisor;
   private final StepSelector script;
@@ -148,12 +151,29 @@ public final class ScriptPlayer {
 
   /** Lets a long time pass, or less if the nodes are so busy that it would be expensive. */
   public void runUpTo(Duration time) {
+    step("run", () -> world.runBetween(0, MICROSECONDS.convert(time), MAX_LONG_WAIT_EVENTS));
+  }
+
+  /** Lets at least {@code min} pass, and up to {@code max} unless the nodes are very busy. */
+  public void runBetween(Duration min, Duration max) {
     step(
         "run",
         () -> {
-          int limit = world.length() + MAX_LONG_WAIT_EVENTS;
-          world.runUntil(() -> world.length() > limit, MICROSECONDS.convert(time));
+          long latest = world.now() + MICROSECONDS.convert(max);
+          boolean isBusy =
+              world.runBetween(
+                  MICROSECONDS.convert(min), MICROSECONDS.convert(max), MAX_FULL_WAIT_EVENTS);
+          // A trace from before tests could end such a wait replays with the whole wait.
+          if (isBusy && !hasAddition("early-end/" + script.nextOccurrence("early-end"))) {
+            world.run(latest - world.now());
+          }
         });
+  }
+
+  /** False in the replay of a trace that is older than this addition to its test. */
+  public boolean hasAddition(String name) {
+    // A new run always draws 1, and a replay reads 0 for a choice that its trace lacks.
+    return world.choices().drawn("added/" + name, uniform -> 1) != 0;
   }
 
   /** Makes a peer propose a value for instance {@code seq}, unless this run omits that step. */

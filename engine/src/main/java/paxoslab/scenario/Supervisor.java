@@ -28,6 +28,7 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.sim.PeerFault;
+import paxoslab.sim.PollingMeter;
 import paxoslab.sim.World;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -151,7 +152,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
    */
   long load() {
     // A base's allowance already includes its servers' ticks.
-    int excused = Math.max(base.exemptEvents(), world().freeTicks());
+    int excused = Math.max(base.exemptEvents(), world().polling.exemptWakeUps());
     return world().length() + world().loops.skippedEvents() - excused;
   }
 
@@ -310,6 +311,22 @@ public final class Supervisor implements Consumer<TraceEvent> {
     checks.end();
     check();
     settled();
+    world().polling.fastLoop().ifPresent(this::warnOfPolling);
+  }
+
+  private void warnOfPolling(PollingMeter.FastLoop loop) {
+    String text =
+        String.format(
+            Locale.ROOT,
+            "%s woke %,d times in a row only to sleep again, last for %s. That slows down the"
+                + " tests: sleep for 10 ms or more, or await a future.",
+            name(loop.node()),
+            PollingMeter.MIN_REPORTED_WAKE_UPS,
+            VirtualTime.format(loop.sleepMicros()));
+    findings.add(
+        finding(HostRules.FAST_POLLING.id(), text)
+            .at(loop.event(), loop.node())
+            .shownBy(List.of(loop.event()), loop.line()));
   }
 
   /** Ends a run that could continue, so only the results that clients already have are checked. */

@@ -1,9 +1,10 @@
 package paxoslab.sim;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.PriorityQueue;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 
@@ -133,9 +134,19 @@ final class Agenda {
     return item.compareTo(expiry) <= 0 ? item : expiry;
   }
 
-  /** Takes back items that were {@linkplain #add added}. */
-  void removeIf(Predicate<Item> unwanted) {
-    queue.removeIf(due -> unwanted.test(due.item()));
+  int size() {
+    return queue.size();
+  }
+
+  /** The items before this time, in order; of the expiring calls, only the first. */
+  List<Due> dueBefore(long time) {
+    List<Due> items = new ArrayList<>(queue);
+    if (!expiries.isEmpty()) {
+      items.add(expiries.peek());
+    }
+    items.removeIf(due -> due.time() >= time);
+    Collections.sort(items);
+    return items;
   }
 
   /** A node's pending timers, the earliest first. */

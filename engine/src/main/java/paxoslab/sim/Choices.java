@@ -59,8 +59,8 @@ public final class Choices {
    */
   public static final String LASTS = "lasts/all";
 
-  /** Tasks that wake again and again for nothing sleep longer, if this is not zero. */
-  public static final String IDLE = "idle/all";
+  /** Marks a run in which an earlier version lengthened sleeps. It has no effect. */
+  public static final String IDLE = Choice.LONG_SLEEPS;
 
   private final long seed;
   private final boolean draws;
@@ -82,9 +82,9 @@ public final class Choices {
     return new Choices(seed, true, Map.of(), true);
   }
 
-  /** Draws from a seed, and has the choice {@link #IDLE} if the run comes to need it. */
+  /** The same as {@link #seeded(long)}; kept for tests that courses have written. */
   public static Choices seededWithLongSleeps(long seed) {
-    return seeded(seed, Map.of(Shortcut.LONG_SLEEPS, 1L));
+    return seeded(seed);
   }
 
   /** Draws from a seed, and takes these shortcuts, with their values, if the run needs them. */

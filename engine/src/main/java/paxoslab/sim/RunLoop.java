@@ -43,6 +43,7 @@ final class RunLoop implements Conductor {
   private static final int MAX_CHAIN_LENGTH = 100_000;
 
   private final World world;
+  private final WakeUpPlanner planner;
 
   /** The stimuli to deliver before anything else happens, oldest first. */
   private final ArrayDeque<PendingStimulus> immediateStimuli = new ArrayDeque<>();
@@ -58,6 +59,11 @@ final class RunLoop implements Conductor {
 
   /** The loop takes no more items from the agenda once this holds. */
   private BooleanSupplier endCondition = () -> false;
+
+  /** The end condition is false before this time, and up to this number of events; else 0. */
+  private long earliestEnd;
+
+  private int eventLimit;
 
   /** How much of their state the peers report at the end of a step. */
   private Stimulus.Scope queryScope = Stimulus.Scope.STEP;
@@ -91,6 +97,7 @@ final class RunLoop implements Conductor {
 
   RunLoop(World world) {
     this.world = world;
+    this.planner = new WakeUpPlanner(world);
   }
 
   /** Sets how much of the peers' state is queried at the end of each step from now on. */
@@ -179,6 +186,18 @@ final class RunLoop implements Conductor {
     return conditionWasMet || condition.getAsBoolean();
   }
 
+  /** See {@link World#runBetween}. */
+  boolean runBetween(long minMicros, long maxMicros, int maxEvents) {
+    earliestEnd = Math.addExact(world.now(), minMicros);
+    eventLimit = (int) Math.min(Integer.MAX_VALUE, (long) world.length() + maxEvents);
+    try {
+      return runUntil(() -> world.length() > eventLimit && world.now() >= earliestEnd, maxMicros);
+    } finally {
+      earliestEnd = 0;
+      eventLimit = 0;
+    }
+  }
+
   /** Returns the next turn, or null to hand control back to the test. */
   @Override
   public @Nullable Cue next() {
@@ -263,15 +282,12 @@ final class RunLoop implements Conductor {
     // Applying an effect may call back into the test, whose stimuli must wait until this is done.
     busy = true;
     try {
-      // If a task only woke and slept again, IdleTasks may schedule a longer sleep. Then only the
-      // turn's output remains to be applied.
-      boolean sleepLengthened =
-          world.idle.lengthenSleepIfIdle(
-              turnNode, turnStimulus, Effect.withoutOutput(effects), turnCause);
+      planner.onTurnEnded(effects);
+      if (turnStimulus instanceof Stimulus.TimerFired fired) {
+        world.polling.onWakeUp(turnNode, fired.timer(), turnCause, effects);
+      }
       for (Effect effect : effects) {
-        if (!sleepLengthened || effect instanceof Effect.LogLine) {
-          apply(effect);
-        }
+        apply(effect);
       }
     } finally {
       busy = false;
@@ -318,6 +334,11 @@ final class RunLoop implements Conductor {
     } else if (item instanceof Agenda.CallExpires expiry) {
       return world.traffic.expire(expiry.rpc());
     } else if (item instanceof Agenda.TimerRings timer) {
+      if (world.now() < earliestEnd) {
+        planner.onTimer(timer, Math.min(earliestEnd, deadline), Integer.MAX_VALUE);
+      } else {
+        planner.onTimer(timer, deadline, eventLimit - world.length());
+      }
       return world.traffic.ring(timer);
     } else if (item instanceof Agenda.DiskSynced sync) {
       return world.disks.completeSync(sync);

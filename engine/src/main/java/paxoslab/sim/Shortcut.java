@@ -9,12 +9,6 @@ import java.util.stream.Stream;
  * proof.
  */
 public enum Shortcut {
-  /** Lengthens the sleeps of tasks that repeatedly wake and do nothing; see {@link IdleTasks}. */
-  LONG_SLEEPS(Choices.IDLE),
-
-  /** Lets polling loops make up for the ticks that {@link #LONG_SLEEPS} made them miss. */
-  LATE_TICKS("ticks/all"),
-
   /** Delays replies that only make their caller retry; see {@link RequestLoopThrottle}. */
   SLOW_LOOPS("loops/all");
 

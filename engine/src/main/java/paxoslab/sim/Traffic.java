@@ -254,14 +254,19 @@ final class Traffic {
     return new PendingStimulus(sent.from(), new Stimulus.NoReply(rpc.call), event.id());
   }
 
+  /** False if the timer's node has crashed since it set the timer. */
+  boolean isLive(Agenda.TimerRings ring) {
+    return !world.dead[ring.peer()] && world.lifetimes.latestRestart(ring.peer()) == ring.life();
+  }
+
   /** A timer runs out; null if its peer is dead. */
   @Nullable PendingStimulus ring(Agenda.TimerRings ring) {
-    if (world.dead[ring.peer()] || world.lifetimes.latestRestart(ring.peer()) != ring.life()) {
+    if (!isLive(ring)) {
       return null;
     }
     TraceEvent event =
         journal.add(new TraceEvent.Timer(journal.next(), journal.now(), ring.peer(), ring.setBy()));
-    return new PendingStimulus(ring.peer(), world.idle.stimulusFor(ring), event.id());
+    return new PendingStimulus(ring.peer(), new Stimulus.TimerFired(ring.timer()), event.id());
   }
 
   private @Nullable PendingStimulus drop(int event, Why why) {

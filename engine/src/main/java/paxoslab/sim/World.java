@@ -39,7 +39,7 @@ public final class World implements AutoCloseable {
   final @Nullable PendingMessages picked;
   final Traffic traffic;
   final SimulatedDisks disks;
-  final IdleTasks idle;
+  public final PollingMeter polling;
   final NodeLifecycle lifetimes;
   final NodePauses pauses;
   final NodeClocks clocks;
@@ -87,7 +87,7 @@ public final class World implements AutoCloseable {
     this.lifetimes = new NodeLifecycle(this);
     this.pauses = new NodePauses(this);
     this.clocks = new NodeClocks(this);
-    this.idle = new IdleTasks(this);
+    this.polling = new PollingMeter(this);
     this.loop = new RunLoop(this);
   }
 
@@ -365,7 +365,17 @@ public final class World implements AutoCloseable {
   }
 
   public void run(long micros) {
-    runUntil(() -> false, micros);
+    runBetween(micros, micros, Integer.MAX_VALUE);
+  }
+
+  /**
+   * Lets the longer time pass, but ends early once the shorter one has passed and there have been
+   * more than {@code maxEvents} further events.
+   *
+   * @return true if the events ended it
+   */
+  public boolean runBetween(long minMicros, long maxMicros, int maxEvents) {
+    return loop.runBetween(minMicros, maxMicros, maxEvents);
   }
 
   /**
@@ -456,16 +466,6 @@ public final class World implements AutoCloseable {
   /** True if nothing is under way: no message, no timer. */
   public boolean isIdle() {
     return agenda.isEmpty() && loop.isEmpty();
-  }
-
-  /** True if the run may have gone otherwise without the choice {@link Choices#IDLE}. */
-  public boolean wasLongSleepNoticed() {
-    return idle.hasTaskActedLate();
-  }
-
-  /** The idle wake-ups of polling loops so far that don't count against the limits on events. */
-  public int freeTicks() {
-    return idle.freeTicks();
   }
 
   public @Nullable PeerFault fault() {

@@ -10,4 +10,12 @@ package paxoslab.trace;
 public record Choice(String key, long value) {
   /** Groups on Paxos propose each command by itself, as older versions did without recording it. */
   public static final String UNBATCHED = "unbatched/all";
+
+  /** Older versions lengthened the sleeps of idle tasks in such a run. It has no effect now. */
+  public static final String LONG_SLEEPS = "idle/all";
+
+  /** True for a choice that only tells which version recorded the run. */
+  boolean marksVersion() {
+    return key.equals(UNBATCHED) || key.equals(LONG_SLEEPS) || key.equals("ticks/all");
+  }
 }

@@ -64,7 +64,6 @@ class FramesTest {
   static List<Stimulus> stimuli() {
     return List.of(
         new Stimulus.Created(),
-        new Stimulus.LateTick(3, 490_000),
         new Stimulus.Deliver(3, new PrepareArgs(-1, 7)),
         new Stimulus.Deliver(4, new AcceptArgs(1, 7, VALUE)),
         new Stimulus.Deliver(5, new ChooseArgs(1, VALUE)),

@@ -195,7 +195,7 @@ class ForgettingLessons {
     cluster.peer(0).start(7, "without p1");
     cluster.awaitDecided(7, 2);
     cluster.awaitMin(2);
-    cluster.run(Duration.ofMinutes(3));
+    cluster.runBetween(seconds(30), Duration.ofMinutes(3));
     // It has been silent for long, but the others must still wait for it.
     cluster.peer(0).done(6);
     cluster.peer(2).done(6);
@@ -211,7 +211,7 @@ class ForgettingLessons {
     PeerGroup.agreeOn(cluster, 6);
     cluster.partition("0 1 | 2");
     PeerGroup.doneEverywhere(cluster, 3);
-    cluster.run(Duration.ofMinutes(10));
+    cluster.runBetween(seconds(30), Duration.ofMinutes(10));
     PeerGroup.expectMinStays(cluster, 0);
     cluster.heal();
     PeerGroup.agreeOnOneMore(cluster, 6);
@@ -329,7 +329,7 @@ class ForgettingLessons {
     cluster.awaitDecided(0, 2);
     cluster.partition("0 | 1");
     cluster.peer(1).done(0);
-    cluster.run(Duration.ofMinutes(30));
+    cluster.runBetween(seconds(30), Duration.ofMinutes(30));
     cluster.heal();
     cluster.peer(0).done(0);
     PeerGroup.agreeOnOneMore(cluster, 1);

@@ -68,7 +68,7 @@ class LimitsLessons {
     cluster.peer(2).kill();
     cluster.peer(0).start(0, "v");
     cluster.awaitDecided(0, 2);
-    cluster.run(Duration.ofMinutes(5));
+    cluster.runBetween(seconds(30), Duration.ofMinutes(5));
   }
 
   @Lesson(id = "G07")

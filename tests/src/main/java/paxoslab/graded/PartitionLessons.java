@@ -138,7 +138,7 @@ class PartitionLessons {
     cluster.partition("0 1 | 2 3 | 4");
     cluster.peer(0).start(0, "here");
     cluster.peer(2).start(0, "there");
-    cluster.run(Duration.ofHours(1));
+    cluster.runBetween(seconds(30), Duration.ofHours(1));
     cluster.expectUndecided(0);
     // A new proposer would hide that the old ones have backed off for too long.
     cluster.added(
@@ -157,7 +157,7 @@ class PartitionLessons {
   void highBallotOfAnother(@Peers(5) Cluster cluster) {
     cluster.partition("0 | 1 2 | 3 4");
     cluster.peer(1).start(0, "tried in vain");
-    cluster.run(Duration.ofMinutes(10));
+    cluster.runBetween(seconds(30), Duration.ofMinutes(10));
     // p2 has promised p1 a ballot far above all those that p0 knows, and p0 needs p2.
     cluster.partition("0 2 3 | 1 | 4");
     cluster.peer(0).start(0, "fresh");
@@ -226,7 +226,8 @@ class PartitionLessons {
   void longAlone(@Peers(3) Cluster cluster) {
     cluster.partition("0 | 1 2");
     cluster.peer(0).start(0, "patient");
-    cluster.run(Duration.ofMinutes(30));
+    // A pause that keeps doubling needs minutes to exceed the time limit below.
+    cluster.runBetween(Duration.ofMinutes(4), Duration.ofMinutes(30));
     // No peer starts it again: the first proposer has to go on.
     cluster.heal();
     cluster.awaitDecided(0, 3);

@@ -6,20 +6,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.graded.BuiltInLabs;
 import paxoslab.host.CarrierPool;
-import paxoslab.rules.Rules;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
+import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Finding;
@@ -55,17 +56,29 @@ class PollingSolutionsTest {
     assertThat(Styles.failures(runner, lab.lessons(), 1, 1)).isEmpty();
   }
 
-  @Test
-  void unlimitedBackoffInTicksIsReportedAsAStallInAShortRun() throws IOException {
+  @ParameterizedTest
+  @CsvSource({
+    "proposer-pauses-grow, LOOP_COUNTS_TICKS, 10",
+    "proposer-pauses-grow, EACH_TASK_POLLS, 4",
+    "proposer-pauses-grow, LOOP_COMPARES_DEADLINES, 1",
+    "acceptor-promise-expires, LOOP_COUNTS_TICKS, 10",
+    "acceptor-promise-expires, EACH_TASK_POLLS, 4",
+    "acceptor-promise-expires, LOOP_COMPARES_DEADLINES, 1"
+  })
+  void pollingHidesNoBugThatNeedsTime(String name, PollingStyle style, int tickMillis)
+      throws IOException {
     Assignment lab = Assignment.of("A", ROOT);
     FaultFile bug =
-        FaultFile.read(ROOT.resolve("reference-solution/src/faults/proposer-pauses-grow.fault"));
+        FaultFile.read(ROOT.resolve("reference-solution/src/faults/" + name + ".fault"));
     Sources buggy = new FaultTrial(BuiltInLabs.reference(lab), List.of()).brokenSources(bug);
-    LessonRunner runner = new LessonRunner(PollingStyle.LOOP_COUNTS_TICKS.compile(buggy), pool);
+    Map<String, String> files = style.applyTo(buggy.files(), buggy.packageName());
+    files.compute(
+        "PollingEnv.java",
+        (file, text) -> text.replace("ofMillis(10)", "ofMillis(" + tickMillis + ")"));
+    LessonRunner runner = new LessonRunner(SolutionCompiler.compile(buggy.with(name, files)), pool);
 
-    SeedRun run = runner.run(lab.lesson("D08", ROOT).orElseThrow(), 1);
+    SeedRun run = runner.run(lab.lesson(bug.lesson(), ROOT).orElseThrow(), 1);
 
-    assertThat(run.failure().map(Finding::rule)).contains(Rules.DECIDES_AFTER_HEAL.id());
-    assertThat(run.events()).isLessThan(100_000);
+    assertThat(run.failure().map(Finding::rule)).contains(bug.rule());
   }
 }

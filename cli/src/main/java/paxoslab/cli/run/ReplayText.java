@@ -81,14 +81,16 @@ public final class ReplayText {
    */
   public static String of(Trace recorded, Trace again) {
     String before = recorded.header().solutionSha256();
-    return before == null || before.equals(again.header().solutionSha256())
+    return before == null
+            || VersionMismatch.hasLongSleeps(recorded)
+            || before.equals(again.header().solutionSha256())
         ? compared(recorded, again) + versionNote(recorded, again)
         : afterChange(recorded, again);
   }
 
   private static String versionNote(Trace recorded, Trace again) {
     return VersionMismatch.explains(recorded, again) && !isSame(recorded, again)
-        ? "\n" + VersionMismatch.CAUSE_IN_LINES + "\nNext, " + next(recorded.header())
+        ? "\n" + VersionMismatch.causeInLines(recorded) + "\nNext, " + next(recorded.header())
         : "";
   }
 

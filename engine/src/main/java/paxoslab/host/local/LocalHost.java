@@ -35,7 +35,6 @@ public final class LocalHost implements Host, Host.InThisJvm {
   private final RetainedStringAudit texts;
   private final Messenger messenger;
   private final PeerDisk disk;
-  private final MissedTicks missedTicks;
   private final Runnable asking = this::askPeer;
   private @Nullable StudentObjects resident;
 
@@ -74,14 +73,12 @@ public final class LocalHost implements Host, Host.InThisJvm {
     this.texts = new RetainedStringAudit(stage::collectGarbage, loaded::keeper);
     this.messenger = new Messenger(node, runtime, loaded, audit, texts, this::resident);
     this.disk = new PeerDisk(node, runtime);
-    this.missedTicks = new MissedTicks(node);
     node.guard.connect(runtime);
   }
 
   @Override
   public void begin(long nowMicros, Stimulus stimulus) {
     node.now = nowMicros;
-    missedTicks.beginTurn(nowMicros);
     node.effects.usage.newTurn();
     if (node.isHalted()) {
       return;
@@ -101,8 +98,6 @@ public final class LocalHost implements Host, Host.InThisJvm {
       messenger.noReply(n);
     } else if (stimulus instanceof Stimulus.TimerFired t) {
       node.fireTimer(t.timer());
-    } else if (stimulus instanceof Stimulus.LateTick tick) {
-      missedTicks.fireFirst(tick);
     } else if (stimulus instanceof Stimulus.Start s) {
       node.watches.touch(s.seq());
       Object value = node.marshal.toObject(s.value());
@@ -199,11 +194,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
               List.of(),
               Cause.TOO_MANY_WAIT.id()));
     }
-    Task next = node.tasks.next(node.isHalted());
-    while (next == null && missedTicks.fireNext()) {
-      next = node.tasks.next(node.isHalted());
-    }
-    return next;
+    return node.tasks.next(node.isHalted());
   }
 
   @Override

@@ -275,15 +275,6 @@ final class NodeExecutor {
     effects.add(new Effect.SetTimer(timer, micros));
   }
 
-  /**
-   * Hides the latest timer from the simulator and frees its number; the caller must fire it. This
-   * lets {@link MissedTicks} run several overdue ticks in one turn.
-   */
-  void withdrawTimer(Effect.SetTimer latest) {
-    effects.soFar().remove(latest);
-    nextTimer--;
-  }
-
   /** Requests a disk sync, whose completion arrives as a timer stimulus. */
   void requestSync(Runnable action, @Nullable String sourceLine) {
     int timer = nextTimer++;

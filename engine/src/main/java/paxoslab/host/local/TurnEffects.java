@@ -53,11 +53,6 @@ final class TurnEffects {
     return effects;
   }
 
-  /** The turn's effect so far, not counting output; null if there are none or several. */
-  @Nullable Effect onlyEffect() {
-    return effects.size() - logLineCount == 1 ? Effect.withoutOutput(effects).get(0) : null;
-  }
-
   /**
    * Returns the turn's effects, and begins a new list. A node that was stopped without an error has
    * none.

@@ -87,7 +87,7 @@ public record SwarmNetwork(World world, Supervisor supervisor, ScriptPlayer play
   }
 
   void run(long micros) {
-    runUntil(() -> false, micros);
+    player.step("run", () -> world.run(micros));
   }
 
   void runUntil(BooleanSupplier condition, long atMostMicros) {

@@ -147,7 +147,7 @@ public final class WhatIf {
     if (VersionMismatch.explains(recorded, replayed)) {
       throw new NoWhatIfException(
           "No what-if: the replay differs from event %d on. %s Run the test again for a new trace."
-              .formatted(eventId, VersionMismatch.CAUSE));
+              .formatted(eventId, VersionMismatch.cause(recorded)));
     }
     throw new NoWhatIfException(
         "No what-if: %s produces another run, from event %d on".formatted(solution.name(), eventId)

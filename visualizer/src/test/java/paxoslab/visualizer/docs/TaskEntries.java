@@ -124,6 +124,9 @@ final class TaskEntries {
               });
             }
             """),
+        said(
+            HostRules.FAST_POLLING,
+            "A task woke 1,000 times in a row, only to sleep for less than 5 ms again. The simulator runs every wake-up, so the tests take minutes instead of seconds."),
         coded(
             HostRules.DEEP_RECURSION,
             "Start the next round in a loop or in a new task.",
