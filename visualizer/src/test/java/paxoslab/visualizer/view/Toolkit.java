@@ -1,5 +1,7 @@
 package paxoslab.visualizer.view;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +38,7 @@ public final class Toolkit {
   static final Path GALLERY = ProjectRoot.ofProcess().resolve("docs/gallery");
 
   private static boolean running;
+  private static boolean hasFonts;
 
   /** JavaFX caches styles by a scene's root, so each new window replaces the last one in this. */
   private static Pane root;
@@ -59,6 +62,18 @@ public final class Toolkit {
       started.join();
       Platform.setImplicitExit(false);
       running = true;
+      hasFonts = loadFonts();
+    }
+    // CI installs the libraries, and must not skip these tests unnoticed.
+    assumeTrue(hasFonts || Boolean.getBoolean("lab.ci"), "on Linux, JavaFX needs Pango");
+  }
+
+  private static boolean loadFonts() {
+    try {
+      // The class loads the visualizer's fonts when it is first used.
+      return !Styles.SHEET.isEmpty();
+    } catch (UnsatisfiedLinkError missingLibrary) {
+      return false;
     }
   }
 
