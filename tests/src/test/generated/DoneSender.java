@@ -41,7 +41,9 @@ final class DoneSender {
   private void sendToAll() {
     for (int i = 0; i < peers.size(); i++) {
       int peer = i;
-      if (acknowledged[peer] == done || (peer == me && !Style.SENDS_DONE_TO_ITSELF)) {
+      boolean ignoresReplies = Style.RESENDS_DONE_WITH_DECISIONS && Style.RESENDS_ACKNOWLEDGED_DONE;
+      int known = ignoresReplies ? -1 : acknowledged[peer];
+      if (known == done || (peer == me && !Style.SENDS_DONE_TO_ITSELF)) {
         continue;
       }
       if (Style.RESENDS_DONE_WITH_DECISIONS) {

@@ -279,12 +279,7 @@ public final class Cluster extends LessonNetwork {
    * Expects no more requests to other peers so far than the lesson allows for this many instances.
    */
   public void expectCallsFor(int instances) {
-    expectCallsFor(0, instances);
-  }
-
-  /** As {@link #expectCallsFor(int)}, since an earlier count. */
-  void expectCallsFor(long since, int instances) {
-    expectRemoteCalls(since, (long) instances * player.bounds().calls());
+    expectRemoteCalls(0, (long) instances * player.bounds().calls());
   }
 
   /**

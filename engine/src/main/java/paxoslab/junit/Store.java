@@ -2,11 +2,15 @@ package paxoslab.junit;
 
 import java.lang.reflect.Method;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.api.KvClient;
+import paxoslab.api.SeqArgs;
 import paxoslab.rules.Rules;
 import paxoslab.rules.StoreRules;
+import paxoslab.trace.TraceEvent;
 
 /**
  * The API through which a test controls the key-value store on Paxos (part B): its servers with
@@ -39,10 +43,30 @@ public final class Store extends Service<KvClient> {
 
   /**
    * Expects that the requests between peers since an earlier count stay within the test's budget
-   * for this many operations.
+   * for this many operations. Repeating a done number is free, because the handout advises it.
    */
   public void expectCallsFor(long since, int operations) {
-    cluster.expectCallsFor(since, operations);
+    long budget = (long) operations * player.bounds().calls();
+    cluster.expectRemoteCalls(since, budget + repeatedDoneNumbers(since));
+  }
+
+  private int repeatedDoneNumbers(long since) {
+    record Report(int from, int to, int done) {}
+    Set<Report> sent = new HashSet<>();
+    long calls = 0;
+    int repeats = 0;
+    for (TraceEvent event : supervisor.events()) {
+      if (event instanceof TraceEvent.Send send && world.isRemoteCall(send)) {
+        calls++;
+        boolean isRepeat =
+            send.msg() instanceof SeqArgs args
+                && !sent.add(new Report(send.from(), send.to(), args.seq()));
+        if (isRepeat && calls > since) {
+          repeats++;
+        }
+      }
+    }
+    return repeats;
   }
 
   // ---- expectations ----

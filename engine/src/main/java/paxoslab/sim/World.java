@@ -458,6 +458,11 @@ public final class World implements AutoCloseable {
     return traffic.remoteCalls();
   }
 
+  /** True for a request that {@link #remoteCalls} counts. */
+  public boolean isRemoteCall(TraceEvent.Send send) {
+    return traffic.isRemoteCall(send);
+  }
+
   /** The time at which the next timer fires or sync ends; {@link Long#MAX_VALUE} if none will. */
   public long nextTimer() {
     return agenda.nextTimer();

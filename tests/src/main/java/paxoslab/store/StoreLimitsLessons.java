@@ -72,6 +72,7 @@ class StoreLimitsLessons {
     store.expectTextsReleased();
   }
 
+  /** Part A allows an instance nine calls, and three peers report a new done number in six. */
   @Lesson(id = "O04")
   void operationTakesFewCalls(@Servers(value = 3, clients = 1) Store store) {
     store.client(0).put("k", "v");

@@ -60,5 +60,8 @@ enum Freedom {
 
   // Waiting (5), which PollingStyle implements; the second needs the first.
   POLLS,
-  COUNTS_TICKS
+  COUNTS_TICKS,
+
+  // Forgetting (4.5). A new choice comes last, so that each seed keeps its other choices.
+  RESENDS_ACKNOWLEDGED_DONE
 }

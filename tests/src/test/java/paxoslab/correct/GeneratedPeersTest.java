@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
@@ -110,6 +111,24 @@ class GeneratedPeersTest {
         "KvServer.java", (file, text) -> text.replace("ofMillis(100)", "ofSeconds(1)"));
     assertPasses(lazy, store, tests("O01", "O02", "O03"), 1, 1);
     assertPasses(lazy, store(REFERENCE), tests("F03"), 1, 6);
+  }
+
+  @ParameterizedTest
+  @FieldSource("STORES")
+  void doneNumberMayBeSentInDoneAndAgainWithEachDecision(String store) throws IOException {
+    Combination eager =
+        Combination.of(Freedom.RESENDS_DONE_WITH_DECISIONS, Freedom.RESENDS_ACKNOWLEDGED_DONE);
+
+    assertPasses(eager, store(store), tests("O04", "O05", "O06"), 1, 3);
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void referenceStoreKeepsItsLimitsOnEveryCombination(int seed) throws IOException {
+    List<LessonMethod> limits = tests("O01", "O03", "O04", "O05", "O06", "O07", "O08");
+
+    assertPasses(Combination.seeded(seed), store(REFERENCE), limits, seed, seed);
   }
 
   @Test

@@ -54,4 +54,18 @@ class ReleasedRunsTest {
     assertThat(lab.run("vars", trace, "--at", "2032")).isEqualTo(2);
     assertThat(lab.err()).contains("another version").doesNotContain("behaves differently");
   }
+
+  @Test
+  void runWithLengthenedSleepsOpensAndSaysWhyItDoesNotReplay() {
+    String trace = RELEASED.resolve("3db0874c1/long-sleeps/O06-1.jsonl.gz").toString();
+
+    assertThat(lab.run("check", trace)).as(lab.out() + lab.err()).isZero();
+    assertThat(lab.run("replay", trace)).isEqualTo(1);
+    assertThat(lab.out()).contains("lengthened");
+  }
+
+  @Test
+  void runThatWasOnlyAllowedToLengthenSleepsReplays() {
+    runOfTheReferenceReplays(RELEASED.resolve("3db0874c1/long-sleeps/M06-1.jsonl.gz"));
+  }
 }
