@@ -50,6 +50,7 @@ public final class Guard implements GuardControl {
   private static int hashes;
   private static @Nullable String line;
   private static @Nullable String lockLine;
+  private static @Nullable String printLine;
   private static boolean relays;
 
   /** Weak, for the request's value may have to go. */
@@ -270,6 +271,7 @@ public final class Guard implements GuardControl {
   }
 
   public static PrintStream out() {
+    printLine = null; // A print to another stream may have left its line.
     if (out == null) {
       out = runtime().printsTo(false);
     }
@@ -277,15 +279,16 @@ public final class Guard implements GuardControl {
   }
 
   public static PrintStream err() {
+    printLine = null;
     if (err == null) {
       err = runtime().printsTo(true);
     }
     return err;
   }
 
-  /** Returns an object that is about to be printed, or null if that output will be discarded. */
-  public static @Nullable Object printed(@Nullable Object value) {
-    return runtime().discardsOutput() ? null : value;
+  /** The line of a print that is about to be made, which saves the host a walk of the stack. */
+  public static void printAt(@Nullable String at) {
+    printLine = at;
   }
 
   public static void initializing() {
@@ -399,6 +402,13 @@ public final class Guard implements GuardControl {
     String source = relays && request == made.get() ? madeAt : null;
     String call = takeLine();
     return source != null ? source : call;
+  }
+
+  @Override
+  public @Nullable String takePrintLine() {
+    String taken = printLine;
+    printLine = null;
+    return taken;
   }
 
   @Override

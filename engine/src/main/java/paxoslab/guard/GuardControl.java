@@ -41,6 +41,9 @@ public interface GuardControl {
    */
   @Nullable String takeLineOf(Object request);
 
+  /** The line of the current print, or null if it is indirect; forgets it. */
+  @Nullable String takePrintLine();
+
   /** The line of the return by which the current handler ended, or null; forgets it. */
   @Nullable String takeReturnLine();
 

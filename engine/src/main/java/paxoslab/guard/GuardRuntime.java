@@ -76,9 +76,6 @@ public interface GuardRuntime {
   /** The peer's {@code System.err} if it is for errors, else its {@code System.out}. */
   PrintStream printsTo(boolean error);
 
-  /** True while the peer's output is discarded, because the peer is being polled. */
-  boolean discardsOutput();
-
   /** The student's code tried something that the lab refuses: recorded; throws an Error. */
   Error refuse(String message);
 

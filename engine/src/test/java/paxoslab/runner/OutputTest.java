@@ -174,29 +174,62 @@ class OutputTest {
         "System.out.println(seq == 0 ? \"first \" + counter : \"later\");",
         "System.out.println(String.format(\"%d %s\", seq, counter));",
         "System.out.println(\"at \" + \"%d %s\".formatted(seq, counter));",
-        "env.log(\"counter \" + counter);"
+        "env.log(\"counter \" + counter);",
+        "System.out.printf(\"%s%n\", counter);",
+        "System.out.format(java.util.Locale.ROOT, \"%s%n\", counter);",
+        "env.log(\"%s\", counter);",
+        "env.log(\"{}\", counter);"
       })
-  void objectsInDiscardedOutputAreNotConvertedToText(String statement) {
+  void discardedOutputStillRunsToString(String statement) {
+    SeedRun explicit = runCountingConversions("counter.toString(); env.log(\"#\" + conversions);");
+    String lastLine = lines(explicit).get(lines(explicit).size() - 1);
+    String count = lastLine.substring(lastLine.indexOf('#'));
+
     SeedRun run = runCountingConversions(statement);
 
+    assertThat(count).isNotEqualTo("#1");
     assertThat(run.failure()).isEmpty();
-    assertThat(lines(run)).last().asString().endsWith("#1");
+    assertThat(lines(run)).last().asString().endsWith(count);
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "String text = \"\" + counter; System.out.println(text);",
-        "String text; System.out.println(text = \"\" + counter);",
-        "System.out.println((\"\" + counter).strip());",
-        "new java.io.PrintStream(new java.io.ByteArrayOutputStream()).print(\"\" + counter);"
-            + " env.log(\"#%d\", conversions);"
-      })
-  void textThatPolledCodeCanReadIsStillBuilt(String statement) {
-    SeedRun run = runCountingConversions(statement);
+  @Test
+  void logAppendsTheArgumentsThatItsFormatDoesNotShow() {
+    SeedRun run =
+        run(
+            """
+            if (me == 0) return;
+            env.log("got {}", 1);
+            env.log("%s%% %<s", 1, null, 3);
+            env.log("%2$s", 1, 2);
+            env.log("%2$s %s %03d", 1, 2);
+            env.log("%d of 100%", "a");
+            env.log("%s %s", 1);
+            env.log("100%");
+            """);
 
     assertThat(run.failure()).isEmpty();
-    assertThat(lines(run)).last().asString().contains("#").doesNotEndWith("#1");
+    assertThat(RunIndex.eventsOfType(run.trace().events(), Log.class))
+        .extracting(Log::text)
+        .containsExactly(
+            "got {} 1", "1% 1 null 3", "2 1", "2 1 002", "%d of 100% a", "%s %s 1", "100%");
+  }
+
+  @Test
+  void printedLineNamesTheSameSourceLineAsALoggedOne() {
+    SeedRun run =
+        run(
+            """
+            Object loud = new Object() { public String toString() { System.out.println(1); env.log("1"); return "2"; } };
+            System.out.println(loud); env.log("2");
+            new java.io.PrintStream(new java.io.ByteArrayOutputStream()).println();
+            java.util.List.of(3).forEach(System.out::println); env.log("3");
+            """);
+
+    assertThat(
+            RunIndex.eventsOfType(run.trace().events(), Log.class)
+                .map(line -> line.text() + " " + line.at())
+                .distinct())
+        .hasSize(3);
   }
 
   @Test

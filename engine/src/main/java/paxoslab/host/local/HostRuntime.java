@@ -343,11 +343,6 @@ final class HostRuntime implements GuardRuntime {
   }
 
   @Override
-  public boolean discardsOutput() {
-    return node.output.polled;
-  }
-
-  @Override
   public Error refuse(String message) {
     return fault(HostRules.REFUSED, message);
   }

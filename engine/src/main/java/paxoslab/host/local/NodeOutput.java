@@ -21,7 +21,7 @@ final class NodeOutput {
 
   /**
    * The number of discarded lines that count as one event's work in the {@link
-   * paxoslab.host.WorkMeter}, because the student's code may still build them.
+   * paxoslab.host.WorkMeter}, because the student's code still builds them.
    */
   private static final int LINES_PER_EVENT = 4;
 
@@ -58,7 +58,9 @@ final class NodeOutput {
   boolean discardIfPolled() {
     if (!polled) {
       return false;
-    } else if (discarded++ == 0) {
+    }
+    node.guard.takePrintLine();
+    if (discarded++ == 0) {
       log("(output of polled methods is left out; handout §8.4)", node.code.here());
     } else if (discarded % LINES_PER_EVENT == 0) {
       node.stage.work().add(1);
@@ -103,12 +105,13 @@ final class NodeOutput {
 
   /** Text of {@code System.out} or {@code System.err}: any number of lines, or a part of one. */
   void print(String text) {
+    String sourceLine = node.guard.takePrintLine();
     int from = 0;
     while (from < text.length()) {
       int lineFeed = text.indexOf('\n', from);
       int end = lineFeed < 0 ? text.length() : lineFeed;
       if (partialLength == 0) {
-        partialSourceLine = full ? null : node.code.here();
+        partialSourceLine = full ? null : node.lineOrSearchStack(sourceLine);
       }
       int kept = Math.min(end - from, NodeLimits.MAX_LINE_LENGTH - partialLine.length());
       partialLine.append(text, from, from + kept);

@@ -224,13 +224,12 @@ final class PeerEnv implements NodeEnv {
   @Override
   public void log(String format, Object... args) {
     node.checkRunning();
-    if (node.output.discardIfPolled()) {
-      node.guard.takeLine();
-      return;
+    // Take the line first, because an argument's toString may call the Env too.
+    String line = node.guard.takeLine();
+    String text = LogFormat.format(String.valueOf(format), args);
+    if (!node.output.discardIfPolled()) {
+      node.output.log(text, node.lineOrSearchStack(line));
     }
-    String text =
-        args == null || args.length == 0 ? format : PortableText.format(Locale.ROOT, format, args);
-    node.output.log(String.valueOf(text), node.callingLine());
   }
 
   @Override

@@ -25,9 +25,7 @@ final class PeerPrint extends PrintStream {
 
   @Override
   public void println(@Nullable Object value) {
-    if (!node.output.discardIfPolled()) {
-      super.println(value);
-    }
+    println(String.valueOf(value));
   }
 
   /** The process's own output. */
@@ -38,17 +36,13 @@ final class PeerPrint extends PrintStream {
   /** Unlike the JDK's version, holds no lock while it formats arguments, whose code may wait. */
   @Override
   public PrintStream format(String format, Object... args) {
-    if (!node.output.discardIfPolled()) {
-      print(String.format(format, args));
-    }
+    print(String.format(format, args));
     return this;
   }
 
   @Override
   public PrintStream format(Locale locale, String format, Object... args) {
-    if (!node.output.discardIfPolled()) {
-      print(String.format(locale, format, args));
-    }
+    print(String.format(locale, format, args));
     return this;
   }
 

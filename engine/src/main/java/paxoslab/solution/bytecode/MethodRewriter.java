@@ -50,6 +50,7 @@ final class MethodRewriter extends GeneratorAdapter {
   private static final Set<String> FUTURE_WAITS =
       Set.of("join", "get", "await", "orTimeout", "completeOnTimeout");
   private static final Set<String> LOCKS = Set.of("lock", "tryLock", "lockInterruptibly");
+  private static final Set<String> PRINTS = Set.of("print", "println", "printf", "format");
 
   private final ClassNode owner;
   private final MethodNode method;
@@ -112,7 +113,6 @@ final class MethodRewriter extends GeneratorAdapter {
         number.line = RecordMethods.GENERATED_LINE;
       }
     }
-    PrintedObjects.instrument(owner, method);
     MethodRewriter rewriter = new MethodRewriter(owner, method, student, out);
     if (stops && !generated) {
       LineStops.add(method);
@@ -310,6 +310,8 @@ final class MethodRewriter extends GeneratorAdapter {
     } else if (LOCKS.contains(name)
         && student.isSubtype(called, "java/util/concurrent/locks/Lock")) {
       guardWithLine("lockAt");
+    } else if (type.equals("java/io/PrintStream") && PRINTS.contains(name)) {
+      guardWithLine("printAt");
     }
     super.visitMethodInsn(opcode, called, name, parameters, isInterface);
     if (makesRequests && name.equals("<init>") && isRequest(type)) {

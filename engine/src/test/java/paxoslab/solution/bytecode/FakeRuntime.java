@@ -154,11 +154,6 @@ public final class FakeRuntime implements GuardRuntime {
   }
 
   @Override
-  public boolean discardsOutput() {
-    return false;
-  }
-
-  @Override
   public Error refuse(String message) {
     notes.add("refused " + message);
     throw new Ended(message);
