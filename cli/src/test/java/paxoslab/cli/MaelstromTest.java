@@ -61,6 +61,53 @@ class MaelstromTest {
     assertThat(ask("n0", "{\"type\": \"read\", \"key\": 7}").get("value")).hasToString("[1]");
     assertThat(ask("n0", "{\"type\": \"cas\", \"key\": 7, \"from\": 1, \"to\": 2}").get("code"))
         .hasToString("10");
+    String malformed =
+        """
+        {"type": "write", "key": 7}
+        {"type": "write", "value": 7}
+        {"type": "read"}
+        {"key": 7}
+        {"type": {}}
+        {"type": "PrepareArgs", "letter": "?"}
+        {"type": "PrepareArgs", "letter": "AAAA"}
+        {"type": "PrepareArgs", "letter": []}
+        {"type": "write", "key": 7, "value": "%s"}
+        """
+            .formatted("x".repeat(5_000_000));
+    for (String body : malformed.lines().toList()) {
+      assertThat(ask("n0", body).get("code")).as("%.50s", body).hasToString("12");
+    }
+    inputs.get("n0").write("{\"body\": {\"type\": \"cas\"}}\n");
+    assertThat(ask("n0", "{\"type\": \"read\", \"key\": 7}").get("value")).hasToString("[1]");
+  }
+
+  @Test
+  void requestsBeforeAValidInitGetErrorsAndRepliesGetNothing() throws IOException {
+    StringWriter out = new StringWriter();
+    String input =
+        """
+        {"src":"c0","dest":"n0","body":{"type":"init","msg_id":1}}
+        {"src":"c0","dest":"n0","body":{"type":"init","msg_id":2,"node_id":"n0","node_ids":["n1"]}}
+        {"src":"c0","dest":"n0","body":{"type":"init","msg_id":3,"node_id":"n0","node_ids":[{}]}}
+        {"src":"c0","dest":"n0","body":7}
+        [1]
+        {"src":"n1","dest":"n0","body":{"type":"error","code":12}}
+        {"src":"c0","dest":"n0","body":{"type":"read","msg_id":4,"key":1}}
+        """;
+
+    MaelstromNode.serve(
+        () -> {
+          throw new AssertionError("no init was valid");
+        },
+        new BufferedReader(new StringReader(input)),
+        new PrintWriter(out, true),
+        new PrintWriter(new StringWriter()),
+        () -> {});
+
+    assertThat(out.toString().lines())
+        .map(line -> JsonParser.parseString(line).getAsJsonObject().getAsJsonObject("body"))
+        .map(body -> body.get("in_reply_to") + ": " + body.get("code"))
+        .containsExactly("1: 12", "2: 12", "3: 12", "null: 12", "4: 11");
   }
 
   @Test

@@ -1,5 +1,10 @@
 package paxoslab.net;
 
+import paxoslab.wire.Encoder;
+import java.util.Objects;
+import java.util.Set;
+import paxoslab.net.MaelstromMessage.MalformedException;
+import static paxoslab.net.MaelstromMessage.newBody;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
@@ -33,7 +38,11 @@ public final class MaelstromNode implements Reactor.Transport {
   // Maelstrom's error codes.
   private static final int NOT_SUPPORTED = 10;
   private static final int UNAVAILABLE = 11;
+  private static final int MALFORMED_REQUEST = 12;
   private static final int NO_SUCH_KEY = 20;
+
+  /** The characters of a key and its value, which leave room for the rest of a message. */
+  private static final int MAX_OPERATION_LENGTH = Encoder.MOST_LETTERS - 1_000;
 
   /** The JSON field that holds a message between the student's nodes. */
   private static final String ENVELOPE_FIELD = "letter";
@@ -41,7 +50,7 @@ public final class MaelstromNode implements Reactor.Transport {
   private final PrintWriter out;
   private final PrintWriter log;
   private final String nodeId;
-  private final List<String> nodeIds = new ArrayList<>();
+  private final List<String> nodeIds;
   private final Reactor reactor;
 
   /**
@@ -49,14 +58,17 @@ public final class MaelstromNode implements Reactor.Transport {
    * compiling in parallel may take longer.
    */
   private MaelstromNode(
-      JsonObject message, Supplier<Solution> solution, PrintWriter out, PrintWriter log) {
-    JsonObject init = message.getAsJsonObject("body");
+      MaelstromMessage init, Supplier<Solution> solution, PrintWriter out, PrintWriter log)
+      throws MalformedException {
     this.out = out;
     this.log = log;
-    this.nodeId = init.get("node_id").getAsString();
-    init.getAsJsonArray("node_ids").forEach(id -> nodeIds.add(id.getAsString()));
-    replyOk(message, "init_ok");
+    this.nodeId = init.string("node_id");
+    this.nodeIds = init.strings("node_ids");
     int node = nodeIds.indexOf(nodeId);
+    if (node < 0 || Set.copyOf(nodeIds).size() < nodeIds.size()) {
+      throw new MalformedException("node_ids must list each node once, including " + nodeId);
+    }
+    send(init.reply(nodeId, newBody("init_ok")));
     long startNanos = System.nanoTime();
     this.reactor =
         new Reactor(
@@ -87,40 +99,45 @@ public final class MaelstromNode implements Reactor.Transport {
       PrintWriter log,
       Runnable onInputEnd)
       throws IOException {
-    for (String line = in.readLine(); line != null; line = in.readLine()) {
-      JsonObject message = parseMessage(line, log);
-      if (message != null && type(message).equals("init")) {
-        MaelstromNode node = new MaelstromNode(message, solution, out, log);
-        ServerLinks.startDaemon("maelstrom", () -> node.listen(in, onInputEnd));
-        return Optional.of(node.reactor.run());
+    for (var request = nextRequest(in, log); request != null; request = nextRequest(in, log)) {
+      String self = Objects.requireNonNullElse(request.dest(), "unknown");
+      try {
+        if (request.string("type").equals("init")) {
+          MaelstromNode node = new MaelstromNode(request, solution, out, log);
+          ServerLinks.startDaemon("maelstrom", () -> node.listen(in, onInputEnd));
+          return Optional.of(node.reactor.run());
+        }
+        out.println(request.error(self, UNAVAILABLE, "this node needs init first").toJson());
+      } catch (MalformedException e) {
+        out.println(request.error(self, MALFORMED_REQUEST, e.getMessage()).toJson());
       }
-      log.println("before Maelstrom's init: " + line);
     }
     return Optional.empty();
   }
 
-  /** Parses a line. If it is no valid message, logs it and returns null. */
-  private static @Nullable JsonObject parseMessage(String line, PrintWriter log) {
-    try {
-      JsonObject message = JsonParser.parseString(line).getAsJsonObject();
-      type(message); // Throws if the message has no body or no type.
-      return message;
-    } catch (JsonParseException | IllegalStateException | NullPointerException e) {
-      log.println("no message of Maelstrom: " + line);
-      return null;
+  /**
+   * Reads the next request, or null at the end of the input. Other lines are only logged, because
+   * two nodes that replied to each other's errors would never stop.
+   */
+  private static @Nullable MaelstromMessage nextRequest(BufferedReader in, PrintWriter log)
+      throws IOException {
+    for (String line = in.readLine(); line != null; line = in.readLine()) {
+      Optional<MaelstromMessage> message = MaelstromMessage.parse(line);
+      if (message.isPresent() && !message.get().isReply()) {
+        return message.get();
+      }
+      log.println("not a Maelstrom request: " + line);
     }
-  }
-
-  private static String type(JsonObject message) {
-    return message.getAsJsonObject("body").get("type").getAsString();
+    return null;
   }
 
   private void listen(BufferedReader in, Runnable onInputEnd) {
     try {
-      for (String line = in.readLine(); line != null; line = in.readLine()) {
-        JsonObject message = parseMessage(line, log);
-        if (message != null) {
-          receive(message);
+      for (var request = nextRequest(in, log); request != null; request = nextRequest(in, log)) {
+        try {
+          receive(request);
+        } catch (MalformedException e) {
+          send(request.error(nodeId, MALFORMED_REQUEST, e.getMessage()));
         }
       }
     } catch (IOException e) {
@@ -129,9 +146,9 @@ public final class MaelstromNode implements Reactor.Transport {
     onInputEnd.run();
   }
 
-  private void receive(JsonObject message) throws IOException {
-    JsonObject body = message.getAsJsonObject("body");
-    switch (type(message)) {
+  private void receive(MaelstromMessage message) throws MalformedException {
+    String type = message.string("type");
+    switch (type) {
       case "read" ->
           execute(
               message, Stimulus.Op.GET, /* value= */ null, stored -> replyToRead(message, stored));
@@ -139,81 +156,75 @@ public final class MaelstromNode implements Reactor.Transport {
           execute(
               message,
               Stimulus.Op.PUT,
-              body.get("value").toString(),
-              unused -> replyOk(message, "write_ok"));
+              message.field("value").toString(),
+              unused -> send(message.reply(nodeId, newBody("write_ok"))));
       default -> {
-        if (body.has(ENVELOPE_FIELD)) {
-          byte[] envelope = Base64.getDecoder().decode(body.get(ENVELOPE_FIELD).getAsString());
-          reactor.receive(Envelope.CODEC.decode(envelope));
+        if (message.body().has(ENVELOPE_FIELD)) {
+          reactor.receive(decodeEnvelope(message.string(ENVELOPE_FIELD)));
         } else {
-          replyError(message, NOT_SUPPORTED, "the lab's store knows no " + type(message));
+          send(message.error(nodeId, NOT_SUPPORTED, "the lab's store knows no " + type));
         }
       }
     }
   }
 
+  private Envelope decodeEnvelope(String base64) throws MalformedException {
+    Envelope envelope;
+    try {
+      envelope = Envelope.CODEC.decode(Base64.getDecoder().decode(base64));
+    } catch (IllegalArgumentException | IOException e) {
+      throw new MalformedException(ENVELOPE_FIELD + " can't be decoded: " + e.getMessage());
+    }
+    int caller = envelope.call().node();
+    boolean isMessage = envelope.isReply() || envelope.stimulus() instanceof Stimulus.Deliver;
+    if (!isMessage || caller < 0 || caller >= nodeIds.size()) {
+      throw new MalformedException(ENVELOPE_FIELD + " holds no message between these nodes");
+    }
+    return envelope;
+  }
+
   /** Has the student's client execute an operation on the message's key, unless all are busy. */
   private void execute(
-      JsonObject message, Stimulus.Op op, @Nullable String value, Consumer<String> onResult) {
-    String key = message.getAsJsonObject("body").get("key").toString();
+      MaelstromMessage message, Stimulus.Op op, @Nullable String value, Consumer<String> onResult)
+      throws MalformedException {
+    String key = message.field("key").toString();
+    if (key.length() + (value == null ? 0 : value.length()) > MAX_OPERATION_LENGTH) {
+      throw new MalformedException(
+          "a key and its value may have at most " + MAX_OPERATION_LENGTH + " characters");
+    }
     Optional<CompletableFuture<String>> result = reactor.submit(op, key, value);
     if (result.isEmpty()) {
-      replyError(message, UNAVAILABLE, Reactor.MAX_CLIENTS + " requests wait here already");
+      send(message.error(nodeId, UNAVAILABLE, Reactor.MAX_CLIENTS + " requests wait here already"));
     } else {
       result.get().thenAccept(onResult);
     }
+  }
+
+  private void replyToRead(MaelstromMessage message, String stored) {
+    // A store returns an empty string for a missing key.
+    if (stored.isEmpty()) {
+      send(message.error(nodeId, NO_SUCH_KEY, "nobody has written this key"));
+      return;
+    }
+    JsonObject body = newBody("read_ok");
+    body.add("value", JsonParser.parseString(stored));
+    send(message.reply(nodeId, body));
   }
 
   // ---- to the network ----
 
   @Override
   public void send(int to, Envelope envelope) {
-    JsonObject body = new JsonObject();
     // Maelstrom's diagrams show the type.
-    body.addProperty("type", envelope.type());
+    JsonObject body = newBody(envelope.type());
     body.addProperty(
         ENVELOPE_FIELD, Base64.getEncoder().encodeToString(Envelope.CODEC.encode(envelope)));
-    send(nodeIds.get(to), body);
+    send(new MaelstromMessage(nodeId, nodeIds.get(to), body));
   }
 
-  private void replyToRead(JsonObject message, String stored) {
-    // A store returns an empty string for a missing key.
-    if (stored.isEmpty()) {
-      replyError(message, NO_SUCH_KEY, "nobody has written this key");
-      return;
-    }
-    JsonObject body = new JsonObject();
-    body.addProperty("type", "read_ok");
-    body.add("value", JsonParser.parseString(stored));
-    reply(message, body);
-  }
-
-  private void replyOk(JsonObject message, String type) {
-    JsonObject body = new JsonObject();
-    body.addProperty("type", type);
-    reply(message, body);
-  }
-
-  private void replyError(JsonObject message, int code, String text) {
-    JsonObject body = new JsonObject();
-    body.addProperty("type", "error");
-    body.addProperty("code", code);
-    body.addProperty("text", text);
-    reply(message, body);
-  }
-
-  private void reply(JsonObject message, JsonObject body) {
-    body.add("in_reply_to", message.getAsJsonObject("body").get("msg_id"));
-    send(message.get("src").getAsString(), body);
-  }
-
-  private void send(String to, JsonObject body) {
-    JsonObject message = new JsonObject();
-    message.addProperty("src", nodeId);
-    message.addProperty("dest", to);
-    message.add("body", body);
+  private void send(MaelstromMessage message) {
     synchronized (out) {
-      out.println(message);
+      out.println(message.toJson());
     }
   }
 }
