@@ -2,7 +2,9 @@ package paxoslab.guard;
 
 import java.io.PrintStream;
 import java.lang.ref.WeakReference;
+import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +69,8 @@ public final class Guard implements GuardControl {
   private static @Nullable PrintStream out;
   private static @Nullable PrintStream err;
 
-  /** Static initializers that have begun and not returned. */
-  private static int initializers;
+  /** For each static initializer that has begun and not returned, its next object's hash code. */
+  private static final Deque<Integer> initializers = new ArrayDeque<>();
 
   /** Made once for each peer's class loader. */
   public Guard() {}
@@ -270,6 +272,20 @@ public final class Guard implements GuardControl {
     return hash != 0 ? hash : ++hashes;
   }
 
+  /**
+   * The hash code of a new object, or 0 if {@link #hash} will number it. A static initializer's
+   * objects outlive the run, so their hash codes depend only on that initializer.
+   */
+  public static int initialHash() {
+    if (initializers.isEmpty()) {
+      return 0;
+    }
+    int hash = initializers.pop();
+    initializers.push(hash + 1);
+    // The result is positive, and above the numbers of other objects.
+    return (hash & Integer.MAX_VALUE) | (1 << 30);
+  }
+
   public static PrintStream out() {
     printLine = null; // A print to another stream may have left its line.
     if (out == null) {
@@ -291,13 +307,13 @@ public final class Guard implements GuardControl {
     printLine = at;
   }
 
-  public static void initializing() {
-    initializers++;
+  public static void initializing(int classNameHash) {
+    initializers.push(classNameHash * 1_021); // Spreads the hashes of similar names.
   }
 
   /** A static initializer returns. One that throws doesn't: its class is lost for this peer. */
   public static void initialized() {
-    initializers--;
+    initializers.pop();
   }
 
   /** The host that this peer belongs to. */
@@ -386,7 +402,7 @@ public final class Guard implements GuardControl {
 
   @Override
   public boolean isInitializing() {
-    return initializers > 0;
+    return !initializers.isEmpty();
   }
 
   @Override

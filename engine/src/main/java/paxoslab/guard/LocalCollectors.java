@@ -1,5 +1,7 @@
 package paxoslab.guard;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,5 +48,40 @@ public final class LocalCollectors {
       Function<? super T, ? extends U> value,
       BinaryOperator<U> merge) {
     return Collectors.toMap(key, value, merge, LinkedHashMap::new);
+  }
+
+  public static <T> Collector<T, ?, Set<T>> toUnmodifiableSet() {
+    return Collectors.collectingAndThen(Collectors.<T>toList(), OrderedSets::copyOf);
+  }
+
+  public static <T, K, U> Collector<T, ?, Map<K, U>> toUnmodifiableMap(
+      Function<? super T, ? extends K> key, Function<? super T, ? extends U> value) {
+    requireNonNull(key);
+    requireNonNull(value);
+    return Collector.<T, Map<K, U>, Map<K, U>>of(
+        LinkedHashMap::new,
+        (map, element) -> putNew(map, key.apply(element), value.apply(element)),
+        (first, second) -> {
+          second.forEach((newKey, newValue) -> putNew(first, newKey, newValue));
+          return first;
+        },
+        OrderedMaps::copyOf);
+  }
+
+  public static <T, K, U> Collector<T, ?, Map<K, U>> toUnmodifiableMap(
+      Function<? super T, ? extends K> key,
+      Function<? super T, ? extends U> value,
+      BinaryOperator<U> merge) {
+    Collector<T, ?, Map<K, U>> modifiable =
+        toMap(requireNonNull(key), requireNonNull(value), requireNonNull(merge));
+    return Collectors.collectingAndThen(modifiable, OrderedMaps::copyOf);
+  }
+
+  private static <K, U> void putNew(Map<K, U> map, K key, U value) {
+    U earlier = map.putIfAbsent(key, requireNonNull(value));
+    if (earlier != null) {
+      throw new IllegalStateException(
+          "Duplicate key %s (attempted merging values %s and %s)".formatted(key, earlier, value));
+    }
   }
 }

@@ -1,28 +1,27 @@
 package paxoslab.net;
 
-import paxoslab.wire.Encoder;
-import java.util.Objects;
-import java.util.Set;
-import paxoslab.net.MaelstromMessage.MalformedException;
 import static paxoslab.net.MaelstromMessage.newBody;
+
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
+import paxoslab.net.MaelstromMessage.MalformedException;
 import paxoslab.solution.Solution;
+import paxoslab.wire.Encoder;
 
 /**
  * Runs one server of a student's key-value store as a node of Maelstrom, Jepsen's test harness, for

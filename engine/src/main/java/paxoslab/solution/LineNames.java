@@ -14,6 +14,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import paxoslab.guard.Guard;
+import paxoslab.solution.bytecode.CompiledClasses;
 
 /**
  * Indexes the fields, methods and types that each line of a solution mentions. It reads class
@@ -112,7 +113,9 @@ public final class LineNames {
 
     @Override
     public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-      add(line, opcode == Opcodes.PUTFIELD ? name + "=" : name);
+      if (!name.equals(CompiledClasses.HASH_FIELD)) {
+        add(line, opcode == Opcodes.PUTFIELD ? name + "=" : name);
+      }
     }
 
     @Override

@@ -340,7 +340,7 @@ class BrokenPeersTest extends MisbehavingPeers {
             "staticMutableState",
             "refused",
             "static",
-            "static int ballot; // here",
+            "static int ballot; { ballot++; } // here",
             "public void start(int seq, Object value) { ballot++; }"));
   }
 }

@@ -115,7 +115,7 @@ class CompiledSolutionTest {
   }
 
   private static Map<String, byte[]> compiled() {
-    String code = "class Code { static int f() { return 7; } static int n; }";
+    String code = "class Code { static int f() { return 7; } static int n; int id = n++; }";
     return SolutionCompiler.javac(
         new Sources("x", "paxoslab.student", Peers.sources(code), java.util.List.of()));
   }

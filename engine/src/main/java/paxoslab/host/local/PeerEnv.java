@@ -2,7 +2,6 @@ package paxoslab.host.local;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +16,6 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.api.Request;
 import paxoslab.api.RpcFuture;
 import paxoslab.guard.GuardRuntime;
-import paxoslab.guard.PortableText;
 import paxoslab.guard.TaskFuture;
 import paxoslab.host.NodeLimits;
 import paxoslab.host.node.MachineHistory;

@@ -1,20 +1,26 @@
 package paxoslab.solution.bytecode;
 
+import static paxoslab.solution.bytecode.CompiledClasses.HASH_FIELD;
+
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.GeneratorAdapter;
 import org.objectweb.asm.commons.Method;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Rewrites a student's class so that its behaviour depends on counts, not on real time: see {@link
  * MethodRewriter} and {@link Redirects}. Lines and local variables are kept for the debugger.
  */
 record ClassRewriter(StudentClasses student, boolean stops) {
-  private static final String HASH_FIELD = "hash$";
 
   /** Rewrites a class; its tree can't be used afterwards. */
   byte[] rewrite(ClassNode node) {
@@ -58,5 +64,24 @@ record ClassRewriter(StudentClasses student, boolean stops) {
     code.putField(type, HASH_FIELD, Type.INT_TYPE);
     code.returnValue();
     node.methods.add(hashCode);
+    for (MethodNode method : node.methods) {
+      if (method.name.equals("<init>")) {
+        // After the first line number, so that a debugger that steps in has a line to show.
+        AbstractInsnNode first = method.instructions.getFirst();
+        while (first.getOpcode() < 0) {
+          first = first.getNext();
+        }
+        method.instructions.insertBefore(first, initializeHash(node));
+      }
+    }
+  }
+
+  /** The JVM lets a constructor assign its class's own fields before it calls super. */
+  private static InsnList initializeHash(ClassNode node) {
+    InsnList code = new InsnList();
+    code.add(new VarInsnNode(Opcodes.ALOAD, 0));
+    code.add(new MethodInsnNode(Opcodes.INVOKESTATIC, MethodRewriter.GUARD, "initialHash", "()I"));
+    code.add(new FieldInsnNode(Opcodes.PUTFIELD, node.name, HASH_FIELD, "I"));
+    return code;
   }
 }

@@ -27,6 +27,7 @@ final class ClassScan {
 
   private final StudentClasses student;
   private final SourceLines sources;
+  private final StaticState staticState;
   private final List<Found> found = new ArrayList<>();
   private String file = "";
   private int line;
@@ -34,6 +35,7 @@ final class ClassScan {
   ClassScan(StudentClasses student, SourceLines sources) {
     this.student = student;
     this.sources = sources;
+    this.staticState = new StaticState(student);
   }
 
   /** The refusals by file and line; one for each line and advice. */
@@ -61,7 +63,7 @@ final class ClassScan {
     inherits(node.superName);
     node.interfaces.forEach(this::inherits);
     node.methods.forEach(this::scan);
-    for (StaticState.Shared shared : new StaticState(student).of(node)) {
+    for (StaticState.Shared shared : staticState.of(node)) {
       line = shared.setAt();
       if (line == 0) {
         line = sources.lineOf(file, node.name, shared.field()).orElse(shared.usedAt());

@@ -17,6 +17,9 @@ import org.objectweb.asm.tree.MethodNode;
 
 /** A solution's class files as the compiler made them, to be scanned and rewritten. */
 public final class CompiledClasses {
+  /** The field that rewriting adds to a class without its own hash code. */
+  public static final String HASH_FIELD = "hash$";
+
   private final Map<String, byte[]> classes;
   private final Map<String, byte[]> api;
   private final String apiPackage;

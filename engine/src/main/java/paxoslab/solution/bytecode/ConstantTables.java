@@ -1,34 +1,27 @@
 package paxoslab.solution.bytecode;
 
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Recognizes static arrays and collections of immutable elements that are only read once their
- * class is initialized. Students may use them although mutable static state is forbidden, because
- * they carry no state from one run to the next.
+ * Recognizes arrays and collections of immutable elements that are only read once their class is
+ * initialized. Students may use them although mutable static state is forbidden, because they carry
+ * no state from one run to the next.
  */
-record ConstantTables(StudentClasses student, ValueTypes types) {
+record ConstantTables(StudentClasses student, FieldUses uses, Predicate<Type> isImmutable) {
   /**
-   * Matches a type in a generic signature. Group 1 is a class name, or null for an array or a
-   * wildcard that allows any object.
+   * Matches a type in a generic signature. Group 1 is a class name, or null for an array, a type
+   * variable or a wildcard that allows any object.
    */
-  private static final Pattern TYPE_ARGUMENT = Pattern.compile("[\\[*-]|L([^;<]+)");
+  private static final Pattern TYPE_ARGUMENT = Pattern.compile("[\\[*T-]|L([^;<]+)");
 
   boolean isConstant(ClassNode owner, FieldNode field) {
     Type type = Type.getType(field.desc);
-    if (type.getSort() == Type.ARRAY) {
-      return types.isValue(type.getElementType()) && isOnlyRead(owner, field, type.getDimensions());
-    }
-    return isCollection(type.getInternalName())
-        && hasImmutableElements(field)
-        && isOnlyRead(owner, field, /* mutableLevels= */ 1);
+    int mutableLevels = type.getSort() == Type.ARRAY ? type.getDimensions() : 1;
+    return hasImmutableElements(field) && isOnlyRead(owner, field, mutableLevels);
   }
 
   private boolean isCollection(String type) {
@@ -37,33 +30,31 @@ record ConstantTables(StudentClasses student, ValueTypes types) {
             || student.isSubtype(type, "java/util/Map"));
   }
 
-  private boolean hasImmutableElements(FieldNode field) {
-    return field.signature != null
+  /** True if a field is declared as an array or a JDK collection of an immutable type. */
+  boolean hasImmutableElements(FieldNode field) {
+    Type type = Type.getType(field.desc);
+    if (type.getSort() == Type.ARRAY) {
+      return isImmutable.test(type.getElementType());
+    }
+    return isCollection(type.getInternalName())
+        && field.signature != null
         && TYPE_ARGUMENT
             .matcher(field.signature)
             .results()
             .skip(1) // The first match is the collection's own type.
             .map(argument -> argument.group(1))
-            .allMatch(name -> name != null && types.isValue(Type.getObjectType(name)));
+            .allMatch(name -> name != null && isImmutable.test(Type.getObjectType(name)));
   }
 
   private boolean isOnlyRead(ClassNode owner, FieldNode field, int mutableLevels) {
-    for (ClassNode node : student.all()) {
-      for (MethodNode method : node.methods) {
-        // The initializer may fill the table. If it also stores the table in another static field,
-        // that field gets its own check.
-        if (node.name.equals(owner.name) && method.name.equals("<clinit>")) {
-          continue;
-        }
-        for (AbstractInsnNode insn : method.instructions) {
-          if (insn instanceof FieldInsnNode read
-              && read.getOpcode() == Opcodes.GETSTATIC
-              && read.name.equals(field.name)
-              && student.isSubtype(read.owner, owner.name)
-              && !new ReadOnlyAnalysis(node, method).isOnlyRead(read, mutableLevels)) {
-            return false;
-          }
-        }
+    for (FieldUses.Site read : uses.reads(field)) {
+      // The initializer may fill the table. If it also stores the table in another static field,
+      // that field gets its own check.
+      boolean isInitializer = read.owner().equals(owner) && read.method().name.equals("<clinit>");
+      if (!isInitializer
+          && !new ReadOnlyAnalysis(read.owner(), read.method())
+              .isOnlyRead(read.instruction(), mutableLevels)) {
+        return false;
       }
     }
     return true;

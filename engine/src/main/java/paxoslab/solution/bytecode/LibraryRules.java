@@ -120,18 +120,12 @@ final class LibraryRules {
             paxoslab/
           """);
 
-  /**
-   * Members that are allowed although their type, or their other overloads, are forbidden. For
-   * example, the iteration order of {@code Set.of} varies between runs, but not if it has at most
-   * one element.
-   */
+  /** Members that are allowed although their type, or their other overloads, are forbidden. */
   private static final Set<String> ALLOWED_MEMBERS =
       NameTable.names(
           """
           java/lang/Thread. currentThread()Ljava/lang/Thread; interrupt()V
           java/lang/Thread. interrupted()Z isInterrupted()Z
-          java/util/Set. of()Ljava/util/Set; of(Ljava/lang/Object;)Ljava/util/Set;
-          java/util/Map. of()Ljava/util/Map; of(Ljava/lang/Object;Ljava/lang/Object;)Ljava/util/Map;
           java/util/Scanner.<init>(Ljava/lang/String;)V
           """);
 
@@ -178,9 +172,6 @@ final class LibraryRules {
           let the task wait for a CompletableFuture with env.await, and complete it elsewhere
             java/lang/Object. wait notify notifyAll
             java/util/concurrent/locks/Lock.newCondition
-          use a LinkedHashSet, LinkedHashMap or TreeMap, whose order is the same in each run
-            java/util/ Set.of Set.copyOf Map.of Map.ofEntries Map.copyOf
-            java/util/stream/Collectors. toUnmodifiableSet toUnmodifiableMap
           use a static final constant
             java/lang/ Integer.getInteger Long.getLong Boolean.getBoolean
             java/lang/System. getenv getProperty getProperties

@@ -181,7 +181,8 @@ final class MethodRewriter extends GeneratorAdapter {
       guard("handling", "()V");
     }
     if (isInitializer) {
-      guard("initializing", "()V");
+      push(owner.name.hashCode());
+      guard("initializing", "(I)V");
     }
     if (isLocked) {
       loadMonitor();
@@ -313,7 +314,7 @@ final class MethodRewriter extends GeneratorAdapter {
     } else if (type.equals("java/io/PrintStream") && PRINTS.contains(name)) {
       guardWithLine("printAt");
     }
-    super.visitMethodInsn(opcode, called, name, parameters, isInterface);
+    super.visitMethodInsn(opcode, called, name, parameters, isInterface && called.equals(type));
     if (makesRequests && name.equals("<init>") && isRequest(type)) {
       dup();
       pushLine();

@@ -1,5 +1,7 @@
 package paxoslab.solution.bytecode;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -52,6 +54,27 @@ final class OperandStack {
       }
     }
     return null;
+  }
+
+  /**
+   * The instructions that compute an instruction's operands: those since the stack was last empty,
+   * including every branch of a conditional or switch expression.
+   */
+  List<AbstractInsnNode> statementBefore(AbstractInsnNode end) {
+    List<AbstractInsnNode> statement = new ArrayList<>();
+    int branchesJoinAt = 0;
+    for (int i = 0; i < index(end); i++) {
+      AbstractInsnNode insn = method.instructions.get(i);
+      if (stackHeights[i] == 0 && i > branchesJoinAt) {
+        statement.clear();
+      } else if (stackHeights[i] > 0 && insn.getOpcode() == Opcodes.GOTO) {
+        branchesJoinAt = Math.max(branchesJoinAt, index(((JumpInsnNode) insn).label));
+      }
+      if (!isPseudoInstruction(insn)) {
+        statement.add(insn);
+      }
+    }
+    return statement;
   }
 
   /** False for an instruction, such as a goto or a return, that never continues with the next. */

@@ -85,7 +85,7 @@ final class ReadOnlyAnalysis {
           """
           java/lang/String.join
           java/util/Arrays. binarySearch copyOf copyOfRange equals stream toString
-          java/util/ Collections.max Collections.min EnumSet.copyOf List.copyOf
+          java/util/ Collections.max Collections.min EnumSet.copyOf List.copyOf Map.copyOf Set.copyOf
           java/util/ ArrayDeque.<init> ArrayList.<init> EnumMap.<init> HashMap.<init> HashSet.<init>
           java/util/ LinkedHashMap.<init> LinkedHashSet.<init> TreeMap.<init> TreeSet.<init>
           java/util/stream/ DoubleStream.of IntStream.of LongStream.of

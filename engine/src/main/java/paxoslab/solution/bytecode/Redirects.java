@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /**
  * The JDK classes that are replaced where a student's code creates one, inherits from one, or calls
@@ -46,7 +47,30 @@ final class Redirects {
           "toMap(" + FUNCTION + FUNCTION + ")" + COLLECTOR,
           "toMap(" + FUNCTION + FUNCTION + "Ljava/util/function/BinaryOperator;)" + COLLECTOR);
 
+  private static final String LOCAL_COLLECTORS = "paxoslab/guard/LocalCollectors";
+
+  private static final Map<String, String> ORDERED_FACTORIES =
+      Map.of(
+          "java/util/Set", "paxoslab/guard/OrderedSets",
+          "java/util/Map", "paxoslab/guard/OrderedMaps");
+
   private Redirects() {}
+
+  /** True for Set.of and its relatives, whose results have a different order in each JVM. */
+  static boolean hasRandomOrder(String owner, String name, String descriptor) {
+    int parameters = Type.getArgumentCount(descriptor);
+    return switch (owner + "." + name) {
+      case "java/util/Set.of" -> parameters > 1 || descriptor.startsWith("([");
+      case "java/util/Map.of" -> parameters > 2;
+      case "java/util/Set.copyOf",
+          "java/util/Map.copyOf",
+          "java/util/Map.ofEntries",
+          "java/util/stream/Collectors.toUnmodifiableSet",
+          "java/util/stream/Collectors.toUnmodifiableMap" ->
+          true;
+      default -> false;
+    };
+  }
 
   /** The class to create, or to inherit from, instead. */
   static String made(String owner) {
@@ -58,10 +82,12 @@ final class Redirects {
     // Javac names the class through which the student called, which may be a subclass.
     if (owner.equals(FUTURE) || owner.equals("paxoslab/api/RpcFuture")) {
       return LOCAL_FUTURE;
+    } else if (hasRandomOrder(owner, name, descriptor)) {
+      return ORDERED_FACTORIES.getOrDefault(owner, LOCAL_COLLECTORS);
     }
     boolean ordered =
         owner.equals("java/util/stream/Collectors") && COLLECTORS.contains(name + descriptor);
-    return ordered ? "paxoslab/guard/LocalCollectors" : owner;
+    return ordered ? LOCAL_COLLECTORS : owner;
   }
 
   /** A method reference, redirected; anything else as it is. */
@@ -79,7 +105,7 @@ final class Redirects {
               called(handle.getOwner(), handle.getName(), handle.getDesc());
           default -> handle.getOwner();
         };
-    return new Handle(
-        handle.getTag(), owner, handle.getName(), handle.getDesc(), handle.isInterface());
+    boolean isInterface = handle.isInterface() && owner.equals(handle.getOwner());
+    return new Handle(handle.getTag(), owner, handle.getName(), handle.getDesc(), isInterface);
   }
 }

@@ -22,6 +22,9 @@ import org.objectweb.asm.tree.VarInsnNode;
 /**
  * Finds fields that would share state between runs: static fields and fields of enum constants that
  * can change, or that hold an object that can.
+ *
+ * <p>A field is allowed if {@link ImmutabilityAnalysis} proves it constant. For compatibility with
+ * existing solutions, a final field is also allowed if its value merely looks immutable.
  */
 final class StaticState {
   /**
@@ -41,10 +44,18 @@ final class StaticState {
 
   private final StudentClasses student;
   private final ValueTypes types;
+  private final FieldUses uses;
+  private final ImmutabilityAnalysis immutability;
+  private final ConstantTables tables;
 
   StaticState(StudentClasses student) {
     this.student = student;
     types = new ValueTypes(student);
+    uses = new FieldUses(student);
+    immutability = new ImmutabilityAnalysis(student, uses);
+    tables =
+        new ConstantTables(
+            student, uses, type -> types.isValue(type) || immutability.isImmutable(type));
   }
 
   List<Shared> of(ClassNode node) {
@@ -54,8 +65,7 @@ final class StaticState {
     for (FieldNode field : node.fields) {
       boolean isStatic = (field.access & Opcodes.ACC_STATIC) != 0;
       if ((field.access & Opcodes.ACC_SYNTHETIC) == 0 && (isStatic || isEnum)) {
-        boolean isFinal = (field.access & Opcodes.ACC_FINAL) != 0;
-        String changes = isFinal ? valueChanges(node, field, isStatic) : " that isn't final";
+        String changes = changes(node, field, isStatic);
         if (changes != null) {
           shared.add(shared(node, field, isStatic, changes));
         }
@@ -64,19 +74,44 @@ final class StaticState {
     return shared;
   }
 
-  /** How a field's value can change; null if it can't. */
+  /** How a field or its value can change; null if neither can. */
+  private @Nullable String changes(ClassNode node, FieldNode field, boolean isStatic) {
+    if (!uses.isEffectivelyFinal(node, field)) {
+      return " that isn't final";
+    }
+    String apparentChange = valueChanges(node, field, isStatic);
+    if ((apparentChange == null && !needsProof(field))
+        || immutability.holdsConstant(node, field)
+        || (isStatic && apparentChange == null && tables.isConstant(node, field))) {
+      return null;
+    }
+    return apparentChange != null ? apparentChange : " that may hold a mutable object";
+  }
+
+  /** True unless the field is final, and its value is made without Set.of and its relatives. */
+  private boolean needsProof(FieldNode field) {
+    for (FieldUses.Site write : uses.writes(field)) {
+      AbstractInsnNode insn = Lines.previous(write.instruction());
+      for (; insn != null && !ends(insn); insn = Lines.previous(insn)) {
+        if (insn instanceof MethodInsnNode call
+            && Redirects.hasRandomOrder(call.owner, call.name, call.desc)) {
+          return true;
+        }
+      }
+    }
+    return (field.access & Opcodes.ACC_FINAL) == 0;
+  }
+
+  /** How a field's value appears able to change; null if it looks immutable. */
   private @Nullable String valueChanges(ClassNode node, FieldNode field, boolean isStatic) {
     Type type = Type.getType(field.desc);
     boolean frozen =
-        types.isValue(type)
-            || (types.mayHoldValues(type) && (!isStatic || setToValue(node, field)));
+        types.isValue(type) || (types.mayHoldValues(type) && (!isStatic || setToValue(field)));
     if (!frozen) {
-      boolean constant = isStatic && new ConstantTables(student, types).isConstant(node, field);
+      boolean constant = isStatic && tables.isConstant(node, field);
       return constant ? null : " of mutable type " + type.getClassName().replaceAll(".*[.$]", "");
     }
-    return mutableContent(node, field)
-        .map(held -> " with " + article(held) + " in it")
-        .orElse(null);
+    return mutableContent(field).map(held -> " with " + article(held) + " in it").orElse(null);
   }
 
   private static String article(String type) {
@@ -84,17 +119,9 @@ final class StaticState {
   }
 
   /** True if each assignment gives the field an immutable value. */
-  private boolean setToValue(ClassNode node, FieldNode field) {
-    for (MethodNode method : node.methods) {
-      for (AbstractInsnNode insn : method.instructions) {
-        if (insn.getOpcode() == Opcodes.PUTSTATIC
-            && isOf((FieldInsnNode) insn, node, field)
-            && !makesValue(Lines.previous(insn))) {
-          return false;
-        }
-      }
-    }
-    return true;
+  private boolean setToValue(FieldNode field) {
+    return uses.writes(field).stream()
+        .allMatch(write -> makesValue(Lines.previous(write.instruction())));
   }
 
   private boolean makesValue(AbstractInsnNode insn) {
@@ -123,42 +150,13 @@ final class StaticState {
         || (!student.contains(call.owner) && ValueTypes.isFunction(returned));
   }
 
-  /** True for a static field that is assigned once, an immutable value, when its class loads. */
-  private boolean lacksOnlyFinal(ClassNode owner, FieldNode field) {
-    List<String> assignedIn = new ArrayList<>();
-    for (ClassNode node : student.all()) {
-      for (MethodNode method : node.methods) {
-        for (AbstractInsnNode insn : method.instructions) {
-          if (insn.getOpcode() == Opcodes.PUTSTATIC
-              && insn instanceof FieldInsnNode put
-              && put.name.equals(field.name)
-              && student.isSubtype(put.owner, owner.name)) {
-            assignedIn.add(node.name + "." + method.name);
-          }
-        }
-      }
-    }
-    return assignedIn.equals(List.of(owner.name + ".<clinit>"))
-        && valueChanges(owner, field, true) == null;
-  }
-
-  private String advice(ClassNode owner, FieldNode field) {
-    if (lacksOnlyFinal(owner, field)) {
-      return "make it final";
-    }
-    // An object of an ordinary class remembers its hash code, even if its own fields are final.
-    return (field.access & Opcodes.ACC_FINAL) != 0 && types.couldBeRecord(Type.getType(field.desc))
-        ? "make its class a record or an enum"
-        : "make it an instance field: each peer has its own";
-  }
-
   private Shared shared(ClassNode owner, FieldNode field, boolean isStatic, String changes) {
     boolean isConstant = (field.access & Opcodes.ACC_ENUM) != 0;
     String kind =
         isConstant ? "enum constant " : isStatic ? "static field " : "field of an enum constant, ";
     String advice =
         isStatic && !isConstant
-            ? advice(owner, field)
+            ? "make it an instance field: each peer has its own"
             : "keep it in the peer: enum constants are shared";
     int set = 0;
     int used = Lines.ofClass(owner);
@@ -185,21 +183,13 @@ final class StaticState {
    * List.of(new ArrayList<>())}. Looks at one statement alone, and only at the objects that it
    * makes itself: objects from elsewhere get the benefit of the doubt.
    */
-  private Optional<String> mutableContent(ClassNode node, FieldNode field) {
-    for (MethodNode method : node.methods) {
-      for (AbstractInsnNode insn : method.instructions) {
-        if (insn instanceof FieldInsnNode put && isPut(insn) && isOf(put, node, field)) {
-          Optional<String> mutable = mutable(put);
-          if (mutable.isPresent()) {
-            return mutable;
-          }
-        }
-      }
-    }
-    return Optional.empty();
+  private Optional<String> mutableContent(FieldNode field) {
+    return uses.writes(field).stream()
+        .flatMap(write -> mutable(write.instruction()).stream())
+        .findFirst();
   }
 
-  private Optional<String> mutable(FieldInsnNode put) {
+  private Optional<String> mutable(AbstractInsnNode put) {
     AbstractInsnNode last = Lines.previous(put);
     while (last != null && last.getOpcode() == Opcodes.CHECKCAST) {
       last = Lines.previous(last);
@@ -235,10 +225,6 @@ final class StaticState {
 
   private static boolean ends(AbstractInsnNode insn) {
     boolean stores = insn instanceof VarInsnNode variable && variable.getOpcode() >= Opcodes.ISTORE;
-    return stores || isPut(insn);
-  }
-
-  private static boolean isPut(AbstractInsnNode insn) {
-    return insn.getOpcode() == Opcodes.PUTSTATIC || insn.getOpcode() == Opcodes.PUTFIELD;
+    return stores || FieldUses.isWrite(insn);
   }
 }

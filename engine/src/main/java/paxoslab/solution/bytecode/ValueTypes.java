@@ -37,13 +37,17 @@ record ValueTypes(StudentClasses student) {
       return type.getSort() != Type.ARRAY;
     }
     String name = type.getInternalName();
-    if (VALUES.contains(name)
-        || name.startsWith("java/time/")
-        || student.isSubtype(name, "java/lang/Enum")) {
+    if (isJdkValueOrEnum(name)) {
       return true;
     }
     return student.isSubtype(name, "java/lang/Record")
         && (!asked.add(name) || !student.contains(name) || componentsAreValues(name, asked));
+  }
+
+  boolean isJdkValueOrEnum(String name) {
+    return VALUES.contains(name)
+        || name.startsWith("java/time/")
+        || student.isSubtype(name, "java/lang/Enum");
   }
 
   /** A component of type Object or List gets the benefit of the doubt; a HashMap does not. */
@@ -85,22 +89,11 @@ record ValueTypes(StudentClasses student) {
         || (node.fields.stream().allMatch(ValueTypes::isStatic) && isStateless(node.superName));
   }
 
-  /** True for a student's class without a superclass, whose fields are final and hold values. */
-  boolean couldBeRecord(Type type) {
-    return student.find(type.getInternalName()).stream()
-        .filter(node -> !isInterface(node) && node.superName.equals("java/lang/Object"))
-        .anyMatch(node -> node.fields.stream().allMatch(f -> isStatic(f) || isFinalValue(f)));
-  }
-
-  private boolean isFinalValue(FieldNode field) {
-    return (field.access & Opcodes.ACC_FINAL) != 0 && isValue(Type.getType(field.desc));
-  }
-
-  private static boolean isStatic(FieldNode field) {
+  static boolean isStatic(FieldNode field) {
     return (field.access & Opcodes.ACC_STATIC) != 0;
   }
 
-  private static boolean isInterface(ClassNode node) {
+  static boolean isInterface(ClassNode node) {
     return (node.access & Opcodes.ACC_INTERFACE) != 0;
   }
 }

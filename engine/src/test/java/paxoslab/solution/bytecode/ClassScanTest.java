@@ -79,10 +79,6 @@ class ClassScanTest {
       new ReentrantReadWriteLock().writeLock().newCondition() | newCondition | env.await
       new StampedLock()                            | new StampedLock | ReentrantReadWriteLock
       LockSupport.park()                           | LockSupport.park | env.await
-      Set.of(1, 2)                                 | Set.of | LinkedHashSet
-      Map.of(1, 2, 3, 4)                           | Map.of | LinkedHashMap
-      Set.copyOf(l)                                | Set.copyOf | LinkedHashSet
-      l.stream().collect(Collectors.toUnmodifiableSet()) | toUnmodifiableSet | LinkedHashSet
       new IdentityHashMap<>()                      | new IdentityHashMap | LinkedHashMap
       Fate.CHOSEN.hashCode()                       | Fate.hashCode | number
       java.util.logging.Logger.getLogger("x")      | Logger.getLogger | env.log
@@ -111,17 +107,17 @@ class ClassScanTest {
       class Code<R> extends RpcFuture<R> {}               | extending RpcFuture
       class Code { native void f(); }                     | native method f
       class Code { protected void finalize() {} }         | finalize
-      class Code { static int next; }                     | static field next that isn't final
+      class Code { static int next; void f() { next++; } } | static field next that isn't final
       class Code { int f() { return next++; } static int next = 3; } | static field next
       class Code { static final int[] A = {1}; void f() { A[0]++; } } | static field A of mutable type int[]
       class Code { static final Map<String, String> M = new TreeMap<>(); void f() { M.clear(); } } | type Map
       class Code { static final List<String> L = Arrays.asList("a"); void f() { L.sort(null); } } | type List
       class Code { static final AtomicInteger N = new AtomicInteger(); } | AtomicInteger
       class Code { static final StringBuilder B = new StringBuilder(); } | StringBuilder
-      class Code { int n; static final Code C = new Code(); } | static field C of mutable type Code
+      class Code { int n; void f() { n++; } static final Code C = new Code(); } | static field C of mutable type Code
       class Code { static final IntSupplier N = new AtomicInteger()::incrementAndGet; } | static field N
       record Code(int[] a) { static final Code C = new Code(new int[1]); } | static field C
-      enum Code { A; int count; }                         | field of an enum constant, count
+      enum Code { A; int count; void f() { count++; } } | field of an enum constant, count
       enum Code { A; final List<String> l = null; final int[] a = {}; } | constant, a of mutable
       """;
 
@@ -249,14 +245,18 @@ class ClassScanTest {
 
   @Test
   void fieldThatLooksLikeAnotherIsStillFoundInItsLine() {
-    assertThat(scan("class Code { int f() { int next = 1;\nreturn next; }\nstatic int next; }"))
+    assertThat(
+            scan(
+                "class Code { int f() { int next = 1;\nreturn next; }\nstatic int next;\nvoid g() { next++; } }"))
         .extracting(Refusal::at)
         .containsExactly("Code.java:4");
   }
 
   @Test
   void fieldOfAnEnumIsNotTakenForOneOfAnotherClass() {
-    assertThat(scan("class Code {\nint n;\nenum Kind { A;\nint n; }\nstatic class In { int n; } }"))
+    assertThat(
+            scan(
+                "class Code {\nint n;\nenum Kind { A;\nint n; }\nstatic class In { int n = Kind.A.n++; } }"))
         .extracting(Refusal::at)
         .containsExactly("Code.java:5");
   }

@@ -24,13 +24,11 @@ class StudentHabitsTest {
   /** Each row has a declaration and its expected treatment. */
   private static final String DECLARATIONS =
       """
-      class Code { static boolean DEBUG = true; } | static field DEBUG that isn't final is forbidden; make it final
-      class Code { static List<String> L = List.of("a"); } | static field L that isn't final is forbidden; make it final
-      class Code { static List<String> L = new ArrayList<>(); void f() { L.clear(); } } | static field L that isn't final is forbidden; make it an instance field: each peer has its own
+      class Code { static List<String> L = new ArrayList<>(); void f() { L.clear(); } } | static field L of mutable type List is forbidden; make it an instance field: each peer has its own
       class Code { static int n = 1; static class In extends Code { void f() { In.n++; } } } | static field n that isn't final is forbidden; make it an instance field: each peer has its own
-      class Code { static class In { static int counter; } } | static field counter that isn't final is forbidden; make it an instance field: each peer has its own
+      class Code { static class In { static int counter; int id = counter++; } } | static field counter that isn't final is forbidden; make it an instance field: each peer has its own
       class Code { static Code one; static Code get() { if (one == null) one = new Code(); return one; } } | static field one that isn't final is forbidden; make it an instance field: each peer has its own
-      class Code { int n; static class Holder { static final Code ONE = new Code(); } } | static field ONE of mutable type Code is forbidden; make it an instance field: each peer has its own
+      class Code { int n; void f() { n++; } static class Holder { static final Code ONE = new Code(); } } | static field ONE of mutable type Code is forbidden; make it an instance field: each peer has its own
       class Code { static final LongAdder N = new LongAdder(); } | static field N of mutable type LongAdder is forbidden; make it an instance field: each peer has its own
       class Code { static final ReentrantLock LOCK = new ReentrantLock(); } | static field LOCK of mutable type ReentrantLock is forbidden; make it an instance field: each peer has its own
       class Code { static final Random R = new Random(3); } | static field R of mutable type Random is forbidden; make it an instance field: each peer has its own
@@ -40,11 +38,11 @@ class StudentHabitsTest {
       interface Code { List<String> SHARED = new ArrayList<>(); static void f() { SHARED.clear(); } } | static field SHARED of mutable type List is forbidden; make it an instance field: each peer has its own
       interface Code { int[] SHARED = {1}; static void f() { SHARED[0] = 2; } } | static field SHARED of mutable type int[] is forbidden; make it an instance field: each peer has its own
       record Code(int n) { static final Map<Integer, Code> CACHE = new HashMap<>(); void f() { CACHE.put(n, this); } } | static field CACHE of mutable type Map is forbidden; make it an instance field: each peer has its own
-      record Code(int n) { static Code last; } | static field last that isn't final is forbidden; make it an instance field: each peer has its own
+      record Code(int n) { static Code last; void f() { last = this; } } | static field last that isn't final is forbidden; make it an instance field: each peer has its own
       record Code(Map<Integer, Integer> seen) { static final Code ONE = new Code(new HashMap<>()); } | static field ONE with a HashMap in it is forbidden; make it an instance field: each peer has its own
-      sealed interface Code { record A() implements Code { static int n; } } | static field n that isn't final is forbidden; make it an instance field: each peer has its own
+      sealed interface Code { record A() implements Code { static int n; public A { n++; } } } | static field n that isn't final is forbidden; make it an instance field: each peer has its own
       enum Code { A; final AtomicInteger n = new AtomicInteger(); } | field of an enum constant, n of mutable type AtomicInteger is forbidden; keep it in the peer: enum constants are shared
-      enum Code { A; final List<Integer> seen = new ArrayList<>(); } | field of an enum constant, seen with an ArrayList in it is forbidden; keep it in the peer: enum constants are shared
+      enum Code { A; final List<Integer> seen = new ArrayList<>(); void f() { seen.add(1); } } | field of an enum constant, seen with an ArrayList in it is forbidden; keep it in the peer: enum constants are shared
       enum Code { A(new ArrayList<>()); final List<Integer> l; Code(List<Integer> s) { l = s; } } | enum constant A with an ArrayList in it is forbidden; keep it in the peer: enum constants are shared
       enum Code { A { int n; int f() { return n++; } }; abstract int f(); } | field of an enum constant, n that isn't final is forbidden; keep it in the peer: enum constants are shared
       class Code extends RecursiveTask<Integer> { protected Integer compute() { return 1; } } | extending RecursiveTask is forbidden; use env.spawn(Runnable)
@@ -56,7 +54,6 @@ class StudentHabitsTest {
       record Code(List<Integer> seen) { static final Code NONE = new Code(List.of()); } | allowed
       class Code { static final Optional<String> O = Optional.of("a"); static final OptionalInt N = OptionalInt.empty(); } | allowed
       class Code { static final Optional<List<Integer>> O = Optional.of(new ArrayList<>()); } | static field O with an ArrayList in it is forbidden; make it an instance field: each peer has its own
-      class Code { final int n = 1; static final Code NONE = new Code(); } | static field NONE of mutable type Code is forbidden; make its class a record or an enum
       class Code { static final java.util.logging.Logger LOG = java.util.logging.Logger.getGlobal(); } | Logger.getGlobal is forbidden; use env.log(String, Object...)
       class Code implements Runnable { public void run() {} } | allowed
       class Code extends CompletableFuture<Integer> { } | rewritten: paxoslab/guard/LocalFuture
@@ -99,8 +96,6 @@ class StudentHabitsTest {
       ThreadLocal.withInitial(() -> 1) | ThreadLocal.withInitial is forbidden; use a field: one task of a peer runs at a time
       java.lang.ref.Cleaner.create() | Cleaner.create is forbidden; use an ordinary reference
       new WeakHashMap<>() | new WeakHashMap is forbidden; use a LinkedHashSet, LinkedHashMap or TreeMap, whose order is the same in each run
-      for (Object x : Set.of(1, 2)) { } | Set.of is forbidden; use a LinkedHashSet, LinkedHashMap or TreeMap, whose order is the same in each run
-      Function<List<Object>, Set<Object>> f = Set::copyOf | Set.copyOf is forbidden; use a LinkedHashSet, LinkedHashMap or TreeMap, whose order is the same in each run
       Function<Object, Integer> f = System::identityHashCode | System.identityHashCode is forbidden; number the objects yourself: an identity hash differs from run to run
       new Random(3).nextInt() | allowed
       EnumSet.copyOf(EnumSet.of(Fate.CHOSEN, Fate.PENDING)) | allowed
