@@ -16,11 +16,13 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 
 /**
  * A student's submission: the sources that will be graded with their lengths, and nothing else.
  *
+ * @param unusable notes on packed code that has errors, but is outside the checked scope
  * @param stubs the files among the three of the lab that are missing or as the student got them
  */
 @SuppressWarnings("ArrayRecordComponent") // the bytes are written, never compared
@@ -28,6 +30,7 @@ public record SubmissionArchive(
     Solution solution,
     SortedMap<String, Integer> files,
     List<LeftOut> leftOut,
+    List<LeftOut> unusable,
     List<String> stubs,
     byte[] zip) {
   private static final String PEER = "PaxosPeer.java";
@@ -37,14 +40,16 @@ public record SubmissionArchive(
    * Reads, checks and packs a solution.
    *
    * @param lab its name; "" for Paxos
+   * @param scope the code that is checked; the zip holds every file regardless
    */
-  public static SubmissionArchive of(String lab, String spec, Path root) {
-    return of(lab, spec, Labs.sources(lab, spec, root), root);
+  public static SubmissionArchive of(String lab, String spec, SourceScope scope, Path root) {
+    return of(lab, spec, Labs.sources(lab, spec, root).scopedTo(scope), root);
   }
 
   /** The same without the protocol that the lab builds on. */
   public static SubmissionArchive withoutBase(InstalledLab lab, String spec, Path root) {
-    return of(lab.name(), spec, lab.sourcesWithoutBase(spec, root), root);
+    return of(
+        lab.name(), spec, lab.sourcesWithoutBase(spec, root).scopedTo(SourceScope.SERVICE), root);
   }
 
   private static SubmissionArchive of(String lab, String spec, Sources sources, Path root) {
@@ -89,7 +94,8 @@ public record SubmissionArchive(
       wanted.addAll(STORE);
     }
     List<String> stubs = wanted.stream().filter(file -> isStub(sources, file)).toList();
-    return new SubmissionArchive(solution, sizes, sources.leftOut(), stubs, zip);
+    return new SubmissionArchive(
+        solution, sizes, sources.leftOut(), solution.omittedFrom(sources), stubs, zip);
   }
 
   public boolean untouched() {

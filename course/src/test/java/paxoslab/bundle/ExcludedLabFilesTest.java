@@ -1,6 +1,5 @@
 package paxoslab.bundle;
 
-import org.junit.jupiter.api.condition.EnabledIf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -8,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import paxoslab.config.ProjectRoot;
 
 class ExcludedLabFilesTest {

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import paxoslab.solution.ScopedBuild;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
@@ -74,17 +75,20 @@ public final class ChildCompiler implements AutoCloseable {
 
   /** Compiles as {@link SolutionCompiler#compile(Sources)}, but within limits. */
   public Solution compile(Sources sources) {
+    return sources.onPeers(ScopedBuild.build(sources, this::classes), this::compile);
+  }
+
+  private Map<String, byte[]> classes(Sources sources) {
     ChildProcess running = child == null ? start(jail, compilerLimits) : child;
     child = running;
     try {
-      Map<String, byte[]> classes =
-          running.request(
-              Frame.COMPILE,
-              body -> HostCodecs.SOURCES.write(body, sources),
-              Frame.COMPILED,
-              ChildCompiler::readClasses);
-      return sources.onPeers(SolutionCompiler.solution(sources, classes), this::compile);
+      return running.request(
+          Frame.COMPILE,
+          body -> HostCodecs.SOURCES.write(body, sources),
+          Frame.COMPILED,
+          ChildCompiler::readClasses);
     } catch (LostChildException e) {
+      close(); // A second attempt, with fewer files, needs a new process.
       throw new SolutionException(
           sources.name() + ": " + e.getMessage() + SolutionCompiler.TOO_MUCH);
     }

@@ -40,6 +40,7 @@ import paxoslab.host.WaitingTask;
 import paxoslab.solution.LabKit;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionRole;
+import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
@@ -245,6 +246,8 @@ public final class HostCodecs {
   private static final Codec<LabKit> KIT =
       record(LabKit.class, TEXT, list(ROLE), list(ROLE), CLASSES, list(ROLE));
 
+  private static final Codec<SourceScope> SOURCE_SCOPE = oneOf(SourceScope.values());
+
   /** The source files of a solution, for compiling in a child JVM. */
   static final Codec<Sources> SOURCES =
       new Codec<>(
@@ -252,6 +255,7 @@ public final class HostCodecs {
           (out, sources) -> {
             map(TEXT).write(out.text(sources.name()).text(sources.packageName()), sources.files());
             KIT.write(out, sources.kit());
+            SOURCE_SCOPE.write(out, sources.scope());
           },
           in ->
               new Sources(
@@ -259,7 +263,9 @@ public final class HostCodecs {
                   in.text(),
                   map(TEXT).read(in),
                   /* leftOut= */ List.of(),
-                  KIT.read(in)));
+                  KIT.read(in),
+                  /* peers= */ null,
+                  SOURCE_SCOPE.read(in)));
 
   /** The classes of a solution. The sender must have scanned them for forbidden code. */
   public static final Codec<Solution> SOLUTION =

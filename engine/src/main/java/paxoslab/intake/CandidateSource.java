@@ -81,8 +81,7 @@ record CandidateSource(
     return outline.publicType().orElse(fallback);
   }
 
-  private static Optional<JavaOutline.Import> findUnavailableImport(
-      JavaOutline outline, SourceSpec spec) {
+  static Optional<JavaOutline.Import> findUnavailableImport(JavaOutline outline, SourceSpec spec) {
     return outline.imports.stream()
         .filter(imported -> imported.name().contains("."))
         .filter(imported -> !spec.providesImport(imported.name()))

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** The outcome of reading a submission, which is accepted or rejected as a whole. */
 public sealed interface Intake {
@@ -73,6 +74,16 @@ public sealed interface Intake {
    */
   static String tokens(String source) {
     return JavaOutline.tokens(source);
+  }
+
+  /** The simple names of the top-level types of a source, which need not compile. */
+  static Set<String> declaredTypes(String source) {
+    return JavaOutline.parse(source).declaredTypes();
+  }
+
+  /** True if a source imports from a package that neither the lab nor the JDK has. */
+  static boolean importsMissingLibrary(String source, SourceSpec spec) {
+    return CandidateSource.findUnavailableImport(JavaOutline.parse(source), spec).isPresent();
   }
 
   /** True for the name of an archive, even in an unsupported format. */

@@ -103,6 +103,10 @@ final class JavaOutline {
     return isPublicByType.containsKey(type);
   }
 
+  Set<String> declaredTypes() {
+    return isPublicByType.keySet();
+  }
+
   Optional<String> firstType() {
     return isPublicByType.keySet().stream().findFirst();
   }

@@ -32,8 +32,8 @@ final class SourceSelection {
   /**
    * Chooses among sources.
    *
-   * @throws RejectedSubmissionException if the choice is ambiguous, or a source imports a missing
-   *     library
+   * @throws RejectedSubmissionException if the choice is ambiguous, or the main source needs a
+   *     missing library
    */
   SourceSelection(List<CandidateSource> candidates, SourceSpec spec) {
     this.spec = spec;
@@ -51,7 +51,20 @@ final class SourceSelection {
     includedByName.values().stream()
         .sorted(Comparator.comparing(CandidateSource::fileName))
         .forEach(chosen::add);
-    chosen.forEach(this::requireAvailableImports);
+    // If another file has such an import, the compiler reports it to the labs that need the file.
+    mainAndMentionedSources().forEach(this::requireAvailableImports);
+  }
+
+  private List<CandidateSource> mainAndMentionedSources() {
+    List<CandidateSource> reached = new ArrayList<>(chosen.stream().filter(spec::isMain).toList());
+    for (int i = 0; i < reached.size(); i++) {
+      for (CandidateSource source : chosen) {
+        if (reached.get(i).outline().mentions(source.outline()) && !reached.contains(source)) {
+          reached.add(source);
+        }
+      }
+    }
+    return reached;
   }
 
   private boolean isMentionedByIncludedSource(CandidateSource source) {

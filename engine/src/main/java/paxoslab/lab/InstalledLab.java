@@ -26,6 +26,7 @@ import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -308,12 +309,13 @@ public record InstalledLab(
   /** Compiles the consensus protocol that replicates this lab's servers: Paxos or another lab. */
   public Solution compileBase(String spec, Path root) {
     if (baseLab == null) {
-      return SolutionFinder.find(paxosSpec(spec, root), root);
+      return SolutionFinder.find(paxosSpec(spec, root), SourceScope.CONSENSUS, root);
     } else if (spec.equals(REFERENCE) && !Files.isDirectory(baseLab.folder.resolve(REFERENCE))) {
       // The reference's sources aren't in this project, so use its precompiled classes.
       return ReferencePeers.loadLab(baseLab.kit, ConsensusProtocol.baseOf(this).title(), root);
     }
-    return SolutionFinder.compile(baseLab.sourcesAsBase(spec, root), root);
+    return SolutionFinder.compile(
+        baseLab.sourcesAsBase(spec, root).scopedTo(SourceScope.CONSENSUS), root);
   }
 
   /**

@@ -104,7 +104,8 @@ public final class CompileCache {
    * @param folder the folder of the cache file; if it doesn't exist, nothing is cached
    */
   static Map<String, byte[]> loadOrCompile(Sources sources, Path folder) {
-    Path file = folder.resolve("compiled-" + sources.packageName());
+    String suffix = sources.scope() == SourceScope.EVERY_FILE ? "" : "-needed";
+    Path file = folder.resolve("compiled-" + sources.packageName() + suffix);
     return loadOrCompile(file, key(sources), () -> SolutionCompiler.classes(sources));
   }
 
@@ -143,6 +144,7 @@ public final class CompileCache {
         Map.of(
             "package", sources.packageName(),
             "files", Digest.ofTexts(sources.files()),
+            "entry files", String.join(" ", sources.entryFiles()),
             "api", Digest.ofBytes(sources.kit().api())));
   }
 

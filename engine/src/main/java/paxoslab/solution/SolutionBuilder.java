@@ -25,7 +25,7 @@ final class SolutionBuilder {
     CompiledClasses student =
         new CompiledClasses(classes, sources.kit().api(), sources.kit().apiPackage());
     requireOnePackage(name, peerClass, student);
-    requireRoles(name, peerClass, student, sources.kit());
+    requireRoles(name, peerClass, student, sources.scope().roles(sources.kit()));
     List<Refusal> refusals = student.refusals(sources.files());
     List<Suspect> suspects = student.suspects();
     Set<String> withoutWait = student.handledWithoutWait();
@@ -76,19 +76,15 @@ final class SolutionBuilder {
   }
 
   private static void requireRoles(
-      String name, String peerClass, CompiledClasses student, LabKit kit) {
+      String name, String peerClass, CompiledClasses student, List<SolutionRole> roles) {
     Set<String> classes = student.sourceFiles().keySet();
-    if (!classes.contains(peerClass)) {
-      throw new SolutionException(name + ": no class " + peerClass);
-    }
-    List<SolutionRole> others = kit.roles();
-    if (kit.isPaxos()) {
-      SolutionRole.PEER.checkClass(name, peerClass, student);
-      others = List.of(SolutionRole.SERVER, SolutionRole.CLIENT);
-    }
-    for (SolutionRole role : others) {
-      if (classes.contains(role.classNameBeside(peerClass))) {
-        role.checkClass(name, role.classNameBeside(peerClass), student);
+    for (SolutionRole role : roles) {
+      String className =
+          role.equals(SolutionRole.PEER) ? peerClass : role.classNameBeside(peerClass);
+      if (classes.contains(className)) {
+        role.checkClass(name, className, student);
+      } else if (className.equals(peerClass)) {
+        throw new SolutionException(name + ": no class " + peerClass);
       }
     }
   }

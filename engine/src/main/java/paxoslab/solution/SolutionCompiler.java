@@ -63,7 +63,8 @@ public final class SolutionCompiler {
   }
 
   public static Solution compile(Sources sources) {
-    return sources.onPeers(solution(sources, classes(sources)), SolutionCompiler::compile);
+    return sources.onPeers(
+        ScopedBuild.build(sources, SolutionCompiler::classes), SolutionCompiler::compile);
   }
 
   /**
@@ -81,7 +82,8 @@ public final class SolutionCompiler {
   }
 
   /**
-   * Compiles sources, and does no more: needs nothing but the JDK and the student API.
+   * Compiles the files that the scope needs, and does no more: needs nothing but the JDK and the
+   * student API.
    *
    * @throws SolutionException if they don't compile
    */
@@ -114,10 +116,12 @@ public final class SolutionCompiler {
       throw new SolutionException(
           sources.name() + ": this Java has no compiler; use a JDK, 17 or newer");
     }
+    Sources needed =
+        sources.scope() == SourceScope.EVERY_FILE ? sources : NeededFiles.select(sources, compiler);
     DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
     StringWriter printed = new StringWriter();
     try (MemoryFiles files = new MemoryFiles(Javac.borrowFileManager(compiler), sources.kit())) {
-      if (compiler.getTask(printed, files, found, OPTIONS, null, files.sources(sources)).call()) {
+      if (compiler.getTask(printed, files, found, OPTIONS, null, files.sources(needed)).call()) {
         return files.classes();
       }
       String brief = shown(sources) + ": " + inWords(found, printed.toString(), sources);

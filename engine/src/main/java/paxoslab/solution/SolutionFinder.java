@@ -40,6 +40,11 @@ public final class SolutionFinder {
    * @throws SolutionException if there is none, or it can't be used
    */
   public static Solution find(String spec, Path root) {
+    return find(spec, SourceScope.EVERY_FILE, root);
+  }
+
+  /** As {@link #find(String, Path)}, but tolerates errors outside a scope. */
+  public static Solution find(String spec, SourceScope scope, Path root) {
     if (spec.equals("reference") && !Files.isDirectory(root.resolve(REFERENCE_SOURCES))) {
       if (ReferencePeers.hasPaxosJar(root)) {
         return ReferencePeers.loadPaxos(root);
@@ -47,7 +52,7 @@ public final class SolutionFinder {
       throw new SolutionException(
           "reference: your course doesn't hand out the reference Paxos; use those of part A");
     }
-    return compile(sources(spec, root), root);
+    return compile(sources(spec, root).scopedTo(scope), root);
   }
 
   /**
@@ -65,7 +70,7 @@ public final class SolutionFinder {
     }
     Path folder = OutputFolder.locate(root);
     return sources.onPeers(
-        SolutionCompiler.solution(sources, CompileCache.loadOrCompile(sources, folder)),
+        ScopedBuild.build(sources, scoped -> CompileCache.loadOrCompile(scoped, folder)),
         peers -> compile(peers, root));
   }
 

@@ -11,7 +11,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import paxoslab.intake.DecodedText;
 import paxoslab.intake.Digest;
+import paxoslab.intake.Intake;
 import paxoslab.intake.LeftOut;
+import paxoslab.intake.SourceSpec;
 import paxoslab.trace.files.Folders;
 
 /**
@@ -21,6 +23,7 @@ import paxoslab.trace.files.Folders;
  * @param leftOut files beside them that don't count; those that the student may miss come first
  * @param kit the lab that they solve
  * @param peers what the same student wrote in part A, if the lab's servers stand on it; else null
+ * @param scope the code that must be free of errors
  */
 public record Sources(
     String name,
@@ -28,7 +31,19 @@ public record Sources(
     Map<String, String> files,
     List<LeftOut> leftOut,
     LabKit kit,
-    @Nullable Sources peers) {
+    @Nullable Sources peers,
+    SourceScope scope) {
+  /** Sources of which every file must be free of errors. */
+  public Sources(
+      String name,
+      String packageName,
+      Map<String, String> files,
+      List<LeftOut> leftOut,
+      LabKit kit,
+      @Nullable Sources peers) {
+    this(name, packageName, files, leftOut, kit, peers, SourceScope.EVERY_FILE);
+  }
+
   /** Sources of a lab whose servers have no peers. */
   public Sources(
       String name,
@@ -50,12 +65,45 @@ public record Sources(
         leftOut.stream()
             .filter(file -> file.counts() || !together || unused.contains(file.path()))
             .toList();
-    return new Sources(name, packageName, files, neither, kit, partA);
+    Sources base =
+        new Sources(
+            partA.name,
+            partA.packageName,
+            partA.files,
+            List.of(),
+            partA.kit,
+            partA.peers,
+            SourceScope.CONSENSUS);
+    return new Sources(name, packageName, files, neither, kit, base, scope);
+  }
+
+  /** The same sources with another scope. Sources on a separate base never need their own peer. */
+  public Sources scopedTo(SourceScope needed) {
+    boolean isOnBase = peers != null && needed != SourceScope.EVERY_FILE;
+    return new Sources(
+        name, packageName, files, leftOut, kit, peers, isOnBase ? SourceScope.SERVICE : needed);
+  }
+
+  /** The files that the scope needs whether or not another file uses them. */
+  List<String> entryFiles() {
+    if (scope == SourceScope.EVERY_FILE) {
+      return List.copyOf(files.keySet());
+    }
+    return scope.roles(kit).stream()
+        .map(role -> role.simpleName() + ".java")
+        .filter(files::containsKey)
+        .toList();
+  }
+
+  /** True if a file imports a library that the grader doesn't have. */
+  public boolean importsMissingLibrary() {
+    SourceSpec spec = new SourceSpec(packageName, kit.files(), kit.apiPackage());
+    return files.values().stream().anyMatch(text -> Intake.importsMissingLibrary(text, spec));
   }
 
   /** The same solution by another name, and with other texts. */
   public Sources with(String itsName, Map<String, String> texts) {
-    return new Sources(itsName, packageName, texts, leftOut, kit, peers);
+    return new Sources(itsName, packageName, texts, leftOut, kit, peers, scope);
   }
 
   /** The same in another package, with the files of a folder in place of those of their names. */
@@ -72,7 +120,7 @@ public record Sources(
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return new Sources(name, itsPackage, texts, leftOut, kit, peers);
+    return new Sources(name, itsPackage, texts, leftOut, kit, peers, scope);
   }
 
   /** What these sources were compiled to, on what their peers are compiled to. */

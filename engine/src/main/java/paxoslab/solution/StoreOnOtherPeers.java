@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import paxoslab.api.AppendArgs;
 import paxoslab.api.GetArgs;
 import paxoslab.api.PutArgs;
+import paxoslab.intake.LeftOut;
 import paxoslab.solution.bytecode.CompiledClasses;
 import paxoslab.solution.bytecode.Refusal;
 
@@ -50,10 +51,12 @@ final class StoreOnOtherPeers {
     Map<String, byte[]> classes = new LinkedHashMap<>(peers.classes());
     Map<String, String> sources = new LinkedHashMap<>();
     List<Refusal> forbiddenCode = new ArrayList<>(store.refusals());
+    List<LeftOut> notes = new ArrayList<>(store.leftOut());
     String digest = store.sha256();
     if (author == PeerAuthor.SAME_STUDENT) {
       sources.putAll(peers.sources());
       forbiddenCode.addAll(peers.refusals());
+      notes.addAll(0, peers.leftOut());
       digest = Sources.withPeers(store.sha256(), peers.sha256());
     } else {
       classes.replaceAll((type, classFile) -> CompiledClasses.withoutLines(classFile));
@@ -74,7 +77,7 @@ final class StoreOnOtherPeers {
         store.serverClass(),
         forbiddenCode,
         store.suspects(),
-        store.leftOut(),
+        notes,
         classes,
         sources,
         requestsHandledWithoutWaiting(store, peers),

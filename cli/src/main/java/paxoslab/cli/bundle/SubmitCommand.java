@@ -22,6 +22,7 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
+import paxoslab.solution.SourceScope;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import picocli.CommandLine.Command;
@@ -102,7 +103,9 @@ public final class SubmitCommand extends ZipCommand {
     boolean replace = force || out == null;
     Path file = out == null ? output().resolve(fileName(asked, course)) : zip(out);
     SubmissionArchive submission =
-        other == null ? SubmissionArchive.of("", solution, root()) : archive(other, course);
+        other == null ? paxosArchive(part, course) : archive(other, course);
+    submission.unusable().forEach(note -> printNotice("warning: " + note));
+    Solution store = other == null ? usableStore(submission, course) : null;
     boolean ownPeer =
         other != null
             || TaughtLabs.isVisible(Part.A, root())
@@ -129,8 +132,9 @@ public final class SubmitCommand extends ZipCommand {
               && course.begunLabs(solution, root()).contains(Assignment.of(Part.D));
       for (Part each : Part.values()) {
         boolean wanted = graded.name().contains(each.name()) || (withD && each == Part.D);
-        if (wanted && TaughtLabs.isVisible(each, root())) {
-          printPoints(submission.solution(), Assignment.of(each), course);
+        Solution tested = each == Part.B ? store : submission.solution();
+        if (wanted && tested != null && TaughtLabs.isVisible(each, root())) {
+          printPoints(tested, Assignment.of(each), course);
         }
       }
     }
@@ -148,16 +152,44 @@ public final class SubmitCommand extends ZipCommand {
     return ExitStatus.PASSED;
   }
 
+  /** Checks the parts that the user named, or else the peer, so that part A can be handed in. */
+  private SubmissionArchive paxosArchive(@Nullable Parts part, CourseFile course) {
+    if (part == Parts.B) {
+      return archive(Assignment.of(Part.B), course);
+    }
+    SourceScope scope = SourceScope.of(part == Parts.AB, /* usesOwnBase= */ true);
+    return SubmissionArchive.of("", solution, scope, root());
+  }
+
+  /** The solution for part B; null, after a warning, if the grader would reject it. */
+  private @Nullable Solution usableStore(SubmissionArchive checked, CourseFile course) {
+    if (checked.unusable().isEmpty() || !hasOwnBase) {
+      return checked.solution();
+    }
+    try {
+      return archive(Assignment.of(Part.B), course).solution();
+    } catch (SolutionException e) {
+      if (TaughtLabs.isVisible(Part.B, root())) {
+        printNotice("warning: the grader would reject this zip for part B; see ./lab test --lab B");
+      }
+      return null;
+    }
+  }
+
   /** The grader needs no usable base of the student's where the reference counts. */
   private SubmissionArchive archive(Assignment lab, CourseFile course) {
     try {
-      return SubmissionArchive.of(lab.name(), solution, root());
+      String name = lab.lab() == null ? "" : lab.name();
+      return SubmissionArchive.of(name, solution, SourceScope.SERVICE_AND_CONSENSUS, root());
     } catch (SolutionException e) {
       GradedBase base = GradedBase.of(lab, course, root()).orElse(null);
-      if (base == null || base.base() == Base.OWN || lab.lab() == null) {
+      if (base == null || base.base() == Base.OWN) {
         throw e;
       }
-      SubmissionArchive alone = SubmissionArchive.withoutBase(lab.lab(), solution, root());
+      SubmissionArchive alone =
+          lab.lab() == null
+              ? SubmissionArchive.of("", solution, SourceScope.SERVICE, root())
+              : SubmissionArchive.withoutBase(lab.lab(), solution, root());
       printNotice(
           "warning: your %s is left out, because it can't be used: %s"
               .formatted(base.protocol(), e.getMessage()));

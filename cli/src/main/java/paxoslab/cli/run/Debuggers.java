@@ -23,6 +23,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SolutionName;
+import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Header;
@@ -105,7 +106,9 @@ public final class Debuggers {
       boolean untrustedBase = base != null && !userNamedBase && !TRUSTED_SOLUTIONS.contains(base);
       boolean sandboxed = options.child || untrustedSolution || untrustedBase;
       Optional<LessonMethod> test = assignment.lesson(header.scenario(), root);
-      Sources sources = readSources(assignment, solutionName, usesOwnBase, root);
+      Sources sources =
+          readSources(assignment, solutionName, usesOwnBase, root)
+              .scopedTo(SourceScope.ofRun(header, usesOwnBase));
       Hints hints =
           options.hints != null
               ? options.hints
@@ -194,7 +197,9 @@ public final class Debuggers {
             sources.packageName(),
             sources.files(),
             /* leftOut= */ List.of(),
-            sources.kit());
+            sources.kit(),
+            /* peers= */ null,
+            sources.scope());
     return sources.onPeers(sandbox.apply(withoutBase), peers -> compile(peers, sandbox, root));
   }
 

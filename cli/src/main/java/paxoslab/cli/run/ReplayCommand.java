@@ -247,7 +247,7 @@ public final class ReplayCommand extends LabCommand {
   private Solution solution(Header header) {
     Assignment assignment = Assignment.of(header, root());
     if (solution != null) {
-      return assignment.solution(solution, paxos, root());
+      return assignment.solutionFor(header, solution, paxos, root());
     }
     String recorded = header.solution() == null ? "skeleton" : header.solution();
     SolutionName both = SolutionName.parse(recorded);
@@ -258,7 +258,7 @@ public final class ReplayCommand extends LabCommand {
               .formatted(both.servers(), both.base()));
     }
     try {
-      return assignment.solution(recorded, paxos, root());
+      return assignment.solutionFor(header, recorded, paxos, root());
     } catch (SolutionException e) {
       if (recorded.equals("skeleton")) {
         throw e;
@@ -266,7 +266,7 @@ public final class ReplayCommand extends LabCommand {
       printNotice(
           "this run was made with %s, which is not here; running skeleton (--solution names another)"
               .formatted(recorded));
-      return assignment.solution("skeleton", paxos, root());
+      return assignment.solutionFor(header, "skeleton", paxos, root());
     }
   }
 

@@ -28,6 +28,7 @@ import paxoslab.net.RunFolder;
 import paxoslab.rules.Rules;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
@@ -135,10 +136,12 @@ public final class RunCommand extends LabCommand {
     Sources sources = Assignment.of(Part.D).sources(solutionName, root());
     boolean withStore = part == null ? !isStub(sources, STORE_SERVER_FILE, "put") : part == Part.B;
     requireImplemented(sources, withStore);
+    Sources needed =
+        sources.scopedTo(SourceScope.of(withStore || maelstrom, /* usesOwnBase= */ true));
     if (maelstrom) {
-      return serveMaelstrom(() -> compile(sources));
+      return serveMaelstrom(() -> compile(needed));
     }
-    return runUntilInterrupted(compile(sources), withStore, firstPort);
+    return runUntilInterrupted(compile(needed), withStore, firstPort);
   }
 
   private int runUntilInterrupted(Solution solution, boolean withStore, int firstPort)

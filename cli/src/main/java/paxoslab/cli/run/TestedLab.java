@@ -17,6 +17,7 @@ import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 
@@ -42,8 +43,11 @@ final class TestedLab {
     this.request = request;
     this.selected = selected;
     this.root = root;
-    Solution compiled = SolutionFinder.compile(sources, root);
     String base = selected.base();
+    boolean hasClients = selected.tests().stream().anyMatch(LessonMethod::isStore);
+    Solution compiled =
+        SolutionFinder.compile(sources.scopedTo(SourceScope.of(hasClients, base == null)), root);
+    compiled.omittedFrom(sources).forEach(note -> notices.accept(note.toString()));
     InstalledLab lab = selected.tests().get(0).lab();
     solution =
         base == null ? compiled : compiled.onPeersOf(Assignment.compilePeers(base, lab, root));
@@ -70,7 +74,11 @@ final class TestedLab {
       try {
         Solution store =
             SolutionFinder.compile(
-                selected.assignment().sourcesWithoutPeers(request.solution(), root), root);
+                selected
+                    .assignment()
+                    .sourcesWithoutPeers(request.solution(), root)
+                    .scopedTo(SourceScope.SERVICE),
+                root);
         onReference =
             store.onPeersOf(Assignment.compilePeers(InstalledLab.REFERENCE, test.lab(), root));
       } catch (SolutionException e) {

@@ -38,6 +38,7 @@ import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.solution.bytecode.Refusal;
 
@@ -89,7 +90,7 @@ public record SubmissionGrader(
       } catch (SolutionException e) {
         return settings.notRun(
             submission,
-            Status.REFUSED,
+            sources.importsMissingLibrary() ? Status.NEEDS_A_LOOK : Status.REFUSED,
             messageWithoutPath(e, submission),
             /* sha256= */ null,
             sources.leftOut());
@@ -150,7 +151,9 @@ public record SubmissionGrader(
    * name one.
    */
   private Solution compile(Submission submission, Sources sources) {
-    Solution solution = compiler.compile(sources.with(submission.name(), sources.files()));
+    boolean hasClients = settings.lessons().stream().anyMatch(LessonMethod::isStore);
+    Sources needed = sources.scopedTo(SourceScope.of(hasClients, settings.peers() == null));
+    Solution solution = compiler.compile(needed.with(submission.name(), sources.files()));
     return settings.peers() == null ? solution : solution.onPeersOf(settings.peers());
   }
 

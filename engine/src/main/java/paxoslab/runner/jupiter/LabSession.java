@@ -3,10 +3,15 @@ package paxoslab.runner.jupiter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
 import paxoslab.diagnose.PrintedLines;
 import paxoslab.host.CarrierPool;
 import paxoslab.os.RegionalSettings;
@@ -19,8 +24,9 @@ import paxoslab.runner.PeerOutput;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
-import paxoslab.solution.SolutionCompiler;
+import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SourceScope;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
 
@@ -28,9 +34,9 @@ import paxoslab.trace.TraceReader;
 final class LabSession {
   private final LabProperties properties = LabProperties.fromSystem();
   private final RunOptions options = properties.options().inThisJvm();
-  private final Solution solution;
-  private final LessonRunner ownBaseRunner;
-  private @Nullable LessonRunner referenceBaseRunner;
+  private final Map<SourceScope, Tested> testedByScope = new EnumMap<>(SourceScope.class);
+  private final Set<SourceScope> unusableScopes = EnumSet.noneOf(SourceScope.class);
+  private final String solutionName;
   private final @Nullable Trace replayed;
   private final @Nullable EventBreakpoint breakpoint;
   private final PeerOutput output = new PeerOutput();
@@ -39,18 +45,18 @@ final class LabSession {
   private final List<LessonListener> listeners =
       ServiceLoader.load(LessonListener.class).stream().map(ServiceLoader.Provider::get).toList();
 
+  private record Tested(Solution solution, LessonRunner runner) {}
+
   LabSession() {
     // A report has the same digits everywhere.
     RegionalSettings.standardize();
     Path recorded = properties.traceFile();
     replayed = recorded == null ? null : read(recorded);
     String named = properties.solution();
-    // The class path has the solution too, but an editor's compiler differs from the grader's.
-    solution = SolutionFinder.find(named == null ? defaultSolution() : named, properties.root());
+    solutionName = named == null ? defaultSolution() : named;
     boolean debugged = options.debugged();
     pool.quiet(!debugged);
     breakpoint = replayed != null && debugged ? breakpoint(replayed) : null;
-    ownBaseRunner = newRunner(solution);
     if (debugged && replayed == null) {
       show(RunOptions.DEBUGGER_NOTICE);
     }
@@ -87,16 +93,42 @@ final class LabSession {
   }
 
   private LessonRunner runnerFor(LessonMethod lesson) {
-    boolean isStudentsStore =
-        lesson.isStore() && solution.peerClass().startsWith(SolutionCompiler.STUDENT_PACKAGE);
-    if (!isStudentsStore || listeners.stream().noneMatch(LessonListener::gradesStoreOnReference)) {
-      return ownBaseRunner;
+    return testedBy(lesson).runner();
+  }
+
+  /** Compiles the code that a test needs. Only the first test that needs it reports an error. */
+  private Tested testedBy(LessonMethod lesson) {
+    boolean isReference = List.of("reference", SolutionFinder.DURABLE).contains(solutionName);
+    boolean onReference =
+        lesson.isStore()
+            && !isReference
+            && listeners.stream().anyMatch(LessonListener::gradesStoreOnReference);
+    SourceScope scope = SourceScope.of(lesson.isStore(), !onReference);
+    if (unusableScopes.contains(scope)) {
+      throw new TestAbortedException("not run: see the first test");
     }
-    if (referenceBaseRunner == null) {
-      Solution reference = SolutionFinder.find("reference", properties.root());
-      referenceBaseRunner = newRunner(solution.onPeersOf(reference));
+    try {
+      return testedByScope.computeIfAbsent(scope, this::compile);
+    } catch (SolutionException e) {
+      unusableScopes.add(scope);
+      throw e;
     }
-    return referenceBaseRunner;
+  }
+
+  private Tested compile(SourceScope scope) {
+    Path root = properties.root();
+    // The class path has the solution too, but an editor's compiler differs from the grader's.
+    Solution solution = SolutionFinder.find(solutionName, scope, root);
+    if (!solution.leftOut().isEmpty()) {
+      solution
+          .omittedFrom(SolutionFinder.sources(solutionName, root))
+          .forEach(note -> show(note.toString()));
+    }
+    Solution runnable =
+        scope == SourceScope.SERVICE
+            ? solution.onPeersOf(SolutionFinder.find("reference", root))
+            : solution;
+    return new Tested(solution, newRunner(runnable));
   }
 
   /** True unless a trace of another lesson is to be replayed. */
@@ -142,7 +174,7 @@ final class LabSession {
   }
 
   Throwable failure(LessonResult result) {
-    return listeners.get(0).failure(result, solution);
+    return listeners.get(0).failure(result, testedBy(result.lesson()).solution());
   }
 
   /** Ends the session: no lesson follows. */

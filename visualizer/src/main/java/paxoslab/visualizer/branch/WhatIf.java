@@ -106,7 +106,7 @@ public final class WhatIf {
       return of(
           trace,
           Assignment.of(trace.header(), projectRoot)
-              .solution(name.servers(), name.base(), projectRoot));
+              .solutionFor(trace.header(), name.servers(), name.base(), projectRoot));
     } catch (SolutionException e) {
       throw new NoWhatIfException(
           "No what-if: the solution is not at hand (" + e.getMessage() + ")" + REMEDY);

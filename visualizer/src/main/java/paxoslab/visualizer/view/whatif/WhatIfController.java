@@ -17,6 +17,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SourceScope;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
@@ -79,7 +80,8 @@ public final class WhatIfController {
 
     /** Starts a manual run of a solution, named as for {@link SolutionFinder#find}. */
     default WhatIf begin(String solution, int peers) throws NoWhatIfException {
-      return WhatIf.startManualRun(SolutionFinder.find(solution, ProjectRoot.ofProcess()), peers);
+      return WhatIf.startManualRun(
+          SolutionFinder.find(solution, SourceScope.CONSENSUS, ProjectRoot.ofProcess()), peers);
     }
   }
 
