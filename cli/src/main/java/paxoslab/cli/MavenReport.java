@@ -74,6 +74,9 @@ public final class MavenReport implements LessonListener {
   /** By lesson that failed: its explanation, which needs the events of its runs. */
   private final Map<String, WhyFile.HintSeries> why = new LinkedHashMap<>();
 
+  /** The ids of the tests that didn't run because they need a file with forbidden code. */
+  private final Set<String> rejectedTests = new HashSet<>();
+
   private final CourseFile course;
   private final List<String> editedTests;
   private @Nullable Header header;
@@ -158,6 +161,9 @@ public final class MavenReport implements LessonListener {
 
   @Override
   public Throwable failure(LessonResult result, Solution solution) {
+    if (!solution.refusals().isEmpty()) {
+      rejectedTests.add(result.lesson().id());
+    }
     return failures.toException(result, solution, report(result.runs().get(0).trace().header()));
   }
 
@@ -185,6 +191,10 @@ public final class MavenReport implements LessonListener {
   }
 
   private void printResults(Header played) {
+    if (rejectedTests.size() < results.size()) {
+      // Report the part that ran. JUnit's failure lists the other part's forbidden code.
+      results.removeIf(result -> rejectedTests.contains(result.lesson().id()));
+    }
     results.sort(BY_STAGE);
     Report report = report(played);
     Grading own = grading(played, counted(false));

@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +34,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 import paxoslab.cli.common.Lab;
 import paxoslab.config.ProjectRoot;
+import paxoslab.faults.FaultTrial;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
@@ -136,6 +138,34 @@ class MavenReportTest {
     play(QuietPeer.with("Math.max(max, seq)", "seq + 1"));
 
     assertThat(printed()).contains("FAIL  T02").contains("\n1  T02: p0's max() was wrong");
+  }
+
+  static class OfTwoParts {
+    @Lesson(id = "Z02")
+    void store(@Servers(value = 1, clients = 1) Store store) {
+      store.run(Duration.ofMillis(1));
+    }
+
+    @Lesson(id = "Z03")
+    void peer(@Peers(1) Cluster cluster) {
+      cluster.run(Duration.ofMillis(1));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"class Draft { int }", "class Draft { double id = Math.random(); }"})
+  void errorInTheClientFailsOnlyTheStoresTests(String draft) throws IOException {
+    Map<String, String> files =
+        new LinkedHashMap<>(
+            FaultTrial.student(SolutionFinder.sources("reference", project).files()));
+    files.merge("KvStoreClient.java", draft, String::concat);
+
+    Events events = play(OfTwoParts.class, files);
+
+    events.assertStatistics(s -> s.succeeded(1).failed(1));
+    assertThat(events.succeeded().list().get(0).getTestDescriptor().getDisplayName())
+        .contains("Z03");
+    assertThat(printed()).contains("KvStoreClient.java:", "Z03").doesNotContain("No test ran");
   }
 
   static class OfAnotherLab {

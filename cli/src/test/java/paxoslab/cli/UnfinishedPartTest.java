@@ -42,7 +42,9 @@ class UnfinishedPartTest {
     Lab lab = new Lab(root);
     String trace = root.resolve("target/lab/A03-1.jsonl").toString();
 
-    assertThat(lab.run("test", "--only", "A03", "--seed", "1", "--trace")).as(lab::err).isZero();
+    assertThat(lab.run("test", "--only", "A03", "--seed", "1", "--trace-all"))
+        .as(lab::err)
+        .isZero();
     assertThat(lab.err()).contains(CLIENT + ":");
     assertThat(lab.run("replay", trace)).as(lab::err).isZero();
     assertThat(lab.run("vars", trace, "--at", "5")).as(lab::err).isZero();
@@ -90,7 +92,7 @@ class UnfinishedPartTest {
 
   @Test
   void storeOnTheReferenceDoesNotNeedThePeer() throws IOException {
-    String folder = solutionWith("PaxosPeer.java", "class {");
+    String folder = solutionWith("PaxosPeer.java", "class Draft { int }");
 
     Solution solution = Assignment.of("B", PROJECT).solution(folder, "reference", PROJECT);
 

@@ -62,7 +62,7 @@ public final class TestFailures {
     List<Refusal> refusals = solution.refusals();
     Throwable combined =
         failure(
-            "%s: no test can run, because the solution has forbidden code in %s"
+            "%s: not run, because the solution has forbidden code in %s"
                 .formatted(test.displayName(), ScoredBug.formatCount(refusals.size(), "place")),
             stack.testFrames(test.method()));
     for (Refusal refusal : refusals) {

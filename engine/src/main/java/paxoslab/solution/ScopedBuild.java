@@ -61,6 +61,7 @@ public final class ScopedBuild {
     Set<String> omitted = new TreeSet<>(sources.files().keySet());
     omitted.removeAll(
         new CompiledClasses(classes, kit.api(), kit.apiPackage()).sourceFiles().values());
+    omitted.remove("package-info.java"); // It has no class even if it is compiled.
     return new LeftOut(
         omitted.isEmpty() ? "other classes" : String.join(", ", omitted),
         "not needed by the part being graded, which ignores this error: " + problem);

@@ -104,7 +104,9 @@ public final class SubmitCommand extends ZipCommand {
     Path file = out == null ? output().resolve(fileName(asked, course)) : zip(out);
     SubmissionArchive submission =
         other == null ? paxosArchive(part, course) : archive(other, course);
-    submission.unusable().forEach(note -> printNotice("warning: " + note));
+    if (hasOwnBase) {
+      submission.unusable().forEach(note -> printNotice("warning: " + note));
+    }
     Solution store = other == null ? usableStore(submission, course) : null;
     boolean ownPeer =
         other != null
