@@ -30,7 +30,7 @@ public record SubmissionArchive(
     Solution solution,
     SortedMap<String, Integer> files,
     List<LeftOut> leftOut,
-    List<LeftOut> unusable,
+    List<String> unusable,
     List<String> stubs,
     byte[] zip) {
   private static final String PEER = "PaxosPeer.java";

@@ -47,7 +47,7 @@ final class TestedLab {
     boolean hasClients = selected.tests().stream().anyMatch(LessonMethod::isStore);
     Solution compiled =
         SolutionFinder.compile(sources.scopedTo(SourceScope.of(hasClients, base == null)), root);
-    compiled.omittedFrom(sources).forEach(note -> notices.accept(note.toString()));
+    compiled.omittedFrom(sources).forEach(notices);
     InstalledLab lab = selected.tests().get(0).lab();
     solution =
         base == null ? compiled : compiled.onPeersOf(Assignment.compilePeers(base, lab, root));
