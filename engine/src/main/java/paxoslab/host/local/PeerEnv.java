@@ -2,7 +2,6 @@ package paxoslab.host.local;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +16,6 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.api.Request;
 import paxoslab.api.RpcFuture;
 import paxoslab.guard.GuardRuntime;
-import paxoslab.guard.PortableText;
 import paxoslab.guard.TaskFuture;
 import paxoslab.host.NodeLimits;
 import paxoslab.host.node.MachineHistory;
@@ -224,13 +222,12 @@ final class PeerEnv implements NodeEnv {
   @Override
   public void log(String format, Object... args) {
     node.checkRunning();
-    if (node.output.discardIfPolled()) {
-      node.guard.takeLine();
-      return;
+    // Take the line first, because an argument's toString may call the Env too.
+    String line = node.guard.takeLine();
+    String text = LogFormat.format(String.valueOf(format), args);
+    if (!node.output.discardIfPolled()) {
+      node.output.log(text, node.lineOrSearchStack(line));
     }
-    String text =
-        args == null || args.length == 0 ? format : PortableText.format(Locale.ROOT, format, args);
-    node.output.log(String.valueOf(text), node.callingLine());
   }
 
   @Override
