@@ -190,4 +190,26 @@ class VersionFactsTest {
 
     assertThat(rows()).containsExactly("ada,,20,40,60");
   }
+
+  @Test
+  void resultsOfASplitPairGetTheSameNamesAfterAnIncompleteMerge() throws IOException {
+    HandedIn.promiseBreaker(root.resolve("first"), "pair");
+    folder.handIn("second", "ann", "bob");
+    folder.write("first.csv", "submission,name\npair,Ann\npair,Bob\n");
+    folder.write("second.csv", "submission,name\nann,Ann\nbob,Bob\n");
+    for (String out : List.of("direct", "merged")) {
+      folder.grade(0, "--lab A --in first --roster first.csv --out " + out);
+    }
+    String second = "--lab A --in second --roster second.csv --out ";
+
+    folder.grade(0, second + "direct");
+    folder.grade(0, second + "p1 --shard 1/2");
+    folder.grade(1, "--merge p1 --out merged");
+    folder.grade(0, second + "p2 --shard 2/2");
+    folder.grade(0, "--merge p1 p2 --out merged");
+
+    assertThat(folder.read("merged/grades.csv"))
+        .isEqualTo(folder.read("direct/grades.csv"))
+        .contains("ann,Ann,", "bob,Bob,");
+  }
 }

@@ -3,6 +3,7 @@ package paxoslab.course.versions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
@@ -174,23 +176,42 @@ public final class GradeCalculator {
     // Some file systems ignore letter case.
     Set<String> taken = new TreeSet<>(Comparator.comparing(Intake::foldCase));
     taken.addAll(resultNames.values());
+    Map<SubmissionId, Set<Integer>> authors = new HashMap<>();
+    Map<String, Set<Integer>> nameHolders = new HashMap<>();
+    for (SubmittedVersion version : facts.lab(lab).versions()) {
+      int person = people.personOf(version.author);
+      authors.computeIfAbsent(version.files, files -> new HashSet<>()).add(person);
+      if (version.resultName != null) {
+        nameHolders.computeIfAbsent(version.resultName, name -> new HashSet<>()).add(person);
+      }
+    }
     choices.forEach(
         (person, choice) -> {
           for (Chosen chosen : counting.getOrDefault(person, List.of())) {
+            SubmissionId files = chosen.version().files;
+            // Whether a former partner still needs a name depends on which results have arrived.
+            Predicate<String> isOwnName =
+                name ->
+                    authors
+                        .getOrDefault(files, Set.of())
+                        .containsAll(nameHolders.getOrDefault(name, Set.of()));
             taken.add(
                 resultNames.computeIfAbsent(
-                    chosen.version().files, files -> unusedName(files, choice, taken)));
+                    files, key -> unusedName(files, choice, taken, isOwnName)));
           }
         });
   }
 
   /**
-   * The result name of one of the student's versions if it is free, or else the submission's name,
-   * numbered if necessary.
+   * The result name of one of the student's versions if it is free and no former partner shared it,
+   * or else the submission's name, numbered if necessary.
    */
-  private static String unusedName(SubmissionId files, VersionChoice choice, Set<String> taken) {
+  private static String unusedName(
+      SubmissionId files, VersionChoice choice, Set<String> taken, Predicate<String> isOwnName) {
     for (SubmittedVersion version : choice.verdicts.keySet()) {
-      if (version.resultName != null && !taken.contains(version.resultName)) {
+      if (version.resultName != null
+          && !taken.contains(version.resultName)
+          && (version.files.equals(files) || isOwnName.test(version.resultName))) {
         return version.resultName;
       }
     }
