@@ -19,6 +19,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.ZipFile;
+import paxoslab.course.RosterRow;
 import paxoslab.course.Student;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
@@ -53,7 +54,7 @@ public record CourseBook(
     CourseTotal total,
     Set<Grade> partlyHidden,
     List<Upload> uploads,
-    ToIntFunction<Student> personLookup) {
+    ToIntFunction<RosterRow> personLookup) {
   private static final String HTML_FOLDER = "html";
   private static final String NOT_SUBMITTED = "nothing handed in";
 
@@ -273,7 +274,7 @@ public record CourseBook(
     SortedMap<String, byte[]> feedback = new TreeMap<>();
     Map<Integer, Row> rowsByPerson = new HashMap<>();
     total.rows().forEach(row -> rowsByPerson.put(row.student().person(), row));
-    for (Student student : sheet.people()) {
+    for (RosterRow student : sheet.people()) {
       Row row = rowsByPerson.get(personLookup.applyAsInt(student));
       if (row != null && !row.isEmpty() && row.isFinal()) {
         entries.put(

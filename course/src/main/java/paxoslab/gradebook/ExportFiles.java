@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import paxoslab.course.Student;
+import paxoslab.course.StudentDetails;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.os.HeldFiles;
 import paxoslab.trace.files.Folders;
@@ -29,7 +29,7 @@ record ExportFiles(ResultFolder results) {
   }
 
   /** The file name by which Moodle finds a page's student: the id follows the first underscore. */
-  static String moodleFeedbackName(Student student, String page) {
+  static String moodleFeedbackName(StudentDetails student, String page) {
     return safeFileName(student.name()) + "_" + student.idNumber() + "_assignfeedback_file_" + page;
   }
 

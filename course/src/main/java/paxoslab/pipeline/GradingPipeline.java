@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import paxoslab.course.CourseException;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.download.HandedInFolder;
 import paxoslab.course.grading.Repricing;
 import paxoslab.course.people.RosterFile;
@@ -113,7 +113,7 @@ public final class GradingPipeline implements Closeable {
   private List<String> submissionNames(Delivery delivery) {
     return delivery.students().isEmpty()
         ? contents.facts.countingSubmissions().stream().map(InspectedSubmission::name).toList()
-        : delivery.students().stream().map(Student::submission).toList();
+        : delivery.students().stream().map(DownloadEntry::submission).toList();
   }
 
   /** The labs that have a submission or a folder. */

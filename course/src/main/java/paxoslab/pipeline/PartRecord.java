@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.InstantJson;
-import paxoslab.course.Student;
 import paxoslab.course.grading.Shard;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.InspectedSubmission;
@@ -52,7 +52,7 @@ public record PartRecord(
     boolean isReused,
     Instant listed,
     List<InspectedSubmission> submissions,
-    List<Student> students,
+    List<DownloadEntry> students,
     Set<String> share,
     String roster) {
   private static final String FILE = ".part.json";
@@ -64,7 +64,7 @@ public record PartRecord(
       Course course,
       Shard shard,
       List<InspectedSubmission> submissions,
-      List<Student> students,
+      List<DownloadEntry> students,
       @Nullable Path roster)
       throws IOException {
     Set<String> share = new TreeSet<>();

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.grading.RoundListener;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
@@ -27,7 +27,7 @@ public interface PipelineListener {
   /**
    * A roster was parsed; {@code submitters} are the authors of the submissions that came with it.
    */
-  default void rosterRead(Path file, RosterFile roster, List<Student> submitters)
+  default void rosterRead(Path file, RosterFile roster, List<DownloadEntry> submitters)
       throws IOException {}
 
   /** A roster that came without submissions lists students who are new to the results folder. */

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.Submission;
 import paxoslab.course.download.Submissions;
 import paxoslab.course.grading.Repricing;
@@ -53,7 +53,7 @@ public record SubmittedFiles(
   public boolean grade(GradingPipeline pipeline, int jobs)
       throws IOException, InterruptedException {
     Course course = pipeline.course;
-    List<Student> students = new ArrayList<>();
+    List<DownloadEntry> students = new ArrayList<>();
     List<Submission> found = findSubmissions(pipeline, students);
     Map<String, Path> pathsByName = new TreeMap<>();
     found.forEach(
@@ -92,7 +92,7 @@ public record SubmittedFiles(
   }
 
   /** Finds the submissions, and adds at least one author of each to {@code students}. */
-  private List<Submission> findSubmissions(GradingPipeline pipeline, List<Student> students)
+  private List<Submission> findSubmissions(GradingPipeline pipeline, List<DownloadEntry> students)
       throws IOException {
     Course course = pipeline.course;
     PipelineListener listener = pipeline.listener;
@@ -116,10 +116,10 @@ public record SubmittedFiles(
     }
     List<Submission> found = Submissions.fromPaths(allPaths);
     Set<String> namesWithAuthor =
-        new HashSet<>(students.stream().map(Student::submission).toList());
+        new HashSet<>(students.stream().map(DownloadEntry::submission).toList());
     for (Submission submission : found) {
       if (!namesWithAuthor.contains(submission.name())) {
-        students.add(Student.of(submission.name()));
+        students.add(DownloadEntry.of(submission.name()));
       }
     }
     return found;

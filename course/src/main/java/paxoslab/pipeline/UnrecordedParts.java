@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.SubmissionIndex;
 import paxoslab.course.versions.CourseFacts;
@@ -47,7 +47,7 @@ record UnrecordedParts(List<FolderContents> parts) {
             .forEach(sheet -> pipeline.worksheets.add(0, sheet));
       }
     }
-    List<Student> students =
+    List<DownloadEntry> students =
         submissions.stream()
             .map(InspectedSubmission::name)
             .distinct()

@@ -40,7 +40,7 @@ class CourseBookTest {
                 total,
                 Set.of(),
                 worksheets.stream().map(sheet -> new Upload(sheet, List.of())).toList(),
-                Student::person)
+                row -> Student.NOBODY)
             .write();
   }
 

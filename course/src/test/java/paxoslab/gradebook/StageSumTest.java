@@ -9,7 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import paxoslab.course.Student;
+import paxoslab.course.DateNotes;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.ResultFolder;
 
@@ -59,7 +60,12 @@ class StageSumTest {
     Path first = stage("week1", "a1,Jane Doe,jd@u,5,5,5\r\na2,Bob,bob@u,5,5,5\r\n");
     Path second = stage("week2", "b1,Jane Doe,jane@v,5,5,5\r\nb2,Bob,bob@u,5,5,5\r\n");
     CoursePeople people = new CoursePeople();
-    people.recordDownload("", List.of(Student.of("b1", "Jane Doe", "jane@v")), null, List.of());
+    people.recordDownload(
+        "",
+        List.of(
+            new DownloadEntry("b1", "Jane Doe", "jane@v", "", "", "", null, "", DateNotes.NONE)),
+        null,
+        List.of());
 
     assertThat(StageSum.write(new ResultFolder(second), List.of(first, second), people))
         .content()

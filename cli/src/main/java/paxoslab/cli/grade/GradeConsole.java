@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.UserError;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.grading.RoundListener;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
@@ -119,7 +119,7 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
-  public void rosterRead(Path file, RosterFile roster, List<Student> submitters)
+  public void rosterRead(Path file, RosterFile roster, List<DownloadEntry> submitters)
       throws IOException {
     String name = surroundings.named(file);
     if (!roster.unusedColumns().isEmpty()) {
@@ -130,7 +130,7 @@ final class GradeConsole implements PipelineListener {
         && Worksheet.read(file).filter(Worksheet::isFromMoodle).isPresent()) {
       surroundings.out().println(timeZoneNotice.get());
     } else if (roster.unusedColumns().size() >= MIN_UNUSED_WORKSHEET_COLUMNS
-        && submitters.stream().anyMatch(Student::isFromMoodle)) {
+        && submitters.stream().anyMatch(DownloadEntry::isFromMoodle)) {
       warn(name + " isn't filled in; if it is Moodle's worksheet, give it as it was exported");
     }
     String encodingNote = RosterFile.encodingNote(file);

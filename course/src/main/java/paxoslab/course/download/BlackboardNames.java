@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.download.DownloadFormat.ParsedEntry;
 import paxoslab.intake.DecodedText;
 
@@ -18,13 +18,13 @@ import paxoslab.intake.DecodedText;
  *
  * @param students keyed by the part of the file name before {@code _attempt_}
  */
-record BlackboardNames(Map<String, Student> students) {
+record BlackboardNames(Map<String, DownloadEntry> students) {
   private static final Pattern PERSON = Pattern.compile("(?m)^[^:\\n]*:(.*)\\(([^()\\s]+)\\)\\s*$");
 
   private static final int MAX_BYTES = 4_000;
 
   static BlackboardNames read(Download download) throws IOException {
-    Map<String, Student> students = new LinkedHashMap<>();
+    Map<String, DownloadEntry> students = new LinkedHashMap<>();
     Set<String> unresolved = new LinkedHashSet<>();
     String assignment = "";
     for (String name : download.names()) {
@@ -76,7 +76,7 @@ record BlackboardNames(Map<String, Student> students) {
    * student.
    */
   ParsedEntry resolveStudent(ParsedEntry part) {
-    Student student = students.getOrDefault(part.student().name(), part.student());
+    DownloadEntry student = students.getOrDefault(part.student().name(), part.student());
     return new ParsedEntry(student, part.attemptTime(), part.fileName(), part.isUpload());
   }
 }

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DateColumn;
-import paxoslab.course.Student;
+import paxoslab.course.DateNotes;
+import paxoslab.course.DownloadEntry;
 import paxoslab.intake.Intake;
 
 /**
@@ -39,9 +40,10 @@ public enum DownloadFormat {
       String id = Objects.requireNonNullElse(match.group("id"), "");
       String person = match.group("name").strip();
       // A group's folder looks the same but has the group's number.
-      String number = id.isEmpty() ? "" : Student.MOODLE_FOLDER_ID_PREFIX + id;
+      String number = id.isEmpty() ? "" : DownloadEntry.MOODLE_FOLDER_ID_PREFIX + id;
       String submission = id.isEmpty() ? person : person + "_" + id;
-      Student student = student(submission, person, number, /* login= */ "", /* replyTo= */ "");
+      DownloadEntry student =
+          student(submission, person, number, /* login= */ "", /* replyTo= */ "");
       boolean isUpload = match.group("plugin").equals("file");
       return new ParsedEntry(student, /* attemptTime= */ "", match.group("file"), isUpload);
     }
@@ -70,7 +72,7 @@ public enum DownloadFormat {
       String attachment = match.group("attachment");
       String replyTo = attachment == null ? "" : submission + "_" + attachment;
       // In anonymous grading the number is not a gradebook id.
-      Student student =
+      DownloadEntry student =
           user.equalsIgnoreCase("anon")
               ? student(submission, submission, /* id= */ "", /* login= */ "", replyTo)
               : student(submission, user, match.group("id"), /* login= */ "", replyTo);
@@ -90,7 +92,7 @@ public enum DownloadFormat {
     @Override
     ParsedEntry parseMatch(Matcher match) {
       String file = match.group("file");
-      Student student = studentWithoutIds(match.group("name"), match.group("name"));
+      DownloadEntry student = studentWithoutIds(match.group("name"), match.group("name"));
       // Turns 2026-11-2-23-59-10 into 2026-11-02 23:59:10.
       String time =
           match
@@ -111,7 +113,7 @@ public enum DownloadFormat {
     @Override
     ParsedEntry parseMatch(Matcher match) {
       String person = match.group("name").strip();
-      Student student = studentWithoutIds(person + "_" + match.group("id"), person);
+      DownloadEntry student = studentWithoutIds(person + "_" + match.group("id"), person);
       // Turns 926 PM into 09:26 PM. Brightspace omits the colon, which file names can't contain.
       String time =
           match
@@ -156,7 +158,7 @@ public enum DownloadFormat {
 
     @Override
     ParsedEntry parseMatch(Matcher match) {
-      return ParsedEntry.undatedUpload(Student.of(match.group()), /* fileName= */ null);
+      return ParsedEntry.undatedUpload(DownloadEntry.of(match.group()), /* fileName= */ null);
     }
   },
 
@@ -172,7 +174,7 @@ public enum DownloadFormat {
     @Override
     ParsedEntry parseMatch(Matcher match) {
       boolean isArchiveOrSource = match.group("end") != null || Intake.isArchive(match.group());
-      Student student = submissionOnly(match.group("name"));
+      DownloadEntry student = submissionOnly(match.group("name"));
       return ParsedEntry.undatedUpload(student, isArchiveOrSource ? match.group() : null);
     }
   };
@@ -203,9 +205,9 @@ public enum DownloadFormat {
    *     text that the student typed online
    */
   public record ParsedEntry(
-      Student student, String attemptTime, @Nullable String fileName, boolean isUpload) {
+      DownloadEntry student, String attemptTime, @Nullable String fileName, boolean isUpload) {
     /** An uploaded file or folder whose name has no time. */
-    static ParsedEntry undatedUpload(Student student, @Nullable String fileName) {
+    static ParsedEntry undatedUpload(DownloadEntry student, @Nullable String fileName) {
       return new ParsedEntry(student, /* attemptTime= */ "", fileName, /* isUpload= */ true);
     }
   }
@@ -214,11 +216,11 @@ public enum DownloadFormat {
   abstract ParsedEntry parseMatch(Matcher match);
 
   /** Creates a student of whom only the submission's name is known. */
-  private static Student submissionOnly(String submission) {
+  private static DownloadEntry submissionOnly(String submission) {
     return studentWithoutIds(submission, /* name= */ "");
   }
 
-  private static Student studentWithoutIds(String submission, String name) {
+  private static DownloadEntry studentWithoutIds(String submission, String name) {
     return student(submission, name, /* id= */ "", /* login= */ "", /* replyTo= */ "");
   }
 
@@ -228,14 +230,16 @@ public enum DownloadFormat {
    *
    * @param replyTo the file name prefix by which Canvas routes feedback to the student
    */
-  static Student student(String submission, String name, String id, String login, String replyTo) {
+  static DownloadEntry student(
+      String submission, String name, String id, String login, String replyTo) {
     String safe =
         Normalizer.normalize(submission, Normalizer.Form.NFC)
             .replaceAll("[\\\\/:*?\"<>|\\p{Cntrl}]", "_")
             .replaceAll("^\\.|[. ]+$", "_");
     String submissionName = safe.isEmpty() ? "_" : safe;
     String shownName = name.isEmpty() ? submissionName : name;
-    return new Student(submissionName, shownName, "", id, "", login, "", null, null, null, replyTo);
+    return new DownloadEntry(
+        submissionName, shownName, "", id, "", login, null, replyTo, DateNotes.NONE);
   }
 
   private static String isoTime(String text) {

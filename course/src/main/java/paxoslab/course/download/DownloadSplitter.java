@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.download.DownloadFormat.ParsedEntry;
 import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
@@ -51,13 +51,13 @@ final class DownloadSplitter {
   private final Map<String, List<String>> entriesBySubmission = new LinkedHashMap<>();
 
   /** The authors of each submission that has files. */
-  private final Map<String, List<Student>> students = new LinkedHashMap<>();
+  private final Map<String, List<DownloadEntry>> students = new LinkedHashMap<>();
 
   /** The submissions that the download mentions but has no files for. */
   private final List<String> withoutFile = new ArrayList<>();
 
   /** The student or group in each submission's entry names, whether or not it has files. */
-  private final Map<String, Student> studentsFromNames = new TreeMap<>();
+  private final Map<String, DownloadEntry> studentsFromNames = new TreeMap<>();
 
   /** The entries that belong to no submission or aren't submitted files. */
   final List<String> ignoredEntries = new ArrayList<>();
@@ -230,7 +230,7 @@ final class DownloadSplitter {
   }
 
   /** The student, with this attempt's time if the platform gives it. */
-  private Student studentWithTime(ParsedEntry entry, String name) {
+  private DownloadEntry studentWithTime(ParsedEntry entry, String name) {
     if (entry.attemptTime().isEmpty()) {
       return entry.student();
     }
@@ -244,7 +244,8 @@ final class DownloadSplitter {
       Download download = whole.subfolder(root);
       SakaiFiles sakai = SakaiFiles.read(download, zone);
       for (Map.Entry<String, List<String>> submission : entriesBySubmission.entrySet()) {
-        Student fromFolderName = Objects.requireNonNull(studentsFromNames.get(submission.getKey()));
+        DownloadEntry fromFolderName =
+            Objects.requireNonNull(studentsFromNames.get(submission.getKey()));
         // A submission that the staff added has none of Sakai's files with members and times.
         if (format.parse(submission.getValue().get(0)).isPresent()) {
           students.put(
@@ -290,14 +291,15 @@ final class DownloadSplitter {
 
   private void readGradescopeMetadata(Download download) throws IOException {
     byte[] file = download.file(GradescopeMetadata.FILE).bytes(Integer.MAX_VALUE);
-    Map<String, List<Student>> metadata = GradescopeMetadata.parse(DecodedText.decode(file).text());
+    Map<String, List<DownloadEntry>> metadata =
+        GradescopeMetadata.parse(DecodedText.decode(file).text());
     students.replaceAll((name, found) -> metadata.getOrDefault(name, found));
     metadata.keySet().stream()
         .filter(name -> !entriesBySubmission.containsKey(name))
         .forEach(withoutFile::add);
   }
 
-  List<Student> students() {
+  List<DownloadEntry> students() {
     return students.values().stream().flatMap(List::stream).toList();
   }
 
@@ -361,7 +363,8 @@ final class DownloadSplitter {
       Optional<Path> added = folder.repairedCopy(name);
       if (added.isPresent()) {
         unpacked.add(added.get());
-        students.putIfAbsent(name, List.of(studentsFromNames.getOrDefault(name, Student.of(name))));
+        students.putIfAbsent(
+            name, List.of(studentsFromNames.getOrDefault(name, DownloadEntry.of(name))));
       }
     }
     return unpacked;

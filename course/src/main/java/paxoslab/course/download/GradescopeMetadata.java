@@ -19,7 +19,8 @@ import org.yaml.snakeyaml.events.MappingStartEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.events.SequenceStartEvent;
 import paxoslab.course.DateColumn;
-import paxoslab.course.Student;
+import paxoslab.course.DateNotes;
+import paxoslab.course.DownloadEntry;
 
 /**
  * Reads names, groups and times from Gradescope's {@code submission_metadata.yml}. It streams the
@@ -33,10 +34,10 @@ record GradescopeMetadata(Iterator<Event> events) {
    *
    * @throws IOException if the file is malformed; the message names the line
    */
-  static Map<String, List<Student>> parse(String text) throws IOException {
+  static Map<String, List<DownloadEntry>> parse(String text) throws IOException {
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(Integer.MAX_VALUE);
-    Map<String, List<Student>> submissions = new LinkedHashMap<>();
+    Map<String, List<DownloadEntry>> submissions = new LinkedHashMap<>();
     try {
       var reader =
           new GradescopeMetadata(new Yaml(options).parse(new StringReader(text)).iterator());
@@ -52,7 +53,7 @@ record GradescopeMetadata(Iterator<Event> events) {
     return submissions;
   }
 
-  private void readSubmissions(Map<String, List<Student>> studentsBySubmission) {
+  private void readSubmissions(Map<String, List<DownloadEntry>> studentsBySubmission) {
     for (String submission = nextKey(); submission != null; submission = nextKey()) {
       List<Map<String, String>> submitters = List.of(Map.of());
       String created = "";
@@ -65,13 +66,14 @@ record GradescopeMetadata(Iterator<Event> events) {
           }
         }
       }
-      List<Student> students = new ArrayList<>();
+      List<DownloadEntry> students = new ArrayList<>();
       for (Map<String, String> fields : submitters) {
         String studentName = fields.getOrDefault("name", "");
         String shownName = studentName.isEmpty() ? submission : studentName;
         String email = fields.getOrDefault("email", "");
         String sid = fields.getOrDefault("sid", "");
-        Student student = Student.undated(submission, shownName, email, "", sid, "", "");
+        DownloadEntry student =
+            new DownloadEntry(submission, shownName, email, "", sid, "", null, "", DateNotes.NONE);
         String cell = "%s: \"%s\" as created_at of %s".formatted(FILE, created, submission);
         students.add(
             created.isEmpty() ? student : student.withPlatformTime(parseTime(created), cell));

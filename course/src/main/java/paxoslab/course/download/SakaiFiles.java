@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DateColumn;
 import paxoslab.course.DateNotes;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterTable;
 import paxoslab.course.RosterTable.Row;
-import paxoslab.course.Student;
 import paxoslab.intake.DecodedText;
 
 /**
@@ -61,7 +61,7 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
    * @param fromFolderName the student or group from the folder's name
    * @param files the submission's files, by relative path
    */
-  List<Student> students(Student fromFolderName, Map<String, Download.Content> files)
+  List<DownloadEntry> students(DownloadEntry fromFolderName, Map<String, Download.Content> files)
       throws IOException {
     boolean isGroup = fromFolderName.login().isEmpty();
     String id =
@@ -75,7 +75,7 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
                     candidate.cells().size() > NAMES_COLUMN
                         && cell(candidate, ID_COLUMN).equalsIgnoreCase(id))
             .findFirst();
-    List<Student> students =
+    List<DownloadEntry> students =
         isGroup
             ? members(fromFolderName, readText(files, MEMBERS_FILE), row)
             : List.of(
@@ -112,7 +112,7 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
         .orElse(-1);
   }
 
-  private static Student withIdsFromRow(Student student, Row row) {
+  private static DownloadEntry withIdsFromRow(DownloadEntry student, Row row) {
     return DownloadFormat.student(
         student.submission(), student.name(), cell(row, ID_COLUMN), cell(row, 0), "");
   }
@@ -121,7 +121,8 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
    * A group's members. The file has logins ({@code Doe, Jane(jdoe); Roe, Ray(rroe)}), so it is
    * preferred to the table, which has only names.
    */
-  private static List<Student> members(Student group, String membersText, Optional<Row> row) {
+  private static List<DownloadEntry> members(
+      DownloadEntry group, String membersText, Optional<Row> row) {
     Matcher encoded = CHARACTER.matcher(membersText);
     String decoded =
         encoded.replaceAll(
@@ -129,12 +130,12 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
                 Matcher.quoteReplacement(Character.toString(Integer.parseInt(reference.group(1)))));
     String memberList =
         decoded.isEmpty() ? row.map(found -> cell(found, NAMES_COLUMN)).orElse("") : decoded;
-    List<Student> members = new ArrayList<>();
+    List<DownloadEntry> members = new ArrayList<>();
     for (String member : Stream.of(memberList.split(";")).map(String::strip).toList()) {
-      Optional<Student> parsed =
+      Optional<DownloadEntry> parsed =
           DownloadFormat.SAKAI.parse(member).map(DownloadFormat.ParsedEntry::student);
-      String name = parsed.map(Student::name).orElse(member);
-      String login = parsed.map(Student::login).orElse("");
+      String name = parsed.map(DownloadEntry::name).orElse(member);
+      String login = parsed.map(DownloadEntry::login).orElse("");
       if (!member.isEmpty()) {
         members.add(DownloadFormat.student(group.submission(), name, "", login, ""));
       }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.Submission;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.intake.Intake;
@@ -58,7 +58,7 @@ public final class Submissions {
    * @param students the students as a platform's download describes them
    * @param notes remarks about the download and the entries that are not submissions
    */
-  public record Found(List<Path> paths, List<Student> students, List<String> notes) {}
+  public record Found(List<Path> paths, List<DownloadEntry> students, List<String> notes) {}
 
   /**
    * Finds the submissions in a directory or in a platform's download (a directory or a zip).

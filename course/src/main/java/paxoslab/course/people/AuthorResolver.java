@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.download.DownloadFormat;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
 
@@ -33,9 +33,9 @@ final class AuthorResolver {
   private final String lab;
 
   /** The students as the download names them, at least one per submission. */
-  private final List<Student> entries;
+  private final List<DownloadEntry> entries;
 
-  private final Map<String, List<Student>> entriesBySubmission = new LinkedHashMap<>();
+  private final Map<String, List<DownloadEntry>> entriesBySubmission = new LinkedHashMap<>();
 
   /** The roster's name in {@link KnownPeople#tables}. */
   private final String rosterTable;
@@ -50,13 +50,13 @@ final class AuthorResolver {
       SubmissionIndex index,
       KnownPeople known,
       String lab,
-      List<Student> entries,
+      List<DownloadEntry> entries,
       @Nullable RosterFile roster) {
     this.index = index;
     this.known = known;
     this.lab = lab;
     this.entries = entries;
-    for (Student entry : entries) {
+    for (DownloadEntry entry : entries) {
       entriesBySubmission.computeIfAbsent(entry.submission(), key -> new ArrayList<>()).add(entry);
     }
     rosterTable = roster == null ? KnownPeople.EMPTY_TABLE : known.addTable(roster);
@@ -111,7 +111,7 @@ final class AuthorResolver {
    * @param old what the index knew about the submission before
    * @param students its entries in the download
    */
-  private List<Integer> resolve(LabSubmission old, List<Student> students) {
+  private List<Integer> resolve(LabSubmission old, List<DownloadEntry> students) {
     // A member who has left keeps an existing grade, but gets none for a lab without a result yet.
     List<Integer> gradedAuthors = old.hasResult() ? old.authors() : List.of();
     List<Integer> fromRoster = rosterAuthors.bySubmissionName(old.name(), gradedAuthors);
@@ -145,7 +145,7 @@ final class AuthorResolver {
    * True if the download lists the team's members and no roster has. Its list replaces known
    * authors only for the last lab in the files.
    */
-  private boolean usesDownloadMemberList(LabSubmission old, List<Student> students) {
+  private boolean usesDownloadMemberList(LabSubmission old, List<DownloadEntry> students) {
     return DownloadFormat.listsMembers(old.name())
         && !students.get(0).isNameless()
         && old.authors().stream().noneMatch(known::isRow)
@@ -161,7 +161,8 @@ final class AuthorResolver {
    * A team's members, plus former members who are nowhere in the download and so have left the
    * course.
    */
-  private List<Integer> membersFromDownload(List<Student> students, List<Integer> gradedAuthors) {
+  private List<Integer> membersFromDownload(
+      List<DownloadEntry> students, List<Integer> gradedAuthors) {
     List<Integer> members = new ArrayList<>();
     students.forEach(student -> members.add(known.add(PersonMention.fromDownload(student))));
     List<Integer> formerMembers =
@@ -183,7 +184,7 @@ final class AuthorResolver {
    * Moodle names a group's submission {@code Team 7_123} or {@code Team 7-Jane Doe_456}. Drops the
    * group's number from the first form, and the group's name from the second.
    */
-  private PersonMention mentionWithoutGroup(Student student) {
+  private PersonMention mentionWithoutGroup(DownloadEntry student) {
     PersonMention mention = PersonMention.fromDownload(student);
     String name = mention.name();
     if (groupNames.contains(name)) {

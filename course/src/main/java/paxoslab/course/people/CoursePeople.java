@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
+import paxoslab.course.DownloadEntry;
+import paxoslab.course.RosterRow;
 import paxoslab.course.Student;
+import paxoslab.course.StudentDetails;
 import paxoslab.course.people.PersonGrouping.Question;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
 import paxoslab.course.results.ResultFolder;
@@ -218,11 +221,11 @@ public final class CoursePeople {
    * Adds a table unless it is known, and returns its rows by person. A row that names only a
    * submission is about all its authors.
    */
-  public Map<Integer, List<Student>> rowsByPerson(String lab, RosterFile file) {
-    Map<Integer, List<Student>> rows = new LinkedHashMap<>();
+  public Map<Integer, List<RosterRow>> rowsByPerson(String lab, RosterFile file) {
+    Map<Integer, List<RosterRow>> rows = new LinkedHashMap<>();
     List<Integer> mentions = addTable(file);
     for (int i = 0; i < mentions.size(); i++) {
-      Student row = file.rows().get(i).student();
+      RosterRow row = file.rows().get(i).student();
       Set<Integer> authors =
           isNamedInRoster(mentions.get(i))
               ? Set.of()
@@ -236,7 +239,14 @@ public final class CoursePeople {
 
   /** Replaces the class list with rows of which several may be the same person. */
   void replaceClassList(List<Student> rows) {
-    classList = rows.stream().map(row -> known.add(PersonMention.fromStudent(row))).toList();
+    classList =
+        rows.stream()
+            .map(
+                row ->
+                    known.add(
+                        PersonMention.fromRow(
+                            new RosterEntry(row.toRow(), List.of()), RosterFile.Source.STAFF)))
+            .toList();
   }
 
   /** Adds rows from a table other than the roster; returns their person numbers. */
@@ -300,7 +310,7 @@ public final class CoursePeople {
    */
   public void recordDownload(
       String lab,
-      List<Student> downloadEntries,
+      List<DownloadEntry> downloadEntries,
       @Nullable RosterFile roster,
       Collection<String> chosen) {
     submissions.recordDownload(lab, downloadEntries, roster);
@@ -328,7 +338,7 @@ public final class CoursePeople {
    * The person number for a row of any table, or {@link Student#NOBODY}. The number is the same in
    * all tables and labs.
    */
-  public int findPerson(Student row) {
+  public int findPerson(StudentDetails row) {
     return known.findPerson(row);
   }
 

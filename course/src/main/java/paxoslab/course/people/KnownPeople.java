@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
+import paxoslab.course.StudentDetails;
 import paxoslab.course.people.PersonGrouping.Question;
 import paxoslab.course.people.PersonMention.Identifier;
 import paxoslab.course.people.PersonMention.Kind;
@@ -190,8 +191,8 @@ final class KnownPeople {
    * Finds the person in a row of any table, or returns {@link Student#NOBODY}. An identifier that
    * only one person has decides. Otherwise the name must single out one person.
    */
-  int findPerson(Student row) {
-    PersonMention mention = PersonMention.fromStudent(row);
+  int findPerson(StudentDetails row) {
+    PersonMention mention = PersonMention.forLookup(row);
     Set<Integer> sharingIdentifier = new TreeSet<>();
     for (Identifier identifier : mention.identifiers()) {
       Set<Integer> owners = peopleWithIdentifier(identifier);

@@ -13,7 +13,8 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DateNotes;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
+import paxoslab.course.RosterRow;
 
 /**
  * Holds the dates from roster rows whose submissions haven't been graded yet. They belong to no lab
@@ -34,7 +35,7 @@ public final class PendingDates {
       @Nullable String due,
       @Nullable Integer lateDays,
       DateNotes notes) {
-    static Entry from(int line, String moodleNumber, Student row) {
+    static Entry from(int line, String moodleNumber, RosterRow row) {
       return new Entry(
           line,
           row.submission(),
@@ -56,8 +57,9 @@ public final class PendingDates {
           new DateNotes(false, notes.unreadableTime(), "", notes.platformTime()));
     }
 
-    Student dates() {
-      return new Student(submission, submission, "", "", "", "", "", null, null, lateDays, "")
+    RosterRow dates() {
+      return new RosterRow(
+              submission, submission, "", "", "", "", "", null, null, lateDays, "", DateNotes.NONE)
           .withDates(instant(submitted), instant(due), notes);
     }
 
@@ -70,7 +72,7 @@ public final class PendingDates {
     }
 
     /** False if the dates and the download come from different Moodle assignments. */
-    boolean appliesTo(Student downloadEntry) {
+    boolean appliesTo(DownloadEntry downloadEntry) {
       return moodleNumber.isEmpty()
           || !downloadEntry.isFromMoodle()
           || moodleNumber.equals(downloadEntry.idNumber());
@@ -95,7 +97,7 @@ public final class PendingDates {
   }
 
   /** The pending dates that match one of a person's submissions. */
-  public List<Student> datesFor(int person, List<Student> downloadEntries) {
+  public List<RosterRow> datesFor(int person, List<DownloadEntry> downloadEntries) {
     return entriesOf(person).stream()
         .filter(entry -> downloadEntries.stream().anyMatch(entry::appliesTo))
         .map(Entry::dates)
@@ -108,7 +110,7 @@ public final class PendingDates {
     boolean isFromMoodle = table.source() == RosterFile.Source.MOODLE;
     List<Entry> added = new ArrayList<>();
     for (int i = 0; i < mentions.size(); i++) {
-      Student row = table.rows().get(i).student();
+      RosterRow row = table.rows().get(i).student();
       String number = isFromMoodle ? row.idNumber() : "";
       List<Entry> earlier = entriesOf(known.grouping().personOf(mentions.get(i)));
       for (Entry old : earlier) {
@@ -124,8 +126,8 @@ public final class PendingDates {
   }
 
   /** Forgets the dates for the submissions that a person has just made. */
-  public void forgetArrived(int person, List<Student> downloadEntries) {
-    Collection<String> names = downloadEntries.stream().map(Student::submission).toList();
+  public void forgetArrived(int person, List<DownloadEntry> downloadEntries) {
+    Collection<String> names = downloadEntries.stream().map(DownloadEntry::submission).toList();
     List<Entry> matching =
         entriesOf(person).stream()
             .filter(entry -> downloadEntries.stream().anyMatch(entry::appliesTo))
@@ -136,7 +138,7 @@ public final class PendingDates {
   }
 
   /** Adds a row that an earlier release saved beside the results. */
-  public void addIfAbsent(int person, Student row) {
+  public void addIfAbsent(int person, RosterRow row) {
     Entry entry = Entry.from(person, "", row).withoutDeadline();
     if (!entry.isEmpty() && entriesOf(person).isEmpty()) {
       entries.add(entry);

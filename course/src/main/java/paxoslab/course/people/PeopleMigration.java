@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import paxoslab.course.CourseZone;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.Student;
 import paxoslab.course.results.ResultFolder;
 
@@ -33,7 +34,7 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
     for (ResultFolder lab : labs.values()) {
       lab.names().stream()
           .map(PeopleMigration::studentFromResultName)
-          .filter(Student::isFromMoodle)
+          .filter(DownloadEntry::isFromMoodle)
           .forEach(student -> migration.namesInDownloads.add(student.name()));
     }
     for (Map.Entry<String, ResultFolder> lab : labs.entrySet()) {
@@ -55,10 +56,11 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
     return Files.isRegularFile(file) ? Roster.readSaved(file) : Roster.EMPTY;
   }
 
-  private static Student studentFromResultName(String result) {
+  private static DownloadEntry studentFromResultName(String result) {
     String name = result.replaceFirst("_\\d{3,}$", "");
-    String number = result.substring(name.length()).replace("_", Student.MOODLE_FOLDER_ID_PREFIX);
-    return Student.of(result, name, "").withId(number);
+    String number =
+        result.substring(name.length()).replace("_", DownloadEntry.MOODLE_FOLDER_ID_PREFIX);
+    return DownloadEntry.named(result, name, number);
   }
 
   /** Drops rows that only repeat a name from a download, often next to the student's real row. */
@@ -76,16 +78,16 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
   private void addLab(String lab, ResultFolder results, boolean isOneOfSeveralLabs)
       throws IOException {
     Roster roster = savedRoster(results);
-    List<Student> downloadEntries = new ArrayList<>();
+    List<DownloadEntry> downloadEntries = new ArrayList<>();
     Set<String> rematched = new HashSet<>();
     for (String result : results.names()) {
-      Student fromName = studentFromResultName(result);
+      DownloadEntry fromName = studentFromResultName(result);
       List<Student> rows = withoutRepeatedNames(roster.students(result));
       boolean needsRematch =
           rows.size() == 1
               ? fromName.isFromMoodle() && rows.get(0).idNumber().equals(fromName.idNumber())
               : rows.stream().allMatch(row -> PersonName.areAlike(row.name(), fromName.name()));
-      downloadEntries.add(needsRematch ? fromName : Student.of(result));
+      downloadEntries.add(needsRematch ? fromName : DownloadEntry.of(result));
       if (needsRematch) {
         rematched.add(result);
       }

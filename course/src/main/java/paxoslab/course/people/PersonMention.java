@@ -8,8 +8,10 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
+import paxoslab.course.StudentDetails;
 
 /**
  * One mention of a person: a row in a roster or other table, or a submitter's name in a learning
@@ -59,14 +61,18 @@ record PersonMention(
   /** An id, login or email. */
   record Identifier(Kind kind, String text) {}
 
-  /** Creates a mention from a row of a table whose origin is unknown. */
-  static PersonMention fromStudent(Student row) {
-    return fromRow(new RosterEntry(row, List.of()), RosterFile.Source.STAFF);
+  /** Creates a mention with the name and identifiers by which to find a person. */
+  static PersonMention forLookup(StudentDetails student) {
+    return asRow(student, /* section= */ "", List.of(), RosterFile.Source.STAFF);
   }
 
   /** Creates a mention from a table row. */
   static PersonMention fromRow(RosterEntry row, RosterFile.Source source) {
-    Student student = row.student();
+    return asRow(row.student(), row.student().section(), row.groups(), source);
+  }
+
+  private static PersonMention asRow(
+      StudentDetails student, String section, List<String> groups, RosterFile.Source source) {
     Matcher numbered = NAME_AND_NUMBER.matcher(student.submission());
     boolean isNumbered =
         numbered.matches() && PersonName.areAlike(numbered.group(1), student.name());
@@ -79,9 +85,9 @@ record PersonMention(
         source == RosterFile.Source.PLATFORM_WITH_STABLE_IDS,
         student.sisId(),
         student.login(),
-        student.section(),
+        section,
         student.submission(),
-        row.groups().stream().filter(group -> !group.isBlank()).toList(),
+        groups.stream().filter(group -> !group.isBlank()).toList(),
         /* isIdFromStaff= */ false);
   }
 
@@ -103,7 +109,7 @@ record PersonMention(
   }
 
   /** Creates a mention from a student named in a download. */
-  static PersonMention fromDownload(Student student) {
+  static PersonMention fromDownload(DownloadEntry student) {
     boolean isFromMoodle = student.isFromMoodle();
     Matcher numbered = NAME_AND_NUMBER.matcher(student.submission());
     // Brightspace's id appears in no table, but it is in the file names of every lab.
@@ -124,7 +130,7 @@ record PersonMention(
         /* hasStableIds= */ !isFromMoodle,
         student.sisId(),
         student.login(),
-        student.section(),
+        /* section= */ "",
         student.submission(),
         /* groups= */ List.of(),
         /* isIdFromStaff= */ false);

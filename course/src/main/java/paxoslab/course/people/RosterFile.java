@@ -26,6 +26,7 @@ import paxoslab.course.CourseZone;
 import paxoslab.course.DateColumn;
 import paxoslab.course.DateNotes;
 import paxoslab.course.RosterColumn;
+import paxoslab.course.RosterRow;
 import paxoslab.course.RosterTable;
 import paxoslab.course.RosterTable.Row;
 import paxoslab.course.Student;
@@ -78,7 +79,7 @@ public record RosterFile(
   /** A roster with only students, and no information about columns or groups. */
   static RosterFile of(List<Student> students) {
     List<RosterEntry> rows =
-        students.stream().map(student -> new RosterEntry(student, List.of())).toList();
+        students.stream().map(student -> new RosterEntry(student.toRow(), List.of())).toList();
     return new RosterFile(rows, List.of(), Set.of(), Source.STAFF);
   }
 
@@ -152,7 +153,7 @@ public record RosterFile(
   }
 
   /** True for a row of totals that someone added in a spreadsheet. */
-  private static boolean isTotalRow(Student row) {
+  private static boolean isTotalRow(RosterRow row) {
     return row.email().isEmpty() && row.name().matches("(?i)(total|sum):?");
   }
 
@@ -162,11 +163,11 @@ public record RosterFile(
   private static void requireOneRowEach(RosterTable table, List<RosterEntry> rows) {
     // A temporary list of people finds the rows that describe the same person.
     List<Integer> people =
-        new CoursePeople().addPeople(rows.stream().map(RosterEntry::student).toList());
+        new CoursePeople().addPeople(rows.stream().map(row -> row.student().toStudent()).toList());
     record PersonAndSubmission(int person, String submission) {}
     Map<PersonAndSubmission, Integer> firstRows = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
-      Student student = rows.get(i).student();
+      RosterRow student = rows.get(i).student();
       Integer earlierRow =
           firstRows.putIfAbsent(new PersonAndSubmission(people.get(i), student.submission()), i);
       if (earlierRow != null && !student.submission().isEmpty()) {
@@ -186,7 +187,7 @@ public record RosterFile(
     return index == null ? "" : row.cells().get(index).strip();
   }
 
-  private static Student parseStudent(
+  private static RosterRow parseStudent(
       Row row, Map<RosterColumn, Integer> columns, String location, CourseZone zone) {
     Function<RosterColumn, String> cells = column -> cell(row, columns, column);
     // Brightspace prefixes "#" to values that a spreadsheet must not treat as numbers.
@@ -216,7 +217,7 @@ public record RosterFile(
                 () ->
                     new CourseException(
                         location + "no submission and no name; write the submission's name"));
-    return new Student(
+    return new RosterRow(
         submission,
         shownName,
         email,
@@ -227,7 +228,8 @@ public record RosterFile(
         parseTime(cells.apply(RosterColumn.SUBMITTED), location + "submitted", zone),
         parseTime(cells.apply(RosterColumn.DUE), location + "due", zone),
         parseLateDays(cells.apply(RosterColumn.LATE_DAYS), location),
-        cells.apply(RosterColumn.REPLY_TO));
+        cells.apply(RosterColumn.REPLY_TO),
+        DateNotes.NONE);
   }
 
   /**
@@ -274,9 +276,8 @@ public record RosterFile(
         String name = text(user, "name").isEmpty() ? submission : text(user, "name");
         String email = text(user, "email");
         String id = text(user, "id");
-        Student student =
-            Student.of(submission, name, email)
-                .withId(id)
+        RosterRow student =
+            RosterRow.undated(submission, name, email, id)
                 .withDates(submitted, due, DateNotes.NONE);
         students.add(new RosterEntry(student, /* groups= */ List.of()));
       }

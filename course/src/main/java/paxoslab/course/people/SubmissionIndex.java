@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.download.DownloadFormat;
 
 /**
@@ -152,7 +152,7 @@ public final class SubmissionIndex {
    * @param entries the students as the download names them, at least one per submission
    * @param roster the roster given with them, or null
    */
-  void recordDownload(String lab, List<Student> entries, @Nullable RosterFile roster) {
+  void recordDownload(String lab, List<DownloadEntry> entries, @Nullable RosterFile roster) {
     boolean rosterApplies = roster != null && rosterAppliesTo(lab, entries, roster);
     new AuthorResolver(this, known, lab, entries, rosterApplies ? roster : null).recordAuthors();
   }
@@ -177,17 +177,17 @@ public final class SubmissionIndex {
   }
 
   /** The submissions that count in a lab, as a download would name their students. */
-  public List<Student> countingEntries(String lab) {
+  public List<DownloadEntry> countingEntries(String lab) {
     return countingSubmissions(lab).values().stream().map(SubmissionIndex::inferEntry).toList();
   }
 
   /** Infers the student or group from a submission's name: Jane Doe from {@code Jane Doe_12345}. */
-  public static Student inferEntry(String submission) {
+  public static DownloadEntry inferEntry(String submission) {
     String name =
         DownloadFormat.listsMembers(submission)
             ? submission
             : submission.replaceFirst("_\\d+$", "");
-    return Student.of(submission, name, /* email= */ "");
+    return DownloadEntry.named(submission, name, /* id= */ "");
   }
 
   /**
@@ -219,7 +219,7 @@ public final class SubmissionIndex {
         clearResult(lab, submission.name);
       }
     }
-    recordDownload(lab, unknown.stream().map(Student::of).toList(), /* roster= */ null);
+    recordDownload(lab, unknown.stream().map(DownloadEntry::of).toList(), /* roster= */ null);
     unknown.forEach(name -> setResultName(lab, name, name));
   }
 
@@ -258,13 +258,13 @@ public final class SubmissionIndex {
    * for another assignment. The student ids reveal that, because Moodle assigns new ones in each
    * assignment. As a side effect, a Moodle worksheet's rows are added to the known people.
    */
-  public boolean rosterAppliesTo(String lab, List<Student> entries, RosterFile roster) {
+  public boolean rosterAppliesTo(String lab, List<DownloadEntry> entries, RosterFile roster) {
     if (!roster.isFromMoodle()) {
       return true;
     }
     Set<String> rosterIds = known.perAssignmentIds(known.rows(known.addTable(roster)));
     List<LabSubmission> rosterSubmissions = inMoodleAssignment(rosterIds);
-    Set<String> names = entries.stream().map(Student::submission).collect(Collectors.toSet());
+    Set<String> names = entries.stream().map(DownloadEntry::submission).collect(Collectors.toSet());
     if (entries.stream().anyMatch(entry -> rosterIds.contains(entry.idNumber()))
         || rosterSubmissions.stream().anyMatch(submission -> names.contains(submission.name))) {
       return true;
@@ -274,7 +274,7 @@ public final class SubmissionIndex {
     if (rosterHasOtherDownload || downloadHasOtherRoster) {
       return false;
     }
-    if (entries.stream().noneMatch(Student::isFromMoodle)) {
+    if (entries.stream().noneMatch(DownloadEntry::isFromMoodle)) {
       // There are no ids to compare, so accept any worksheet in which somebody has submitted.
       return roster.rows().stream().anyMatch(row -> row.student().submitted() != null);
     }

@@ -19,10 +19,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
+import paxoslab.course.DateNotes;
 import paxoslab.course.RosterColumn;
+import paxoslab.course.RosterRow;
 import paxoslab.course.RosterTable;
 import paxoslab.course.RosterTable.Row;
-import paxoslab.course.Student;
 
 /**
  * A grade table exported from Moodle or Canvas. It serves as a roster, and the grader fills it in
@@ -238,7 +239,7 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
     Map<String, String> after =
         (isFromMoodle() ? filled : filled.withGradeColumn(gradeColumnName())).grades();
     List<String> names = new ArrayList<>();
-    for (Student student : people()) {
+    for (RosterRow student : people()) {
       String old = before.getOrDefault(student.id(), "");
       String written = after.getOrDefault(student.id(), old);
       if (!written.equals(old) && isReported.test(old, written)) {
@@ -270,7 +271,7 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
   /** The normalized ids of its students. */
   public Set<String> studentIds() {
     return people().stream()
-        .map(Student::id)
+        .map(RosterRow::id)
         .map(PersonMention::normalizeId)
         .collect(Collectors.toSet());
   }
@@ -301,7 +302,7 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
   }
 
   /** The worksheet's students, for callers that need only their names and ids. */
-  public List<Student> people() {
+  public List<RosterRow> people() {
     // Skip Moodle's dates, which are slow to read.
     return isFromMoodle()
         ? table.rows().stream().map(this::moodleStudent).toList()
@@ -331,7 +332,7 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
   }
 
   private List<RosterEntry> moodleStudents(CourseZone zone) {
-    List<Student> students =
+    List<RosterRow> students =
         new MoodleTimes(table, gradeColumn)
             .addDates(table.rows().stream().map(this::moodleStudent).toList(), zone);
     List<RosterEntry> entries = new ArrayList<>();
@@ -352,7 +353,7 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
         && RosterColumn.EMAIL.indexIn(table.header()) != MOODLE_NAME_INDEX;
   }
 
-  private Student moodleStudent(Row row) {
+  private RosterRow moodleStudent(Row row) {
     boolean hasNames = hasMoodleNames();
     String name =
         hasNames ? candidateCells(row, RosterColumn.NAME, MOODLE_NAME_INDEX).get(0).strip() : "";
@@ -363,7 +364,7 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
             .filter(cell -> cell.contains("@"))
             .findFirst()
             .orElse("");
-    return new Student(
+    return new RosterRow(
         /* submission= */ "",
         name,
         email.strip(),
@@ -374,7 +375,8 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
         /* submitted= */ null,
         /* due= */ null,
         lateDays(row),
-        /* replyTo= */ "");
+        /* replyTo= */ "",
+        DateNotes.NONE);
   }
 
   /**
@@ -402,7 +404,7 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
         RosterFile.parseTime(addedCell(row, RosterColumn.SUBMITTED), location + "submitted", zone);
     Instant due = RosterFile.parseTime(addedCell(row, RosterColumn.DUE), location + "due", zone);
     return new RosterEntry(
-        new Student(
+        new RosterRow(
             /* submission= */ "",
             name,
             /* email= */ "",
@@ -413,7 +415,8 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
             submitted,
             due,
             lateDays(row),
-            /* replyTo= */ ""),
+            /* replyTo= */ "",
+            DateNotes.NONE),
         /* groups= */ List.of());
   }
 

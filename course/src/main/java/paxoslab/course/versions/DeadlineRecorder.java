@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterColumn;
-import paxoslab.course.Student;
+import paxoslab.course.RosterRow;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
 
@@ -36,7 +36,7 @@ final class DeadlineRecorder {
   }
 
   /** Records a row that is known to be about this lab. */
-  void recordForThisLab(Student row) {
+  void recordForThisLab(RosterRow row) {
     replace(PersonalDeadline.statedIn(row, mention, table).orElse(null), earlier -> true);
   }
 
@@ -44,7 +44,7 @@ final class DeadlineRecorder {
    * Records a row that came with files, which may contain several labs. A deadline that is meant
    * for an earlier lab is ignored, and one for a later lab is limited to these files.
    */
-  void recordWithFiles(Student row, SubmittedVersion version) {
+  void recordWithFiles(RosterRow row, SubmittedVersion version) {
     LabSchedule schedule = context.facts.schedule;
     Instant due = row.due();
     boolean isForLaterLab =

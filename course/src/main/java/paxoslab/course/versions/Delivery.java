@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 
 /**
  * The submissions and the roster that one grading command brings. Either may be absent.
@@ -17,7 +17,7 @@ import paxoslab.course.Student;
  */
 public record Delivery(
     List<InspectedSubmission> submissions,
-    List<Student> students,
+    List<DownloadEntry> students,
     @Nullable Path roster,
     Set<String> regraded,
     Instant firstSeen) {

@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
+import paxoslab.course.RosterRow;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
@@ -46,12 +47,12 @@ public final class DeliveryRecorder {
   final @Nullable String namedLab;
 
   /** The students as the learning platform's download names them, by submission name. */
-  final Map<String, List<Student>> downloadEntries;
+  final Map<String, List<DownloadEntry>> downloadEntries;
 
   private final CoursePeople people;
 
   /** By person: the download entries for which their pending dates have now been used. */
-  private final Map<Integer, List<Student>> arrivedEntries = new HashMap<>();
+  private final Map<Integer, List<DownloadEntry>> arrivedEntries = new HashMap<>();
 
   public DeliveryRecorder(
       CourseFacts facts,
@@ -64,7 +65,7 @@ public final class DeliveryRecorder {
     this.roster = roster;
     this.namedLab = namedLab;
     downloadEntries =
-        delivery.students().stream().collect(Collectors.groupingBy(Student::submission));
+        delivery.students().stream().collect(Collectors.groupingBy(DownloadEntry::submission));
   }
 
   public void record() {
@@ -96,11 +97,11 @@ public final class DeliveryRecorder {
         .toList();
   }
 
-  private List<Student> entries(InspectedSubmission submission) {
+  private List<DownloadEntry> entries(InspectedSubmission submission) {
     return downloadEntries.getOrDefault(submission.name(), List.of());
   }
 
-  private List<Student> entries(String lab) {
+  private List<DownloadEntry> entries(String lab) {
     return submissions(lab).stream().flatMap(submission -> entries(submission).stream()).toList();
   }
 
@@ -187,7 +188,7 @@ public final class DeliveryRecorder {
   }
 
   /** Records every student's version and dates in a lab, given the roster's rows by person. */
-  private void recordStudents(String lab, Map<Integer, List<Student>> rows) {
+  private void recordStudents(String lab, Map<Integer, List<RosterRow>> rows) {
     Map<Integer, List<SubmittedVersion>> byPerson = facts.lab(lab).versionsByPerson(people);
     Map<SubmissionId, List<SubmittedVersion>> byFiles =
         facts.lab(lab).versionsBy(version -> version.files);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DateNotes;
-import paxoslab.course.Student;
+import paxoslab.course.RosterRow;
 
 /**
  * A student's own deadline for a lab, as a roster gave it.
@@ -26,7 +26,7 @@ record PersonalDeadline(
     @Nullable Instant due,
     DateNotes notes,
     @Nullable String onlyFor) {
-  static Optional<PersonalDeadline> statedIn(Student row, int student, @Nullable String table) {
+  static Optional<PersonalDeadline> statedIn(RosterRow row, int student, @Nullable String table) {
     DateNotes notes =
         new DateNotes(row.dateNotes().isExtension(), "", row.dateNotes().unreadableDue(), "");
     if (row.due() == null && notes.unreadableDue().isEmpty()) {

@@ -123,10 +123,10 @@ public final class ResultImporter {
     for (Student row : savedRoster.students()) {
       int person = people.findPerson(row);
       if (row.submission().isEmpty() && person != Student.NOBODY) {
-        PersonalDeadline.statedIn(row, person, /* table= */ null)
+        PersonalDeadline.statedIn(row.toRow(), person, /* table= */ null)
             .ifPresent(facts.lab(lab).deadlines()::add);
         if (facts.schedule.isSingleLab()) {
-          people.pendingDates.addIfAbsent(person, row);
+          people.pendingDates.addIfAbsent(person, row.toRow());
         }
       }
     }
@@ -239,7 +239,7 @@ public final class ResultImporter {
               version.time = savedTime(row, files);
               version.freeDays = row.lateDays();
               version.replyTo = row.replyTo();
-              PersonalDeadline.statedIn(row, author, /* table= */ null)
+              PersonalDeadline.statedIn(row.toRow(), author, /* table= */ null)
                   .ifPresent(facts.lab(lab).deadlines()::add);
             });
     facts.lab(lab).versions().add(version);

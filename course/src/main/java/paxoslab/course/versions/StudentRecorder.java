@@ -8,8 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
-import paxoslab.course.Student;
+import paxoslab.course.RosterRow;
+import paxoslab.course.StudentDetails;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.versions.SubmittedVersion.Acceptance;
 import paxoslab.course.versions.SubmittedVersion.State;
@@ -19,7 +21,7 @@ import paxoslab.course.versions.SubmittedVersion.State;
  * its submission time, and free late days. {@link DeadlineRecorder} records their personal
  * deadline.
  *
- * <p>There are two sources, both given as {@link Student}s. An <i>entry</i> is what the learning
+ * <p>There are two sources, both given as {@link RosterRow}s. An <i>entry</i> is what the learning
  * platform's download says, and a <i>row</i> is what the roster says. A time that the staff wrote
  * into the roster corrects the platform's. The staff often give the same files or roster again, so
  * most of this class decides whether a time repeats a known one, corrects it, or reveals a new
@@ -35,7 +37,7 @@ import paxoslab.course.versions.SubmittedVersion.State;
  */
 final class StudentRecorder {
   /** Stands in for a missing row or entry. */
-  private static final Student NO_DATES = Student.of("");
+  private static final RosterRow NO_DATES = RosterRow.undated("", "", "", "");
 
   private final DeliveryRecorder context;
   private final CoursePeople people;
@@ -49,7 +51,7 @@ final class StudentRecorder {
   private final List<SubmittedVersion> versions;
 
   /** The student's rows in the roster, at most one for each submission. */
-  private final List<Student> rows;
+  private final List<RosterRow> rows;
 
   /** The roster's file name. A roster with the same name replaces what the earlier one said. */
   private final @Nullable String rosterName;
@@ -61,7 +63,7 @@ final class StudentRecorder {
       String lab,
       int mention,
       List<SubmittedVersion> versions,
-      List<Student> rows) {
+      List<RosterRow> rows) {
     this.context = context;
     this.people = context.facts.people;
     this.schedule = context.facts.schedule;
@@ -77,9 +79,9 @@ final class StudentRecorder {
   /**
    * Finds or adds the version of a submission, whose authors the download lists in {@code entries}.
    */
-  SubmittedVersion recordSubmission(InspectedSubmission submission, List<Student> entries) {
-    Student entry = bestMatch(entries, submission.name());
-    Student row = bestMatch(rows, submission.name());
+  SubmittedVersion recordSubmission(InspectedSubmission submission, List<DownloadEntry> entries) {
+    DownloadEntry entry = entries.get(0);
+    RosterRow row = bestMatch(rows, submission.name());
     // The roster's time wins. If the staff wrote it, the download's is kept as the original.
     SubmissionTime stated =
         statedTime(row).isFromStaff()
@@ -92,7 +94,7 @@ final class StudentRecorder {
     SubmittedVersion version;
     if (versionsOf(submission.id()).isEmpty()) {
       // An earlier roster may have given dates for these files before they arrived.
-      Student pendingRow =
+      RosterRow pendingRow =
           bestMatch(
               people.pendingDates.datesFor(people.personOf(mention), entries), submission.name());
       row = row.withMissingDatesFrom(pendingRow, Set.of());
@@ -120,9 +122,9 @@ final class StudentRecorder {
   }
 
   /** A submission from a platform is an archive, so a folder must be the staff's repair. */
-  private static boolean isRepair(InspectedSubmission submission, Student entry) {
+  private static boolean isRepair(InspectedSubmission submission, DownloadEntry entry) {
     // Without a platform, an entry has nothing but the submission's name.
-    boolean isFromPlatform = !entry.equals(Student.of(submission.name()));
+    boolean isFromPlatform = !entry.equals(DownloadEntry.of(submission.name()));
     return submission.isFolder() && isFromPlatform;
   }
 
@@ -152,7 +154,7 @@ final class StudentRecorder {
    * a version if the stated time shows that the student uploaded the files again.
    */
   private SubmittedVersion recordKnownFiles(
-      InspectedSubmission submission, Student entry, SubmissionTime stated) {
+      InspectedSubmission submission, DownloadEntry entry, SubmissionTime stated) {
     List<SubmittedVersion> sameFiles = versionsOf(submission.id());
     SubmittedVersion version =
         sameFiles.stream()
@@ -310,7 +312,7 @@ final class StudentRecorder {
   void recordDatesWithoutFiles() {
     Optional<SubmittedVersion> counting =
         newest(SubmittedVersion::wasCounting).or(() -> newest(SubmittedVersion::isActive));
-    Student row = bestMatch(rows, counting.map(version -> version.files.name()).orElse(""));
+    RosterRow row = bestMatch(rows, counting.map(version -> version.files.name()).orElse(""));
     deadlines.recordForThisLab(row);
     // With several labs, a row that comes with other students' files is about a future submission.
     boolean isAboutKnownFiles = context.isCorrection() || schedule.isSingleLab();
@@ -338,7 +340,7 @@ final class StudentRecorder {
     }
   }
 
-  private void recordFreeDays(Student row, List<SubmittedVersion> affected) {
+  private void recordFreeDays(RosterRow row, List<SubmittedVersion> affected) {
     if (row.lateDays() != null || hasColumn(RosterColumn.LATE_DAYS)) {
       affected.forEach(version -> version.freeDays = row.lateDays());
     }
@@ -358,7 +360,7 @@ final class StudentRecorder {
         && context.roster.givenColumns().contains(column);
   }
 
-  private SubmissionTime statedTime(Student source) {
+  private SubmissionTime statedTime(StudentDetails source) {
     return SubmissionTime.statedIn(source, rosterName, schedule.rubric(lab).zone());
   }
 
@@ -373,10 +375,10 @@ final class StudentRecorder {
   }
 
   /** Of several rows or entries, the one about this submission and this student. */
-  private Student bestMatch(List<Student> candidates, String submission) {
-    Comparator<Student> relevance =
+  private RosterRow bestMatch(List<RosterRow> candidates, String submission) {
+    Comparator<RosterRow> relevance =
         Comparator.comparing(
-                (Student candidate) -> candidate.submission().equalsIgnoreCase(submission))
+                (RosterRow candidate) -> candidate.submission().equalsIgnoreCase(submission))
             .thenComparing(candidate -> people.findPerson(candidate) == people.personOf(mention));
     return candidates.stream().max(relevance).orElse(NO_DATES);
   }

@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DateNotes;
-import paxoslab.course.Student;
+import paxoslab.course.StudentDetails;
 
 /**
  * When a version was submitted, with the origin of that time and any correction by the staff.
@@ -26,7 +26,7 @@ record SubmissionTime(
   static final SubmissionTime UNKNOWN = new SubmissionTime(null, null, null, null, null);
 
   /** The time in a row of a table, or in an entry of a download. */
-  static SubmissionTime statedIn(Student row, @Nullable String table, CourseZone zone) {
+  static SubmissionTime statedIn(StudentDetails row, @Nullable String table, CourseZone zone) {
     DateNotes notes = row.dateNotes();
     if (!notes.unreadableTime().isEmpty()) {
       return new SubmissionTime(null, notes.unreadableTime(), null, null, null);

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.CourseZone;
+import paxoslab.course.DateNotes;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.Student;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.intake.Intake;
@@ -108,7 +110,8 @@ class DownloadSplitterTest {
         .containsEntry("Zo\u00eb D\u00f6_103", List.of("PaxosPeer.java"));
     assertThat(moodle.students().get(0))
         .isEqualTo(
-            new Student("Jane Doe_102", "Jane Doe", "", "?102", "", "", "", null, null, null, ""));
+            new DownloadEntry(
+                "Jane Doe_102", "Jane Doe", "", "?102", "", "", null, "", DateNotes.NONE));
   }
 
   @Test
@@ -127,7 +130,11 @@ class DownloadSplitterTest {
 
     assertThat(sakai.summary()).isEqualTo("Sakai download: 2 submissions");
     assertThat(sakai.students())
-        .extracting(Student::submission, Student::name, Student::login, Student::submitted)
+        .extracting(
+            DownloadEntry::submission,
+            DownloadEntry::name,
+            DownloadEntry::login,
+            DownloadEntry::submitted)
         .containsExactly(
             tuple("Doe, Jane(jdoe)", "Jane Doe", "jdoe", Instant.parse("2026-10-01T10:00:00Z")),
             tuple("M\u00fcller, J\u00f6rg(jm)", "J\u00f6rg M\u00fcller", "jm", null));
@@ -150,7 +157,11 @@ class DownloadSplitterTest {
             + "2;\"Kim Lee; Ray Roe\";;2026-10-02T10:00:00Z;Ja\n");
 
     assertThat(delivery().students())
-        .extracting(Student::submission, Student::name, Student::login, is -> "" + is.submitted())
+        .extracting(
+            DownloadEntry::submission,
+            DownloadEntry::name,
+            DownloadEntry::login,
+            is -> "" + is.submitted())
         .containsExactly(
             tuple(secondGroup, "Kim Lee", "", "2026-10-02T10:00:00Z"),
             tuple(secondGroup, "Ray Roe", "", "2026-10-02T10:00:00Z"),
@@ -197,7 +208,7 @@ class DownloadSplitterTest {
 
     assertThat(moodle.summary()).isEqualTo("Moodle download: 3 submissions");
     assertThat(moodle.students())
-        .extracting(Student::name)
+        .extracting(DownloadEntry::name)
         .containsExactly("Jane Doe", "Kim Lee", "Ray Roe");
     assertThat(sources(moodle))
         .extractingByKeys("Kim Lee_104", "Ray Roe_105")
@@ -244,9 +255,9 @@ class DownloadSplitterTest {
         .containsEntry("leekim_12346", List.of("PaxosPeer.java"))
         .containsEntry("anon_Xy12Z", List.of("PaxosPeer.java"));
     assertThat(canvas.students())
-        .extracting(Student::replyTo)
+        .extracting(DownloadEntry::replyTo)
         .contains("doejane_12345_678901", "leekim_12346_678903");
-    assertThat(canvas.students()).extracting(Student::submitted).containsOnlyNulls();
+    assertThat(canvas.students()).extracting(DownloadEntry::submitted).containsOnlyNulls();
     assertThat(canvas.lateNotice().orElseThrow()).endsWith("so the mark deducts nothing: doejane");
   }
 
@@ -258,18 +269,20 @@ class DownloadSplitterTest {
     put("doejane_12345_9003_PaxosPeer.java", PEER);
     put("team7_12346_9004_PaxosPeer.java", PEER);
 
-    Map<Boolean, List<Student>> students =
-        delivery().students().stream().collect(Collectors.partitioningBy(Student::isAnonymous));
+    Map<Boolean, List<DownloadEntry>> students =
+        delivery().students().stream()
+            .collect(Collectors.partitioningBy(DownloadEntry::isAnonymous));
 
     assertThat(students.get(true))
-        .extracting(Student::submission, Student::replyTo)
+        .extracting(DownloadEntry::submission, DownloadEntry::replyTo)
         .containsExactlyInAnyOrder(
             tuple("anon_aB3dE", "anon_aB3dE_9001"), tuple("anon_Xy9Zk", "anon_Xy9Zk_9002"));
     assertThat(students.get(false))
         .extracting(
             student ->
-                student
-                    .withSubmissionAndName(student.submission(), "Jane Doe")
+                Student.of(student.submission(), "Jane Doe", "")
+                    .withId(student.id())
+                    .withSubmissionDetails(null, student.replyTo())
                     .isCanvasGroupMember())
         .containsExactly(false, true);
   }
@@ -290,7 +303,7 @@ class DownloadSplitterTest {
             "Blackboard download: 2 submissions, 1 without a file (rroe);"
                 + " 1 earlier attempt left out");
     assertThat(blackboard.students())
-        .extracting(Student::submitted)
+        .extracting(DownloadEntry::submitted)
         .containsExactly(Instant.parse("2026-11-03T10:00:00Z"));
     assertThat(sources(blackboard)).isEqualTo(Map.of("jdoe", List.of("PaxosPeer.java")));
   }
@@ -310,10 +323,10 @@ class DownloadSplitterTest {
     DownloadSplitter blackboard = delivery();
 
     assertThat(blackboard.students())
-        .extracting(Student::login)
+        .extracting(DownloadEntry::login)
         .containsExactlyInAnyOrder("j_doe", "m_doe", "doe");
     assertThat(blackboard.students())
-        .extracting(Student::name)
+        .extracting(DownloadEntry::name)
         .allMatch(name -> withTexts == name.equals("Jo Doe"));
     assertThat(sources(blackboard)).containsOnlyKeys("j_doe", "m_doe", "doe");
   }
@@ -331,10 +344,10 @@ class DownloadSplitterTest {
     assertThat(brightspace.summary())
         .isEqualTo("Brightspace download: 2 submissions; 2 earlier attempts left out");
     assertThat(brightspace.students())
-        .extracting(Student::name)
+        .extracting(DownloadEntry::name)
         .containsExactly("Mary-Ann Smith", "Mary-Ann Smith");
     assertThat(brightspace.students())
-        .extracting(Student::submitted)
+        .extracting(DownloadEntry::submitted)
         .containsExactly(
             Instant.parse("2026-11-02T22:26:00Z"), Instant.parse("2026-11-03T21:26:00Z"));
     assertThat(sources(brightspace))
@@ -350,7 +363,7 @@ class DownloadSplitterTest {
     put("397064-2557369 - Ray Roe - 2. Dezember 2026 0926/PaxosPeer.java", PEER);
 
     assertThat(delivery().students())
-        .extracting(Student::submitted)
+        .extracting(DownloadEntry::submitted)
         .containsExactly(
             Instant.parse("2026-11-02T21:26:00Z"), Instant.parse("2026-12-02T09:26:00Z"));
   }
@@ -481,9 +494,9 @@ class DownloadSplitterTest {
             submitter("submission_100002", "Kim Lee", "", "", second));
   }
 
-  private static Student submitter(
+  private static DownloadEntry submitter(
       String submission, String name, String email, String sisId, Instant submitted) {
-    return new Student(submission, name, email, "", sisId, "", "", submitted, null, null, "")
+    return new DownloadEntry(submission, name, email, "", sisId, "", submitted, "", DateNotes.NONE)
         .withPlatformTime(submitted, "");
   }
 

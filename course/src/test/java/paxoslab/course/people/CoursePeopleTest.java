@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.CourseZone;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterTable;
 import paxoslab.course.Student;
@@ -34,7 +35,7 @@ class CoursePeopleTest {
     return new Student("", name, email, id, "", "", "", null, null, null, "");
   }
 
-  private static Student moodle(String folder) {
+  private static DownloadEntry moodle(String folder) {
     return DownloadFormat.MOODLE.parse(folder + "_assignsubmission_file").orElseThrow().student();
   }
 
@@ -69,8 +70,8 @@ class CoursePeopleTest {
         RosterTable.read(
             "r.csv", text.getBytes(StandardCharsets.UTF_8), RosterColumn::isKnownHeader);
     RosterFile file = RosterFile.fromStaffTable(table, CourseZone.MACHINE_DEFAULT);
-    List<Student> handedIn =
-        file.rows().stream().map(row -> Student.of(row.student().submission())).toList();
+    List<DownloadEntry> handedIn =
+        file.rows().stream().map(row -> DownloadEntry.of(row.student().submission())).toList();
     people.submissions().recordDownload("A", handedIn, file);
     return people.addPeople(file);
   }
@@ -145,7 +146,9 @@ class CoursePeopleTest {
   @Test
   void emailInAFileNameMustMatchInFull() {
     table(row("Ann Lee", "ann@u.example", ""));
-    people.submissions().recordDownload("A", List.of(Student.of("from joann@u.example")), null);
+    people
+        .submissions()
+        .recordDownload("A", List.of(DownloadEntry.of("from joann@u.example")), null);
 
     assertThat(people.submissions().authorPeople("A", "from joann@u.example")).doesNotContain(0);
   }
@@ -169,7 +172,7 @@ class CoursePeopleTest {
             "A",
             names.stream().map(name -> moodle(name + "_9" + name.substring(8))).toList(),
             null);
-    people.submissions().recordDownload("B", names.stream().map(Student::of).toList(), null);
+    people.submissions().recordDownload("B", names.stream().map(DownloadEntry::of).toList(), null);
 
     assertThat(people.describeOpenQuestions()).isEmpty();
     assertThat(people.submissions().authorPeople("A", "Jane Doe299_9299")).containsExactly(299);
@@ -180,7 +183,8 @@ class CoursePeopleTest {
   void submissionIsMatchedToItsStudentWhenTheRosterArrivesLater() {
     people
         .submissions()
-        .recordDownload("A", List.of(Student.of("paxos-jdoe"), Student.of("Lee, Kim")), null);
+        .recordDownload(
+            "A", List.of(DownloadEntry.of("paxos-jdoe"), DownloadEntry.of("Lee, Kim")), null);
 
     List<Integer> known = table(row("Jane Doe", "jdoe@x", "7"), row("Kim Lee", "kl@x", "8"));
 

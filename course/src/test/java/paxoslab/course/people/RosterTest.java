@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DateNotes;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.Student;
 import paxoslab.course.download.DownloadFormat;
 import paxoslab.course.results.GradeResult;
@@ -41,17 +42,17 @@ public class RosterTest {
 
   private Roster read(String name, String text, String... submissions) throws IOException {
     Path file = Files.writeString(folder.resolve(name), text);
-    return read(file, Stream.of(submissions).map(Student::of).toList());
+    return read(file, Stream.of(submissions).map(DownloadEntry::of).toList());
   }
 
-  private static Roster read(Path file, List<Student> handedIn) throws IOException {
-    List<String> names = handedIn.stream().map(Student::submission).toList();
+  private static Roster read(Path file, List<DownloadEntry> handedIn) throws IOException {
+    List<String> names = handedIn.stream().map(DownloadEntry::submission).toList();
     return lookUp(
         new CoursePeople(), RosterFile.read(file, names, CourseZone.MACHINE_DEFAULT), handedIn);
   }
 
   /** The students of a single table and a single download. */
-  public static Roster lookUp(CoursePeople people, RosterFile file, List<Student> handedIn) {
+  public static Roster lookUp(CoursePeople people, RosterFile file, List<DownloadEntry> handedIn) {
     return deliver(factsOfOneLab(people), file, handedIn);
   }
 
@@ -59,10 +60,10 @@ public class RosterTest {
     return new CourseFacts(people, new LabSchedule(Map.of("", CourseRubric.DEFAULT)));
   }
 
-  private static Roster deliver(CourseFacts facts, RosterFile file, List<Student> handedIn) {
+  private static Roster deliver(CourseFacts facts, RosterFile file, List<DownloadEntry> handedIn) {
     List<InspectedSubmission> submissions = new ArrayList<>();
     Map<SubmissionId, GradeResult> results = new HashMap<>();
-    for (String name : handedIn.stream().map(Student::submission).distinct().toList()) {
+    for (String name : handedIn.stream().map(DownloadEntry::submission).distinct().toList()) {
       submissions.add(new InspectedSubmission(name, name, false, Map.of("", List.of()), true, ""));
       ResultInputs inputs = new ResultInputs("", "", "", "", name);
       results.put(
@@ -102,7 +103,7 @@ public class RosterTest {
   /** The number in such a folder is the group's, and another student may have it. */
   @Test
   void numberInAMoodleFolderNameIsNotUsedAsAStudentId() {
-    Student group =
+    DownloadEntry group =
         DownloadFormat.MOODLE.parse("Gruppe 1_42_assignsubmission_file").orElseThrow().student();
 
     assertThat(group.submission()).isEqualTo("Gruppe 1_42");
@@ -140,7 +141,7 @@ public class RosterTest {
 
   @Test
   void laterRosterKeepsPartnersAndExtensionsThatItHasNoColumnFor() throws IOException {
-    List<Student> team = List.of(Student.of("team"));
+    List<DownloadEntry> team = List.of(DownloadEntry.of("team"));
     CourseFacts facts = factsOfOneLab(new CoursePeople());
     deliver(facts, table("submission,name,late_days\nteam,Ada,2\nteam,Max,\n"), team);
 
@@ -254,7 +255,7 @@ public class RosterTest {
             folder.resolve("groups.csv"),
             "name,canvas_user_id,user_id,login_id,sections,group_name,canvas_group_id,group_id\n"
                 + "\"Doe, Jane\",12345,,jdoe,B,Team 7,4,\n\"Roe, Ray\",12346,,rroe,B,Team 7,4,\n");
-    Student team =
+    DownloadEntry team =
         DownloadFormat.CANVAS.parse("team7_12345_9_PaxosPeer.java").orElseThrow().student();
 
     assertThat(read(file, List.of(team)).students())
@@ -267,7 +268,9 @@ public class RosterTest {
     Path file =
         Files.writeString(folder.resolve("teams.csv"), "name,group\nAnn,Team 1.1\nBob,Team 11\n");
 
-    assertThat(read(file, List.of(Student.of("Team 1.1"), Student.of("Team 11"))).students())
+    assertThat(
+            read(file, List.of(DownloadEntry.of("Team 1.1"), DownloadEntry.of("Team 11")))
+                .students())
         .extracting(Student::name, Student::submission)
         .containsExactly(tuple("Ann", "Team 1.1"), tuple("Bob", "Team 11"));
   }

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Roster;
@@ -53,7 +54,7 @@ class PointChangeTest {
         RosterTest.lookUp(
             people,
             RosterFile.read(table, List.of(), CourseZone.MACHINE_DEFAULT),
-            Stream.of("Team 7_701", "doe-1", "doe_1").map(Student::of).toList());
+            Stream.of("Team 7_701", "doe-1", "doe_1").map(DownloadEntry::of).toList());
     return PointChange.byStudent(
         new ChangesFile(new ResultFolder(root)).rows(), roster, people, "");
   }
