@@ -28,12 +28,17 @@ import paxoslab.report.Shell;
  * adds up the stages (milestones) of a lab, still has this stage's old scores.
  */
 record OutdatedGrades(Surroundings surroundings, Course course) {
-  /** Prints the report; returns true if any grade is out of date. */
+  /**
+   * Prints the report; returns true if a result is missing. A stale sum is only a notice, because a
+   * script may be about to update it.
+   */
   boolean printIfAny(List<LabGrades> labs) throws IOException {
     boolean isOutdated = false;
     for (LabGrades grades : labs) {
       isOutdated |= printUngraded(grades);
-      isOutdated |= !course.hasTotal() && printStaleSums(grades);
+      if (!course.hasTotal()) {
+        printStaleSums(grades);
+      }
     }
     return isOutdated;
   }
@@ -62,7 +67,7 @@ record OutdatedGrades(Surroundings surroundings, Course course) {
     return true;
   }
 
-  private boolean printStaleSums(LabGrades grades) throws IOException {
+  private void printStaleSums(LabGrades grades) throws IOException {
     Set<String> changedResults =
         grades.scoreChanges().stream().map(ScoreChange::submission).collect(Collectors.toSet());
     Set<String> students = new TreeSet<>();
@@ -77,13 +82,12 @@ record OutdatedGrades(Surroundings surroundings, Course course) {
         .forEach(change -> students.add(change.student()));
     List<String> remedies = students.isEmpty() ? List.of() : commandsForSums();
     if (remedies.isEmpty()) {
-      return false;
+      return;
     }
     PrintWriter out = surroundings.out();
     out.printf("%nThe sum of the stages (sum.csv) lacks the new grades of:%n");
     students.forEach(student -> out.println("  " + PrintableNames.sanitize(student)));
     remedies.forEach(remedy -> out.println("  To update it: " + remedy));
-    return true;
   }
 
   /**
