@@ -2,10 +2,13 @@ package paxoslab.course.download;
 
 import java.text.Normalizer;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -252,11 +255,34 @@ public enum DownloadFormat {
    * Detects the platform that matches the most names, because the staff may have added other files.
    * Returns {@link #PLAIN} if none matches.
    */
-  static DownloadFormat detect(List<String> names) {
+  static DownloadFormat detect(Download download) {
+    List<String> names = download.names();
     return Stream.of(values())
         .filter(format -> format.recognizes(names))
+        .filter(format -> format != CANVAS || !onlyResemblesCanvas(download))
         .max(Comparator.comparingLong(format -> format.countMatches(names)))
         .orElse(PLAIN);
+  }
+
+  /**
+   * True for names such as {@code lab_1_1001_ada} and {@code lab_1_1002_bob}. On Canvas, they would
+   * mean that everybody has the same name or id, and that somebody uploaded several projects.
+   */
+  private static boolean onlyResemblesCanvas(Download download) {
+    List<DownloadEntry> uploaders = new ArrayList<>();
+    Set<String> withProject = new HashSet<>();
+    boolean hasSecondProject = false;
+    for (String name : download.names()) {
+      DownloadEntry uploader = CANVAS.parse(name).map(ParsedEntry::student).orElse(null);
+      if (uploader != null && !uploader.isAnonymous()) {
+        uploaders.add(uploader);
+        boolean isProject = download.isDirectory(name) || Intake.isArchive(name);
+        hasSecondProject |= isProject && !withProject.add(uploader.id());
+      }
+    }
+    return hasSecondProject
+        && (uploaders.stream().map(DownloadEntry::name).distinct().count() == 1
+            || uploaders.stream().map(DownloadEntry::id).distinct().count() == 1);
   }
 
   /** True if a download with these top-level names may come from this platform. */

@@ -96,7 +96,7 @@ final class DownloadSplitter {
     SubmissionFolderDetector detector = new SubmissionFolderDetector(path, mainClasses);
     try (Download download = Download.open(path, Download.Depth.TWO_LEVELS)) {
       List<String> names = download.names();
-      DownloadFormat format = DownloadFormat.detect(names);
+      DownloadFormat format = DownloadFormat.detect(download);
       String root = "";
       if (format == DownloadFormat.PLAIN
           && names.size() == 1
@@ -131,7 +131,7 @@ final class DownloadSplitter {
   private static DownloadFormat formatOfOnlyFolder(Path path, Download download, String folder)
       throws IOException {
     List<String> names = download.subfolder(folder).names();
-    DownloadFormat format = DownloadFormat.detect(names);
+    DownloadFormat format = DownloadFormat.detect(download.subfolder(folder));
     if (format == DownloadFormat.PLAIN || names.contains("pom.xml")) {
       return DownloadFormat.PLAIN;
     }
