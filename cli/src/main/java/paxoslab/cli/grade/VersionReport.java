@@ -10,6 +10,9 @@ import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.results.ResultInputs;
+import paxoslab.course.scores.Grade;
+import paxoslab.course.scores.PointChange;
+import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.course.versions.VersionDecision;
 import paxoslab.course.versions.VersionVerdict;
@@ -30,6 +33,7 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
         lacksDueDate
             ? "%s changed since the last grading. The new version counts, because this lab%nhas no due date in course.json"
             : "Another version now counts for %s");
+    printKeptChanges();
     printIfAny(
         withOutdatedResult(), "The new result of %s is from other tests; grade those files again");
     if (printIfAny(
@@ -63,6 +67,48 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
         grades.outcome().decisions(VersionVerdict.SET_ASIDE),
         "You have set aside a version of %s")) {
       surroundings.out().println("  to change that, grade the files again with --regrade NAME");
+    }
+  }
+
+  /**
+   * Lists the manual changes that now apply to another version, or to a result with other points.
+   */
+  private void printKeptChanges() {
+    Set<Integer> withNewVersion =
+        newlyCounting().stream()
+            .map(version -> version.student.person())
+            .collect(Collectors.toSet());
+    Set<String> regraded =
+        grades.scoreChanges().stream()
+            .filter(change -> change.cause() == ScoreChange.Cause.REGRADED)
+            .map(ScoreChange::submission)
+            .collect(Collectors.toSet());
+    List<Grade> affected =
+        grades.grades().stream()
+            .filter(grade -> !grade.changes().isEmpty())
+            .filter(
+                grade ->
+                    withNewVersion.contains(grade.student().person())
+                        || regraded.contains(grade.name()))
+            .toList();
+    if (!affected.isEmpty()) {
+      surroundings
+          .out()
+          .printf(
+              "These changes by hand now apply to a new result; check them in%n%s:%n",
+              surroundings.named(grades.lab().results().root().resolve(ResultFolder.CHANGES)));
+    }
+    for (Grade grade : affected) {
+      String changes =
+          grade.changes().stream().map(PointChange::signedPoints).collect(Collectors.joining(" "));
+      surroundings
+          .out()
+          .printf(
+              "  %s: %s, so %s of %d%n",
+              PrintableNames.sanitize(grade.student().distinguishingName()),
+              changes,
+              grade.scoreText(),
+              grade.result().points());
     }
   }
 

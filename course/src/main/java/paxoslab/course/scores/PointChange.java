@@ -69,7 +69,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
           location
               + (namedPeople.isEmpty()
                       ? "there is no submission or student %s; write a name, an address or a login"
-                      : "%s has handed in nothing; to give points anyway, grade an empty folder with their name")
+                      : "%s has handed in nothing that counts; delete the row, or to give points anyway, grade an empty folder with their name")
                   .formatted(reference));
     }
     boolean isOneSubmission = found.stream().map(Student::submission).distinct().count() == 1;

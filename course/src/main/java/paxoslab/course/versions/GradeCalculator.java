@@ -230,8 +230,7 @@ public final class GradeCalculator {
     Roster roster = roster();
     List<VersionDecision> decisions = decisions();
     Map<Student, List<PointChange>> changes =
-        PointChange.byStudent(
-            changeRows, roster.concat(awaitingFirstResult(decisions)), people, lab);
+        PointChange.byStudent(changeRows, roster.concat(withoutResult()), people, lab);
     Map<String, SubmissionId> filesByResultName = new TreeMap<>();
     resultNames.forEach((files, name) -> filesByResultName.put(name, files));
     List<Grade> grades = new ArrayList<>();
@@ -323,18 +322,23 @@ public final class GradeCalculator {
   }
 
   /**
-   * The students who have submitted but have no result yet. A manual change that names one of them
-   * is not an error.
+   * The students who have no result yet, or whose result the staff have deleted. A manual change
+   * that names one of them is not an error, and waits for a result.
    */
-  private Roster awaitingFirstResult(List<VersionDecision> decisions) {
+  private Roster withoutResult() {
     Map<Integer, Student> waiting = new LinkedHashMap<>();
-    for (VersionDecision decision : decisions) {
-      Student student = decision.student;
-      if (decision.verdict == VersionVerdict.UNGRADED && !counting.containsKey(student.person())) {
+    for (SubmittedVersion version : facts.lab(lab).versions()) {
+      int person = people.personOf(version.author);
+      VersionChoice choice = Objects.requireNonNull(choices.get(person));
+      boolean lacksResult =
+          version.state == SubmittedVersion.State.REMOVED
+              || choice.verdicts.get(version) == VersionVerdict.UNGRADED;
+      if (lacksResult && !counting.containsKey(person)) {
+        Student student = choice.withoutVersion();
         waiting.putIfAbsent(
-            student.person(),
+            person,
             student.withSubmissionAndName(
-                Objects.requireNonNullElse(decision.version.resultName, decision.files().name()),
+                Objects.requireNonNullElse(version.resultName, version.files.name()),
                 student.name()));
       }
     }
