@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.results.ResultFolder;
 
@@ -27,10 +28,14 @@ public final class MergedFolders {
   /** The target folder's own backups of replaced results ({@code earlier/N}), to be restored. */
   final List<ResultFolder> backups = new ArrayList<>();
 
+  /** True if a roster comes before any submission, to start the folder of a whole course. */
+  final boolean startsCourse;
+
   private final Course course;
   private final PipelineListener listener;
 
-  public MergedFolders(Course course, List<ResultFolder> folders, PipelineListener listener)
+  public MergedFolders(
+      Course course, List<ResultFolder> folders, @Nullable Path roster, PipelineListener listener)
       throws IOException {
     this.course = course;
     this.listener = listener;
@@ -55,7 +60,8 @@ public final class MergedFolders {
     for (ResultFolder folder : unrecorded) {
       hasResults |= course.hasResults(folder);
     }
-    if (!hasResults) {
+    startsCourse = !hasResults && folders.isEmpty() && roster != null && course.hasTotal();
+    if (!hasResults && !startsCourse) {
       throw folders.isEmpty()
           ? new CourseException(
               "no submissions; name some, or their directory with --in (%s has no results yet)"

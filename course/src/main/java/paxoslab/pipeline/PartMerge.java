@@ -79,6 +79,9 @@ public final class PartMerge {
     checkIncoming();
 
     pipeline.commit(Repricing.Scope.ALL);
+    if (folders.startsCourse) {
+      Files.createDirectories(course.results().root().resolve(ResultFolder.LABS));
+    }
     for (CourseLab lab : pipeline.activeLabs()) {
       restoreBackups(lab);
       if (isNewFolder) {
@@ -107,6 +110,10 @@ public final class PartMerge {
     CoursePeople people = pipeline.contents.facts.people;
     int mentionsBefore = people.mentionCount();
     pipeline.add(Delivery.rosterOnly(roster));
+    if (folders.startsCourse) {
+      listener.note("The folder is ready for all labs; grade each download with its --lab.");
+      return;
+    }
     // A person's number is the index of their first mention in a list that only grows.
     List<String> newNames =
         people.peopleOnClassList().stream()

@@ -72,7 +72,7 @@ record CourseResolver(
     Layout layout;
     if (results.hasLabs()) {
       layout = Layout.WHOLE_COURSE;
-    } else if (hasSubmissions) {
+    } else if (hasSubmissions || (mergedFolders.isEmpty() && !hasSingleLabResults())) {
       layout = hasStages ? Layout.SINGLE_LAB : chooseLayoutForGrading();
     } else {
       layout = chooseLayoutForMerge();

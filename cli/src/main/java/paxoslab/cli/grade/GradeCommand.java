@@ -48,6 +48,8 @@ import picocli.CommandLine.Parameters;
       "and results/grades.csv has one row with all labs for each student.",
       "",
       "Without submissions, it runs no test, and writes the tables and pages again.",
+      "With only --roster, it starts a folder for all labs; then give each download",
+      "with its --lab.",
       "",
       "Examples:",
       "  ./lab grade --in download.zip --roster worksheet.csv --out results",
@@ -194,7 +196,7 @@ public final class GradeCommand extends LabCommand {
           isFinished = submitted.grade(pipeline, jobs);
         }
       } else {
-        MergedFolders folders = new MergedFolders(course, mergeSources, console);
+        MergedFolders folders = new MergedFolders(course, mergeSources, rosterFile, console);
         try (GradingPipeline pipeline = new GradingPipeline(course, export, console)) {
           new PartMerge(pipeline, folders).run(rosterFile);
         }
