@@ -17,6 +17,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.ZipFile;
 import paxoslab.course.RosterRow;
@@ -64,11 +66,12 @@ public record CourseBook(
     List<Path> written =
         new ArrayList<>(files.writeTable("grades.csv", total.csv().bytesForExcel()));
     Map<Row, String> folders = studentFolderNames();
+    List<Map<String, List<Grade>>> teams = teamsByLab();
     SortedMap<String, byte[]> pages = new TreeMap<>();
     pages.put("index.html", utf8(staffIndex(folders)));
     for (Row row : total.rows()) {
       if (!row.isEmpty()) {
-        studentPages(row)
+        studentPages(row, teams)
             .forEach((name, page) -> pages.put("students/" + folders.get(row) + "/" + name, page));
       }
     }
@@ -134,8 +137,20 @@ public record CourseBook(
     return Intake.foldCase(toFolderName(name));
   }
 
+  /** For each lab, the grades by the name of their result. */
+  private List<Map<String, List<Grade>>> teamsByLab() {
+    return IntStream.range(0, total.labs().size())
+        .mapToObj(
+            lab ->
+                total.rows().stream()
+                    .flatMap(row -> Stream.ofNullable(row.grades().get(lab)))
+                    .collect(Collectors.groupingBy(Grade::name)))
+        .toList();
+  }
+
   /** A student's pages by file name: the total, and a copy of their page for each lab. */
-  private SortedMap<String, byte[]> studentPages(Row row) throws IOException {
+  private SortedMap<String, byte[]> studentPages(Row row, List<Map<String, List<Grade>>> teams)
+      throws IOException {
     SortedMap<String, byte[]> pages = new TreeMap<>();
     HtmlTable table = new HtmlTable(/* cssClass= */ "adds");
     for (int lab = 0; lab < total.labs().size(); lab++) {
@@ -144,7 +159,8 @@ public record CourseBook(
       String title = GradeHtml.escape(column.title());
       if (grade != null) {
         String file = column.name() + ".html";
-        Path page = labHtmlFolder(column).resolve("students").resolve(grade.name() + ".html");
+        TeamPages team = new TeamPages(teams.get(lab).getOrDefault(grade.name(), List.of()));
+        Path page = labHtmlFolder(column).resolve(team.pathOf(grade));
         if (Files.isRegularFile(page)) {
           pages.put(file, Files.readAllBytes(page));
           title = "<a href=\"%s\">%s</a>".formatted(GradeHtml.urlEncode(file), title);
@@ -270,6 +286,7 @@ public record CourseBook(
    */
   private List<Path> writeUpload(ExportFiles files, Upload upload) throws IOException {
     Worksheet sheet = upload.sheet();
+    List<Map<String, List<Grade>>> teams = teamsByLab();
     Map<String, FilledWorksheet.Entry> entries = new HashMap<>();
     SortedMap<String, byte[]> feedback = new TreeMap<>();
     Map<Integer, Row> rowsByPerson = new HashMap<>();
@@ -280,7 +297,7 @@ public record CourseBook(
         entries.put(
             student.id(),
             new FilledWorksheet.Entry(total.total(row), total.maxPoints(), worksheetComment(row)));
-        for (Map.Entry<String, byte[]> page : studentPages(row).entrySet()) {
+        for (Map.Entry<String, byte[]> page : studentPages(row, teams).entrySet()) {
           feedback.put(ExportFiles.moodleFeedbackName(student, page.getKey()), page.getValue());
         }
       }

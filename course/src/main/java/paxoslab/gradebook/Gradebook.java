@@ -169,7 +169,7 @@ public record Gradebook(
         default -> { // HTML
           Audience staff = Audience.forStaff(now);
           List<Grade> members = teams.getOrDefault(name, List.of());
-          texts.put("students/" + name + ".html", page(studentAudience(), members));
+          texts.putAll(studentPages(name, members));
           texts.put("staff/" + name + ".html", page(staff, members));
         }
       }
@@ -184,5 +184,20 @@ public record Gradebook(
 
   private String page(Audience audience, List<Grade> members) throws IOException {
     return new StudentPage(rubric, audience, results).render(members);
+  }
+
+  private Map<String, String> studentPages(String name, List<Grade> members) throws IOException {
+    TeamPages team = new TeamPages(members);
+    String sharedPath = "students/" + name + ".html";
+    if (team.areAlike()) {
+      return Map.of(sharedPath, page(studentAudience(), members));
+    }
+    Map<String, String> pages = new LinkedHashMap<>();
+    pages.put(
+        sharedPath, new StudentPage(rubric, studentAudience(), results).renderTestsOnly(members));
+    for (Grade member : members) {
+      pages.put(team.pathOf(member), page(studentAudience(), List.of(member)));
+    }
+    return pages;
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import paxoslab.course.Student;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
@@ -39,16 +40,38 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
    * @param members the grades of the submission's authors
    */
   String render(List<Grade> members) throws IOException {
+    return render(
+        members, onHoldNotice(members), "points", audience.staff() ? "Points" : "Your points");
+  }
+
+  /** Renders what a team has in common, without anybody's late days or manual changes. */
+  String renderTestsOnly(List<Grade> members) throws IOException {
+    Grade team = Grade.bySubmission(members).get(0);
+    Grade tests =
+        Grade.of(
+            team.result(),
+            Student.of(team.name(), team.student().name(), /* email= */ ""),
+            rubric,
+            List.of());
+    return render(
+        List.of(tests),
+        "<p><b>This is not a grade: each member has their own page, with any late days and changes by the staff.</b></p>\n",
+        "points from the tests",
+        "Points from the tests");
+  }
+
+  private String render(List<Grade> members, String notice, String unit, String sumLabel)
+      throws IOException {
     List<Grade> visibleGrades =
         members.stream().map(member -> audience.visibleGrade(member, rubric)).toList();
     Grade teamGrade = Grade.bySubmission(visibleGrades).get(0);
     GradeResult result = teamGrade.result();
     boolean anyTestRan = result.parts().stream().anyMatch(PartResult::wasRun);
     String main =
-        onHoldNotice(members)
+        notice
             + hiddenResultsNotice(members.get(0))
             + statusReason(result)
-            + pointsSection(result, visibleGrades)
+            + pointsSection(result, visibleGrades, sumLabel)
             + (anyTestRan ? topicBars(result) : "")
             + details(teamGrade)
             + footer(teamGrade);
@@ -56,7 +79,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     return GradeHtml.page(
         rubric.assignment() + ": " + name,
         rubric.assignment() + " · " + name + (audience.staff() ? " · for the staff" : ""),
-        "%s of %d points".formatted(GradeText.scores(visibleGrades), result.points()),
+        "%s of %d %s".formatted(GradeText.scores(visibleGrades), result.points(), unit),
         "<p>" + GradeHtml.escape(summary(visibleGrades)) + "</p>\n",
         main);
   }
@@ -70,12 +93,12 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
         : "";
   }
 
-  private String pointsSection(GradeResult result, List<Grade> members) {
+  private String pointsSection(GradeResult result, List<Grade> members, String sumLabel) {
     String countingNote =
         result.bugs().isEmpty()
             ? ""
             : " A failed test counts once, under the first bug that it hit.";
-    String sumLabel = audience.staff() ? "Points" : "Your points";
+
     return "<h2>How the points add up</h2>\n"
         + GradeHtml.note(GradeText.describeLab(result) + countingNote)
         + new PointsTable(rubric, audience.hints(rubric)).render(members, sumLabel);

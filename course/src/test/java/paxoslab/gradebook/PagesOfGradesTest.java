@@ -287,7 +287,12 @@ class PagesOfGradesTest {
     new Gradebook(results, rubric, before(), true, null, List.of())
         .write(Set.of(ExportFormat.HTML), grades);
 
-    assertThat(page("students", NAME))
+    assertThat(page("students/" + NAME, "Free 0"))
+        .contains("<h1>4.5 of 20")
+        .doesNotContain("Free 1");
+    assertThat(page("students/" + NAME, "Free 1")).contains("<h1>5 of 20").doesNotContain("Free 0");
+    assertThat(page("students", NAME)).contains("<h1>5 of 20").doesNotContain("day late", ">4.5");
+    assertThat(page("staff", NAME))
         .contains("<h1>5 or 4.5 of 20 points</h1>")
         .containsSubsequence(
             "Free 1</th><td class=\"points\">5<", "Free 0</th><td class=\"points\">4.5<");
