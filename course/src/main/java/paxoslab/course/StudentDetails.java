@@ -46,7 +46,7 @@ public sealed interface StudentDetails permits DownloadEntry, RosterRow, Student
         : nameWithIdentifier();
   }
 
-  private String nameWithIdentifier() {
+  default String nameWithIdentifier() {
     return Stream.of(email(), id(), sisId(), login())
         .filter(text -> !text.isEmpty())
         .findFirst()

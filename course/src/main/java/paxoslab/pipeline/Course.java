@@ -84,6 +84,14 @@ public record Course(
     return false;
   }
 
+  Optional<String> lastLabIn(Path submission) {
+    return labs.stream()
+        .filter(
+            lab -> new AttemptDetector(lab.name(), lab.assignment().lab()).isBegunIn(submission))
+        .map(CourseLab::name)
+        .reduce((earlier, later) -> later);
+  }
+
   /** Determines which labs each submission must be graded for. */
   List<InspectedSubmission> inspect(List<Submission> submissions) {
     if (!hasTotal()) {

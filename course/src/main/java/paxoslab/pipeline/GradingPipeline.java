@@ -9,8 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
+import paxoslab.course.Digests;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.download.HandedInFolder;
 import paxoslab.course.grading.Repricing;
@@ -23,6 +26,7 @@ import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.DeliveryRecorder;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.LabOutcome;
+import paxoslab.course.versions.RecordingNotice;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.course.versions.UploadPlanner.Upload;
 import paxoslab.gradebook.CourseBook;
@@ -65,13 +69,16 @@ public final class GradingPipeline implements Closeable {
   /** The submissions that were passed to {@link #add}. */
   private final Map<SubmissionId, InspectedSubmission> delivered = new LinkedHashMap<>();
 
+  /** What {@link #commit} will report about the recorded authors and dates. */
+  private final List<RecordingNotice> notices = new ArrayList<>();
+
   /** Locks and reads the course's results folder. */
   public GradingPipeline(Course course, GradeExport export, PipelineListener listener)
       throws IOException {
     this.course = course;
     this.export = export;
     this.listener = listener;
-    handedIn = new HandedInFolder(course.results());
+    handedIn = new HandedInFolder(course.results(), this::isRepairOfIncoming);
     locks.add(course.results().lock());
     try {
       contents = new FolderContents(course, course.results());
@@ -85,6 +92,21 @@ public final class GradingPipeline implements Closeable {
       close();
       throw e;
     }
+  }
+
+  /**
+   * A repair belongs to the upload beside it, unless it is new and has the labs of an earlier
+   * upload instead.
+   */
+  private boolean isRepairOfIncoming(Path repair, @Nullable Path beside, Path incoming) {
+    if (contents.facts.hasFiles(Digests.ofSubmission(repair))) {
+      return beside == null && contents.facts.hasFiles(Digests.ofSubmission(incoming));
+    }
+    Optional<String> lab = course.lastLabIn(repair);
+    return beside == null
+        || (contents.facts.hasFiles(Digests.ofSubmission(incoming))
+            && lab.equals(course.lastLabIn(incoming))
+            && !lab.equals(course.lastLabIn(beside)));
   }
 
   /** Records a batch of submissions and the roster that came with it. Either may be absent. */
@@ -102,7 +124,13 @@ public final class GradingPipeline implements Closeable {
                   course.hasTotal() ? sheet : sheet.forAssignment(course.rubric().assignment()))
           .ifPresent(worksheets::add);
     }
-    new DeliveryRecorder(contents.facts, delivery, roster, course.namedLab()).record();
+    notices.addAll(
+        new DeliveryRecorder(
+                contents.facts,
+                delivery.seenFrom(course.results().root()),
+                roster,
+                course.namedLab())
+            .record());
     delivery.submissions().forEach(submission -> delivered.put(submission.id(), submission));
   }
 
@@ -147,6 +175,7 @@ public final class GradingPipeline implements Closeable {
     }
     handedIn.commit(listener::note);
     contents.facts.save(course.results());
+    listener.recorded(notices);
     for (Worksheet sheet : worksheets) {
       new SavedWorksheets(course.results()).save(sheet);
     }

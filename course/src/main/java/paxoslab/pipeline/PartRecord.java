@@ -22,7 +22,9 @@ import paxoslab.course.DownloadEntry;
 import paxoslab.course.InstantJson;
 import paxoslab.course.grading.Shard;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.InspectedSubmission;
+import paxoslab.course.versions.SubmissionOrigin;
 import paxoslab.os.HeldFiles;
 import paxoslab.trace.files.WholeFile;
 
@@ -43,6 +45,7 @@ import paxoslab.trace.files.WholeFile;
  * @param share the names of the submissions that this shard grades
  * @param roster the file name of the roster's copy in {@value #ROSTER_FOLDER}; empty if the shard
  *     had no roster
+ * @param origins by submission name; null in the records of earlier releases
  */
 public record PartRecord(
     int version,
@@ -54,19 +57,17 @@ public record PartRecord(
     List<InspectedSubmission> submissions,
     List<DownloadEntry> students,
     Set<String> share,
-    String roster) {
+    String roster,
+    @Nullable Map<String, SubmissionOrigin> origins) {
   private static final String FILE = ".part.json";
   private static final String ROSTER_FOLDER = ".part-roster";
   private static final int VERSION = 1;
 
   /** Creates the record for a shard that starts or resumes, without writing it. */
-  static PartRecord plan(
-      Course course,
-      Shard shard,
-      List<InspectedSubmission> submissions,
-      List<DownloadEntry> students,
-      @Nullable Path roster)
-      throws IOException {
+  static PartRecord plan(Course course, Shard shard, Delivery whole) throws IOException {
+    List<InspectedSubmission> submissions = whole.submissions();
+    List<DownloadEntry> students = whole.students();
+    Path roster = whole.roster();
     Set<String> share = new TreeSet<>();
     shard.select(submissions).forEach(submission -> share.add(submission.name()));
     Instant listed = Instant.now();
@@ -88,7 +89,17 @@ public record PartRecord(
     }
     String lab = course.hasTotal() ? "" : course.labs().get(0).name();
     return new PartRecord(
-        VERSION, lab, shard, false, isReused, listed, submissions, students, share, rosterName);
+        VERSION,
+        lab,
+        shard,
+        false,
+        isReused,
+        listed,
+        submissions,
+        students,
+        share,
+        rosterName,
+        whole.origins());
   }
 
   public boolean isForSingleLab() {
@@ -123,7 +134,17 @@ public record PartRecord(
   /** Rewrites the record to say that the shard has finished. */
   void finish(ResultFolder folder) throws IOException {
     new PartRecord(
-            version, lab, shard, true, isReused, listed, submissions, students, share, roster)
+            version,
+            lab,
+            shard,
+            true,
+            isReused,
+            listed,
+            submissions,
+            students,
+            share,
+            roster,
+            origins)
         .write(folder);
   }
 

@@ -12,6 +12,7 @@ import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.InspectedSubmission;
+import paxoslab.course.versions.RecordingNotice;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.CourseBook;
 
@@ -38,6 +39,9 @@ public interface PipelineListener {
    * that have results.
    */
   default void weightsReplaced(Map<String, Optional<Integer>> oldWeights) {}
+
+  /** The command's authors and dates were saved. */
+  default void recorded(List<RecordingNotice> notices) {}
 
   default void testsBegin(CourseLab lab) {}
 

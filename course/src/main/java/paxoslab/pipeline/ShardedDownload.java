@@ -8,10 +8,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,6 +27,7 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.SubmissionId;
+import paxoslab.course.versions.SubmissionOrigin;
 
 /**
  * The shards that together graded one download, that is, one batch of submissions. A shard is one
@@ -106,8 +109,18 @@ record ShardedDownload(List<Part> parts) {
     Part newest = newest();
     Path effectiveRoster = roster == null ? roster() : roster;
     List<InspectedSubmission> submissions = new ArrayList<>();
+    Map<String, SubmissionOrigin> origins =
+        new HashMap<>(Objects.requireNonNullElse(newest.record.origins(), Map.of()));
     for (InspectedSubmission listed : newest.record.submissions()) {
       Optional<Path> repaired = stageArchive(pipeline.handedIn, listed);
+      if (repaired.isPresent()) {
+        Path original = new HandedInFolder(newest.folder).archive(listed.name()).orElseThrow();
+        origins.put(
+            listed.name(),
+            origins
+                .getOrDefault(listed.name(), SubmissionOrigin.UNKNOWN)
+                .asRepairOf(Digests.ofSubmission(original)));
+      }
       submissions.addAll(
           repaired.isEmpty()
               ? List.of(listed)
@@ -122,7 +135,8 @@ record ShardedDownload(List<Part> parts) {
         newest.record.students(),
         effectiveRoster,
         /* regraded= */ Set.of(),
-        firstSeen);
+        firstSeen,
+        origins);
   }
 
   /** The names of this download's submissions for which another download has different files. */

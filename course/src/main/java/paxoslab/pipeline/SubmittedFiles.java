@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +17,7 @@ import paxoslab.course.grading.Repricing;
 import paxoslab.course.grading.Shard;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.Delivery;
+import paxoslab.course.versions.SubmissionOrigin;
 
 /**
  * The submissions that the user named on the command line. {@link #grade} takes them through the
@@ -54,18 +54,17 @@ public record SubmittedFiles(
       throws IOException, InterruptedException {
     Course course = pipeline.course;
     List<DownloadEntry> students = new ArrayList<>();
-    List<Submission> found = findSubmissions(pipeline, students);
+    Map<String, SubmissionOrigin> origins = new TreeMap<>();
+    List<Submission> found = findSubmissions(pipeline, students, origins);
     Map<String, Path> pathsByName = new TreeMap<>();
     found.forEach(
         submission ->
-            pathsByName.put(submission.name(), pipeline.handedIn.committedPath(submission.path())));
+            pathsByName.put(submission.name(), pipeline.handedIn.committedPath(submission)));
     Set<String> regraded =
         Set.copyOf(RegradeNames.resolve(regrade, List.copyOf(pathsByName.keySet())));
-    Delivery whole = new Delivery(course.inspect(found), students, roster, regraded, Instant.now());
-    PartRecord shardRecord =
-        shard == null
-            ? null
-            : PartRecord.plan(course, shard, whole.submissions(), students, roster);
+    Delivery whole =
+        new Delivery(course.inspect(found), students, roster, regraded, Instant.now(), origins);
+    PartRecord shardRecord = shard == null ? null : PartRecord.plan(course, shard, whole);
     Delivery delivery =
         shardRecord == null
             ? whole
@@ -91,8 +90,12 @@ public record SubmittedFiles(
     return isFinished;
   }
 
-  /** Finds the submissions, and adds at least one author of each to {@code students}. */
-  private List<Submission> findSubmissions(GradingPipeline pipeline, List<DownloadEntry> students)
+  /**
+   * Finds the submissions, and adds at least one author of each to {@code students}, and its origin
+   * to {@code origins}.
+   */
+  private List<Submission> findSubmissions(
+      GradingPipeline pipeline, List<DownloadEntry> students, Map<String, SubmissionOrigin> origins)
       throws IOException {
     Course course = pipeline.course;
     PipelineListener listener = pipeline.listener;
@@ -112,15 +115,30 @@ public record SubmittedFiles(
           Submissions.findIn(download, pipeline.handedIn, course.rubric().zone(), mainClasses);
       allPaths.addAll(found.paths());
       students.addAll(found.students());
+      Set<String> punctual = found.punctual();
+      for (DownloadEntry entry : found.students()) {
+        origins.put(
+            entry.submission(),
+            new SubmissionOrigin(
+                download.toAbsolutePath().normalize().toString(),
+                null,
+                punctual.contains(entry.submission())));
+      }
       found.notes().forEach(listener::note);
     }
     List<Submission> found = Submissions.fromPaths(allPaths);
-    Set<String> namesWithAuthor =
-        new HashSet<>(students.stream().map(DownloadEntry::submission).toList());
     for (Submission submission : found) {
-      if (!namesWithAuthor.contains(submission.name())) {
-        students.add(DownloadEntry.of(submission.name()));
+      String name = submission.name();
+      if (!origins.containsKey(name)) {
+        students.add(DownloadEntry.of(name));
+        origins.put(
+            name, new SubmissionOrigin(String.valueOf(submission.path().getParent()), null, false));
       }
+      pipeline
+          .handedIn
+          .originalOf(submission)
+          .ifPresent(
+              digest -> origins.computeIfPresent(name, (key, origin) -> origin.asRepairOf(digest)));
     }
     return found;
   }

@@ -55,7 +55,7 @@ record UnrecordedParts(List<FolderContents> parts) {
             .toList();
     // Adding the submissions records them as one download, so restore their original grouping.
     List<SubmissionIndex.LabSubmission> indexBeforeMerge = facts.people.submissions().all();
-    pipeline.add(new Delivery(submissions, students, roster, Set.of(), Instant.now()));
+    pipeline.add(new Delivery(submissions, students, roster, Set.of(), Instant.now(), Map.of()));
     facts.people.submissions().restoreDownloads(indexBeforeMerge);
     return submissions;
   }

@@ -22,6 +22,7 @@ import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreComparison;
 import paxoslab.course.versions.InspectedSubmission;
+import paxoslab.course.versions.RecordingNotice;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.CourseBook;
 import paxoslab.gradebook.CourseTotal;
@@ -150,6 +151,11 @@ final class GradeConsole implements PipelineListener {
   @Override
   public void weightsReplaced(Map<String, Optional<Integer>> oldWeights) {
     lowered.addLoweredWeights(oldWeights, course.labs());
+  }
+
+  @Override
+  public void recorded(List<RecordingNotice> notices) {
+    RecordingReport.print(surroundings.out(), notices);
   }
 
   @Override

@@ -7,8 +7,10 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.VerdictWorkers;
+import paxoslab.cli.common.WorkerCommands;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.trace.files.WholeFile;
@@ -27,8 +29,12 @@ final class GradingFolder {
   private final Lab lab;
 
   GradingFolder(Path root) throws IOException {
+    this(root, new VerdictWorkers());
+  }
+
+  GradingFolder(Path root, WorkerCommands.Factory workers) throws IOException {
     this.root = root;
-    lab = new Lab(root, new VerdictWorkers());
+    lab = new Lab(root, workers);
     write("course.json", COURSE);
   }
 
@@ -46,9 +52,40 @@ final class GradingFolder {
     }
   }
 
+  /**
+   * Writes sources that earn these points of 1000 in part A, and perhaps B, with {@code
+   * PreparedWorkers}. The prefix is a folder with its slash, or the start of a file name.
+   */
+  void upload(String prefix, int... points) throws IOException {
+    String source = "package paxoslab.student; class %s { int points_%s_%s = 1; }";
+    write(prefix + "PaxosPeer.java", source.formatted("PaxosPeer", "A", points[0]));
+    if (points.length > 1) {
+      write(prefix + "KvServer.java", source.formatted("KvServer", "B", points[1]));
+    }
+  }
+
+  /** Writes a table in which a bar ends a row, and {@code @10-28} is that day's morning. */
+  void table(String file, String rows) throws IOException {
+    write(file, rows.replace('|', '\n').replaceAll("@(\\d\\d-\\d\\d)", "2020-$1T10:00Z") + "\n");
+  }
+
+  /** The names and scores in a lab's folder, such as {@code Ann 800, Bob 1000}. */
+  String scores(String labFolder) throws IOException {
+    return read(labFolder + "/grades.csv")
+        .lines()
+        .skip(1)
+        .map(row -> row.split(",", -1))
+        .map(cells -> cells[1] + " " + cells[4])
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+
   void unpackReleased(String commit) throws IOException {
-    Path released = ProjectRoot.ofProcess().resolve("engine/src/test/released");
-    try (FileSystem zip = FileSystems.newFileSystem(released.resolve(commit + "/results.zip"))) {
+    unpack("engine/src/test/released/" + commit + "/results.zip");
+  }
+
+  void unpack(String projectFile) throws IOException {
+    try (FileSystem zip = FileSystems.newFileSystem(ProjectRoot.ofProcess().resolve(projectFile))) {
       VerdictWorkers.copy(zip.getPath("/"), root);
     }
   }

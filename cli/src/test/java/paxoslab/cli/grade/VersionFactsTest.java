@@ -16,7 +16,7 @@ import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.trace.files.Folders;
 
-/** Teams, corrections and removals, which the generated terms don't have. */
+/** Examples of extensions, corrections and removals. */
 @Tag("slow")
 class VersionFactsTest {
   @TempDir private Path root;

@@ -17,7 +17,7 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.solution.SolutionFinder;
 
 /** Workers that run no test, and read the points off the sources of {@link TermFiles}. */
-final class PreparedWorkers implements WorkerCommands.Factory {
+public final class PreparedWorkers implements WorkerCommands.Factory {
   private final Map<List<String>, GradingSettings> settingsByOptions = new HashMap<>();
 
   /** The number of results after which the workers are interrupted. */

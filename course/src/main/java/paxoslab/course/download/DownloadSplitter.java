@@ -73,8 +73,8 @@ final class DownloadSplitter {
   /** The number of attempts that were left out because the student made a later one. */
   private int earlierAttempts;
 
-  /** Students whose last attempt is marked late but has no time. */
-  private final Set<String> markedLate = new TreeSet<>();
+  /** The submissions that are marked late but have no time, each with its student's name. */
+  private final Map<String, String> markedLate = new TreeMap<>();
 
   private DownloadSplitter(Path path, DownloadFormat format, String root, CourseZone zone) {
     this.path = path;
@@ -218,7 +218,7 @@ final class DownloadSplitter {
     entriesBySubmission.computeIfAbsent(submission, key -> new ArrayList<>()).add(name);
     students.putIfAbsent(submission, List.of(studentWithTime(entry, name)));
     if (format.isMarkedLate(name)) {
-      markedLate.add(entry.student().name());
+      markedLate.put(submission, entry.student().name());
     }
   }
 
@@ -299,6 +299,10 @@ final class DownloadSplitter {
         .forEach(withoutFile::add);
   }
 
+  Set<String> markedLate() {
+    return markedLate.keySet();
+  }
+
   List<DownloadEntry> students() {
     return students.values().stream().flatMap(List::stream).toList();
   }
@@ -318,7 +322,7 @@ final class DownloadSplitter {
     }
     return Optional.of(
         "marked as late by Canvas, which doesn't say by how much, so the mark deducts nothing: "
-            + String.join(", ", markedLate));
+            + String.join(", ", markedLate.values()));
   }
 
   /**

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DownloadEntry;
@@ -58,7 +60,18 @@ public final class Submissions {
    * @param students the students as a platform's download describes them
    * @param notes remarks about the download and the entries that are not submissions
    */
-  public record Found(List<Path> paths, List<DownloadEntry> students, List<String> notes) {}
+  public record Found(
+      List<Path> paths, List<DownloadEntry> students, List<String> notes, Set<String> markedLate) {
+    /**
+     * The submissions that Canvas, whose entries alone have a feedback prefix, didn't mark as late.
+     */
+    public Set<String> punctual() {
+      return students.stream()
+          .filter(entry -> !entry.replyTo().isEmpty() && !markedLate.contains(entry.submission()))
+          .map(DownloadEntry::submission)
+          .collect(Collectors.toSet());
+    }
+  }
 
   /**
    * Finds the submissions in a directory or in a platform's download (a directory or a zip).
@@ -106,7 +119,7 @@ public final class Submissions {
     List<Path> unpacked = contents.unpack(handedIn);
     contents.zoneNotice().ifPresent(notes::add);
     contents.lateNotice().ifPresent(notes::add);
-    return new Found(unpacked, contents.students(), notes);
+    return new Found(unpacked, contents.students(), notes, contents.markedLate());
   }
 
   private static Found listPlainDirectory(Path directory) throws IOException {
@@ -126,7 +139,7 @@ public final class Submissions {
       }
     }
     notGraded.sort(null);
-    return new Found(entries, List.of(), notGradedNote(notGraded));
+    return new Found(entries, List.of(), notGradedNote(notGraded), Set.of());
   }
 
   private static List<String> notGradedNote(List<String> names) {

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DownloadEntry;
-import paxoslab.course.download.DownloadFormat;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
 
 /**
@@ -33,8 +32,6 @@ final class AuthorResolver {
   private final String lab;
 
   /** The students as the download names them, at least one per submission. */
-  private final List<DownloadEntry> entries;
-
   private final Map<String, List<DownloadEntry>> entriesBySubmission = new LinkedHashMap<>();
 
   /** The roster's name in {@link KnownPeople#tables}. */
@@ -55,7 +52,7 @@ final class AuthorResolver {
     this.index = index;
     this.known = known;
     this.lab = lab;
-    this.entries = entries;
+
     for (DownloadEntry entry : entries) {
       entriesBySubmission.computeIfAbsent(entry.submission(), key -> new ArrayList<>()).add(entry);
     }
@@ -67,9 +64,7 @@ final class AuthorResolver {
 
   void recordAuthors() {
     int downloadNumber = downloadNumber();
-    if (!entries.isEmpty()) {
-      correctEarlierSubmissions();
-    }
+
     Set<Integer> namedByDownload = new LinkedHashSet<>();
     entriesBySubmission.forEach(
         (name, students) -> {
@@ -94,17 +89,6 @@ final class AuthorResolver {
     return namesInLast.containsAll(entriesBySubmission.keySet()) ? last : last + 1;
   }
 
-  /** The roster may also name the authors of submissions that aren't in this download. */
-  private void correctEarlierSubmissions() {
-    for (LabSubmission old : index.inLab(lab)) {
-      List<Integer> authors = rosterAuthors.bySubmissionName(old.name(), old.authors());
-      if (!entriesBySubmission.containsKey(old.name()) && !authors.isEmpty()) {
-        index.update(
-            lab, old.name(), submission -> submission.withAuthors(authors, old.worksheet()));
-      }
-    }
-  }
-
   /**
    * Finds one submission's authors.
    *
@@ -112,17 +96,19 @@ final class AuthorResolver {
    * @param students its entries in the download
    */
   private List<Integer> resolve(LabSubmission old, List<DownloadEntry> students) {
-    // A member who has left keeps an existing grade, but gets none for a lab without a result yet.
-    List<Integer> gradedAuthors = old.hasResult() ? old.authors() : List.of();
-    List<Integer> fromRoster = rosterAuthors.bySubmissionName(old.name(), gradedAuthors);
+
+    List<Integer> fromRoster = rosterAuthors.bySubmissionName(old.name(), old.authors());
     if (fromRoster.isEmpty()) {
-      fromRoster = rosterAuthors.byGroupName(students.get(0).name(), gradedAuthors);
+      fromRoster = rosterAuthors.byGroupName(students.get(0).name());
     }
     if (!fromRoster.isEmpty()) {
-      return hasTeamChangedForLaterLab(old) ? old.authors() : fromRoster;
+      return fromRoster;
     }
-    if (usesDownloadMemberList(old, students)) {
-      return membersFromDownload(students, gradedAuthors);
+    if (SubmissionIndex.listsMembers(students.get(0))
+        && old.authors().stream().noneMatch(known::isRow)) {
+      return students.stream()
+          .map(student -> known.add(PersonMention.fromDownload(student)))
+          .toList();
     }
     List<Integer> earlierAuthors =
         old.authors().isEmpty() ? index.teamInAnyLab(old.name()) : old.authors();
@@ -130,54 +116,6 @@ final class AuthorResolver {
       return earlierAuthors;
     }
     return students.stream().map(student -> known.add(mentionWithoutGroup(student))).toList();
-  }
-
-  /**
-   * True if a roster has named this lab's team, and the submission also has code for a later lab,
-   * for which a different team is recorded. The new roster is then about that later lab.
-   */
-  private boolean hasTeamChangedForLaterLab(LabSubmission old) {
-    return old.authors().stream().anyMatch(known::isRow)
-        && !known.people(old.authors()).equals(index.authorPeople(lastLabIn(old), old.name()));
-  }
-
-  /**
-   * True if the download lists the team's members and no roster has. Its list replaces known
-   * authors only for the last lab in the files.
-   */
-  private boolean usesDownloadMemberList(LabSubmission old, List<DownloadEntry> students) {
-    return DownloadFormat.listsMembers(old.name())
-        && !students.get(0).isNameless()
-        && old.authors().stream().noneMatch(known::isRow)
-        && (old.authors().isEmpty() || lastLabIn(old).equals(lab));
-  }
-
-  /** The last lab, in course order, for which the submission has code. It may hold several labs. */
-  private String lastLabIn(LabSubmission submission) {
-    return index.lastLabs.getOrDefault(submission.name(), lab);
-  }
-
-  /**
-   * A team's members, plus former members who are nowhere in the download and so have left the
-   * course.
-   */
-  private List<Integer> membersFromDownload(
-      List<DownloadEntry> students, List<Integer> gradedAuthors) {
-    List<Integer> members = new ArrayList<>();
-    students.forEach(student -> members.add(known.add(PersonMention.fromDownload(student))));
-    List<Integer> formerMembers =
-        gradedAuthors.stream()
-            .filter(
-                author -> !members.contains(author) && !known.mentions.get(author).name().isEmpty())
-            .toList();
-    if (!formerMembers.isEmpty()) {
-      Set<Integer> peopleInDownload =
-          entries.stream().map(known::findPerson).collect(Collectors.toSet());
-      formerMembers.stream()
-          .filter(author -> !peopleInDownload.contains(known.grouping().personOf(author)))
-          .forEach(members::add);
-    }
-    return members;
   }
 
   /**

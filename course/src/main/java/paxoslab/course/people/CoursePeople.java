@@ -55,7 +55,7 @@ public final class CoursePeople {
   private static final String FILE = ".people.json";
 
   private static final String FORMAT = "paxoslab-people";
-  private static final int VERSION = 1;
+  private static final int VERSION = 2;
 
   /**
    * The content of the JSON file. The nullable fields are missing in files from earlier releases.
@@ -213,8 +213,21 @@ public final class CoursePeople {
     return known.grouping().personOf(mention);
   }
 
-  public boolean isNamedInRoster(int mention) {
-    return known.isNamedInRoster(mention);
+  /** False for a mention that has only the name of a submission. */
+  public boolean identifiesPerson(int mention) {
+    return known.mentions.get(mention).identifiesPerson();
+  }
+
+  public Set<Integer> unidentifiedMentions() {
+    return known.unidentifiedMentions();
+  }
+
+  public long answerCount() {
+    return known.questions.stream().filter(question -> question.isSame() != null).count();
+  }
+
+  public boolean isInShortTable(int mention, RosterFile roster) {
+    return known.isInShortTable(personOf(mention), roster);
   }
 
   /**
@@ -227,7 +240,7 @@ public final class CoursePeople {
     for (int i = 0; i < mentions.size(); i++) {
       RosterRow row = file.rows().get(i).student();
       Set<Integer> authors =
-          isNamedInRoster(mentions.get(i))
+          known.isNamedInRoster(mentions.get(i))
               ? Set.of()
               : submissions.authorPeople(lab, row.submission());
       for (int person : authors.isEmpty() ? Set.of(personOf(mentions.get(i))) : authors) {
@@ -315,14 +328,6 @@ public final class CoursePeople {
       Collection<String> chosen) {
     submissions.recordDownload(lab, downloadEntries, roster);
     chosen.forEach(name -> submissions.choose(lab, name));
-  }
-
-  /**
-   * Records that the named submissions contain code for a lab. Call it for the labs in course
-   * order, because only each submission's last lab is kept.
-   */
-  public void recordContainedLab(String lab, Collection<String> names) {
-    names.forEach(name -> submissions.lastLabs.put(name, lab));
   }
 
   /** The people who have ever had this name, email, login or id. */

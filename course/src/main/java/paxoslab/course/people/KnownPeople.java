@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
 import paxoslab.course.StudentDetails;
+import paxoslab.course.download.DownloadFormat;
 import paxoslab.course.people.PersonGrouping.Question;
 import paxoslab.course.people.PersonMention.Identifier;
 import paxoslab.course.people.PersonMention.Kind;
@@ -126,6 +127,41 @@ final class KnownPeople {
   /** True if the mention is a table row with a name or an identifier. */
   boolean isNamedInRoster(int mention) {
     return isRow(mention) && mentions.get(mention).identifiesPerson();
+  }
+
+  /** The mentions of people whom neither a roster nor a download's list of members has named. */
+  Set<Integer> unidentifiedMentions() {
+    regroupIfStale();
+    Set<Integer> unidentified = new HashSet<>();
+    for (List<Integer> ofPerson : mentionsByPerson.values()) {
+      if (ofPerson.stream()
+          .map(mentions::get)
+          .noneMatch(
+              mention ->
+                  mention.identifiesPerson()
+                      && (mention.isRow() || DownloadFormat.listsMembers(mention.submission())))) {
+        unidentified.addAll(ofPerson);
+      }
+    }
+    return unidentified;
+  }
+
+  /**
+   * True if a person is in another table, which has at most half as many rows as a roster, or one.
+   */
+  boolean isInShortTable(int person, RosterFile roster) {
+    for (List<Integer> table : tables.values()) {
+      if (table.size() <= Math.max(1, roster.rows().size() / 2)
+          && isRow(table.get(0))
+          && people(table).contains(person)
+          && (roster.rows().size() > 1
+              || !mentions
+                  .get(table.get(0))
+                  .equals(PersonMention.fromRow(roster.rows().get(0), roster.source())))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   List<Integer> rows(String table) {

@@ -2,7 +2,6 @@ package paxoslab.course.people;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,10 +17,6 @@ final class RosterAuthors {
   /** The names of the submissions in the download that came with the roster. */
   private final Set<String> downloadedNames;
 
-  /** The grouping into people before the download adds its own mentions. */
-  private final PersonGrouping grouping;
-
-  private final Set<Integer> peopleInRoster = new HashSet<>();
   private final Map<String, List<Integer>> rowsByNormalizedSubmission = new HashMap<>();
   private final Map<String, List<Integer>> rowsByNormalizedGroup = new HashMap<>();
 
@@ -31,9 +26,9 @@ final class RosterAuthors {
   RosterAuthors(KnownPeople known, List<Integer> rows, Set<String> downloadedNames) {
     this.known = known;
     this.downloadedNames = downloadedNames;
-    grouping = known.grouping();
+
     for (int row : rows) {
-      peopleInRoster.add(grouping.personOf(row));
+
       PersonMention mention = known.mentions.get(row);
       addRow(rowsByNormalizedSubmission, PersonMention.normalizeId(mention.submission()), row);
       for (String group : mention.groups()) {
@@ -75,22 +70,9 @@ final class RosterAuthors {
     return !nameInRow.equals(submission) && downloadedNames.contains(nameInRow);
   }
 
-  /**
-   * A group's rows, plus previous authors who have left the course; empty if the roster has no such
-   * group.
-   */
-  List<Integer> byGroupName(String group, List<Integer> previousAuthors) {
-    List<Integer> rows =
-        rowsByExactGroup.getOrDefault(
-            group, rowsByNormalizedGroup.getOrDefault(RosterColumn.normalize(group), List.of()));
-    if (rows.isEmpty()) {
-      return rows;
-    }
-    List<Integer> members = new ArrayList<>(rows);
-    previousAuthors.stream()
-        .filter(
-            author -> known.isRow(author) && !peopleInRoster.contains(grouping.personOf(author)))
-        .forEach(members::add);
-    return members;
+  /** A group's rows; empty if the roster has no such group. */
+  List<Integer> byGroupName(String group) {
+    return rowsByExactGroup.getOrDefault(
+        group, rowsByNormalizedGroup.getOrDefault(RosterColumn.normalize(group), List.of()));
   }
 }

@@ -48,12 +48,15 @@ import paxoslab.intake.DecodedText;
  * @param givenColumns the recognized columns of a table that the staff wrote. An empty cell in one
  *     of them is deliberate, and can clear an earlier value. The set is empty for the other kinds
  *     of file
+ * @param hasStaffTimes true if it has the column {@code submitted}, which the staff may also add to
+ *     a worksheet
  */
 public record RosterFile(
     List<RosterEntry> rows,
     List<String> unusedColumns,
     Set<RosterColumn> givenColumns,
-    Source source) {
+    Source source,
+    boolean hasStaffTimes) {
   /** The origin of a table, which determines how long its ids stay valid. */
   enum Source {
     /** The staff, who may have copied the ids from anywhere. */
@@ -71,7 +74,7 @@ public record RosterFile(
   /**
    * True for the staff's own table of dates, which may list only the students whose dates change.
    */
-  boolean mayBePartial() {
+  public boolean mayBePartial() {
     return Stream.of(RosterColumn.SUBMITTED, RosterColumn.DUE, RosterColumn.LATE_DAYS)
         .anyMatch(givenColumns::contains);
   }
@@ -80,7 +83,7 @@ public record RosterFile(
   static RosterFile of(List<Student> students) {
     List<RosterEntry> rows =
         students.stream().map(student -> new RosterEntry(student.toRow(), List.of())).toList();
-    return new RosterFile(rows, List.of(), Set.of(), Source.STAFF);
+    return new RosterFile(rows, List.of(), Set.of(), Source.STAFF, false);
   }
 
   /**
@@ -113,7 +116,12 @@ public record RosterFile(
   /** The roster in a platform's worksheet. */
   static RosterFile fromWorksheet(Worksheet sheet, CourseZone zone) {
     Source source = sheet.isFromMoodle() ? Source.MOODLE : Source.PLATFORM_WITH_STABLE_IDS;
-    return new RosterFile(sheet.rosterEntries(zone), List.of(), Set.of(), source);
+    return new RosterFile(
+        sheet.rosterEntries(zone),
+        List.of(),
+        Set.of(),
+        source,
+        RosterColumn.SUBMITTED.indexIn(sheet.table().header()) >= 0);
   }
 
   /** A note on the file's guessed encoding if that may have garbled names; otherwise empty. */
@@ -149,7 +157,12 @@ public record RosterFile(
               parseStudent(row, columns, location, zone),
               group.isEmpty() ? List.of() : List.of(group)));
     }
-    return new RosterFile(students, unused, columns.keySet(), Source.STAFF);
+    return new RosterFile(
+        students,
+        unused,
+        columns.keySet(),
+        Source.STAFF,
+        columns.containsKey(RosterColumn.SUBMITTED));
   }
 
   /** True for a row of totals that someone added in a spreadsheet. */
@@ -281,7 +294,7 @@ public record RosterFile(
                 .withDates(submitted, due, DateNotes.NONE);
         students.add(new RosterEntry(student, /* groups= */ List.of()));
       }
-      return new RosterFile(students, List.of(), Set.of(), Source.PLATFORM_WITH_STABLE_IDS);
+      return new RosterFile(students, List.of(), Set.of(), Source.PLATFORM_WITH_STABLE_IDS, false);
     } catch (JsonParseException | IllegalStateException | ClassCastException e) {
       throw new CourseException(file + ": not metadata from Gradescope: " + e.getMessage());
     }

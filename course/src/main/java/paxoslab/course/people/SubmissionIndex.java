@@ -103,12 +103,6 @@ public final class SubmissionIndex {
   private final KnownPeople known;
   private final Map<LabAndName, LabSubmission> submissions = new LinkedHashMap<>();
 
-  /**
-   * For each submission given to the current command, the last lab, in course order, that it has
-   * code for.
-   */
-  final Map<String, String> lastLabs = new HashMap<>();
-
   SubmissionIndex(KnownPeople known) {
     this.known = known;
   }
@@ -158,22 +152,60 @@ public final class SubmissionIndex {
   }
 
   /**
-   * Corrects the authors of a lab's known submissions from a roster that came without files. A
-   * table of dates may list only some members of a team, which doesn't remove the others.
+   * Takes a roster that came without files as the lab's own, unless it is another Moodle
+   * assignment's. Returns the authors that it names, by submission.
    */
-  public void correctAuthors(String lab, RosterFile roster) {
-    List<LabSubmission> before = inLab(lab);
-    before.forEach(submission -> lastLabs.put(submission.name, lab));
-    // Record the graded submissions as if they came again, but keep only the new authors.
-    recordDownload(lab, countingEntries(lab), roster);
-    for (LabSubmission old : before) {
-      LabSubmission corrected = find(lab, old.name).orElse(old);
-      boolean listsSomeMembers =
-          roster.mayBePartial()
-              && known.people(old.authors).containsAll(known.people(corrected.authors));
-      List<Integer> authors = listsSomeMembers ? old.authors : corrected.authors;
-      put(old.withAuthors(authors, old.worksheet == null ? corrected.worksheet : old.worksheet));
+  public Map<String, List<Integer>> adoptRoster(String lab, RosterFile roster) {
+    List<DownloadEntry> entries = countingEntries(lab);
+    if (!rosterAppliesTo(lab, entries, roster)) {
+      return Map.of();
     }
+    String table = known.addTable(roster);
+    RosterAuthors rows = new RosterAuthors(known, known.rows(table), Set.of());
+    Map<String, List<Integer>> authors = authorsBySubmissionColumn(lab, roster);
+    Set<String> sameAssignment = tablesWithIds(known.perAssignmentIds(known.rows(table)));
+    for (DownloadEntry entry : entries) {
+      boolean isFromOtherAssignment =
+          roster.isFromMoodle()
+              && find(lab, entry.submission())
+                  .map(LabSubmission::worksheet)
+                  .filter(own -> !sameAssignment.contains(own))
+                  .isPresent();
+      if (!isFromOtherAssignment) {
+        authors.putIfAbsent(entry.submission(), rows.byGroupName(entry.name()));
+      }
+      if (roster.isFromMoodle() && !hasWorksheet(lab, entry.submission())) {
+        update(lab, entry.submission(), old -> old.withAuthors(old.authors, table));
+      }
+    }
+    authors.values().removeIf(List::isEmpty);
+    return authors;
+  }
+
+  /** The rows of a roster that name each of a lab's submissions, if there are any. */
+  public Map<String, List<Integer>> authorsBySubmissionColumn(String lab, RosterFile roster) {
+    RosterAuthors rows =
+        new RosterAuthors(
+            known,
+            known.rows(known.addTable(roster)),
+            inLab(lab).stream().map(LabSubmission::name).collect(Collectors.toSet()));
+    Map<String, List<Integer>> authors = new LinkedHashMap<>();
+    inLab(lab)
+        .forEach(
+            submission ->
+                authors.put(
+                    submission.name, rows.bySubmissionName(submission.name, submission.authors)));
+    authors.values().removeIf(List::isEmpty);
+    return authors;
+  }
+
+  public void setAuthors(String lab, String name, List<Integer> authors) {
+    update(lab, name, submission -> submission.withAuthors(authors, submission.worksheet));
+  }
+
+  /** True if an entry comes from its download's list of a team's members. */
+  public static boolean listsMembers(DownloadEntry entry) {
+    return DownloadFormat.listsMembers(entry.submission()) && !entry.isNameless();
   }
 
   /** The submissions that count in a lab, as a download would name their students. */
@@ -289,15 +321,19 @@ public final class SubmissionIndex {
 
   /** The submissions for the Moodle assignment in which students have these ids. */
   public List<LabSubmission> inMoodleAssignment(Set<String> ids) {
-    Set<String> worksheets = new HashSet<>(known.tables.keySet());
-    worksheets.removeIf(
-        table -> Collections.disjoint(ids, known.perAssignmentIds(known.rows(table))));
+    Set<String> worksheets = tablesWithIds(ids);
     return submissions.values().stream()
         .filter(
             submission ->
                 worksheets.contains(submission.worksheet)
                     || !Collections.disjoint(ids, known.perAssignmentIds(submission.authors)))
         .toList();
+  }
+
+  private Set<String> tablesWithIds(Set<String> ids) {
+    Set<String> tables = new HashSet<>(known.tables.keySet());
+    tables.removeIf(table -> Collections.disjoint(ids, known.perAssignmentIds(known.rows(table))));
+    return tables;
   }
 
   public List<LabSubmission> all() {

@@ -1,6 +1,7 @@
 package paxoslab.course.versions;
 
-import com.google.gson.reflect.TypeToken;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Comparator;
@@ -37,12 +38,11 @@ public final class CourseFacts {
   public CourseFacts(CoursePeople people, LabSchedule schedule) {
     this.people = people;
     this.schedule = schedule;
-    people
-        .savedFacts()
-        .ifPresent(
-            json ->
-                labs.putAll(
-                    InstantJson.GSON.fromJson(json, new TypeToken<Map<String, LabFacts>>() {})));
+    for (Map.Entry<String, JsonElement> lab :
+        people.savedFacts().orElseGet(JsonObject::new).getAsJsonObject().entrySet()) {
+      FactsMigration.migrate(lab.getValue().getAsJsonObject());
+      labs.put(lab.getKey(), InstantJson.GSON.fromJson(lab.getValue(), LabFacts.class));
+    }
     schedule.labs().forEach(lab -> labs.putIfAbsent(lab, new LabFacts()));
   }
 
@@ -52,6 +52,13 @@ public final class CourseFacts {
 
   LabFacts lab(String lab) {
     return Objects.requireNonNull(labs.get(lab));
+  }
+
+  /** True if any lab has a version with these files. */
+  public boolean hasFiles(String digest) {
+    return labs.values().stream()
+        .flatMap(lab -> lab.versions().stream())
+        .anyMatch(version -> version.files.digest().equals(digest));
   }
 
   /** A lab's submissions, each with the folders in {@code submissions} that may have its result. */
@@ -208,6 +215,9 @@ public final class CourseFacts {
         if (!lab(lab).deadlines().contains(copy)) {
           lab(lab).deadlines().add(copy);
         }
+      }
+      for (PersonalDeadline deadline : other.lab(lab).overruled()) {
+        lab(lab).overruled().add(deadline.copyFor(newIndexes.get(deadline.student())));
       }
       addedByLab.put(lab, added);
     }

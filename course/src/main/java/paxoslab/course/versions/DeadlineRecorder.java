@@ -1,7 +1,9 @@
 package paxoslab.course.versions;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterColumn;
@@ -15,7 +17,7 @@ import paxoslab.course.people.RosterFile;
  * which the latest applies.
  */
 final class DeadlineRecorder {
-  private final DeliveryRecorder context;
+  private final LabDelivery context;
   private final String lab;
 
   /** The index of a mention of the student in {@link CoursePeople}. */
@@ -24,15 +26,15 @@ final class DeadlineRecorder {
   /** The roster; null if there is none, or it has no row for the student in this lab. */
   private final @Nullable RosterFile roster;
 
-  /** The roster's file name. A table with the same name replaces what the earlier one said. */
-  private final @Nullable String table;
+  private final String table;
 
-  DeadlineRecorder(DeliveryRecorder context, String lab, int mention, @Nullable RosterFile roster) {
+  DeadlineRecorder(LabDelivery context, int mention) {
     this.context = context;
-    this.lab = lab;
+    this.lab = context.lab;
     this.mention = mention;
-    this.roster = roster;
-    this.table = context.delivery.rosterName();
+    this.table = context.table;
+    this.roster =
+        context.rows.containsKey(context.facts.people.personOf(mention)) ? context.roster : null;
   }
 
   /** Records a row that is known to be about this lab. */
@@ -51,37 +53,117 @@ final class DeadlineRecorder {
         due == null
             ? !schedule.mayBeFor(version, lab)
             : schedule.extendsLaterLab(due, version, lab);
-    if (context.namedLab != null) {
+    if (context.isLabNamed) {
       recordForThisLab(row);
     } else if (isForLaterLab) {
       PersonalDeadline limited =
           PersonalDeadline.statedIn(row, mention, table)
-              .map(stated -> stated.limitedTo(version.files))
+              .map(stated -> stated.limitedTo(version))
               .orElse(null);
-      replace(limited, earlier -> version.files.digest().equals(earlier.onlyFor()));
+      replace(limited, earlier -> version.upload().equals(earlier.onlyFor()));
     } else if (due == null || !schedule.extendsEarlierLab(due, version, lab)) {
       recordForThisLab(row);
     }
   }
 
   /**
-   * Removes the deadlines that a row withdraws, and adds its own.
+   * Records a row of a later lab's roster, which concerns this lab only if its deadline is before
+   * that lab's.
+   */
+  void recordWithLeftOverFiles(RosterRow row, SubmittedVersion version) {
+    Instant due = row.due();
+    Instant laterDue = context.facts.schedule.due(context.lastLab);
+    if (!context.isRepeated
+        && due != null
+        && laterDue != null
+        && (due.isBefore(laterDue) || lab.equals(context.lastLab))) {
+      recordWithFiles(row, version);
+    }
+  }
+
+  /**
+   * Removes the deadlines that a row withdraws, and adds its own, unless the staff have overruled
+   * that before.
    *
    * @param stated the row's deadline; null if it has none
    * @param isAffected selects the earlier deadlines that the row may withdraw
    */
   private void replace(@Nullable PersonalDeadline stated, Predicate<PersonalDeadline> isAffected) {
-    CoursePeople people = context.facts.people;
-    List<PersonalDeadline> deadlines = context.facts.lab(lab).deadlines();
-    int person = people.personOf(mention);
-    deadlines.removeIf(
-        earlier ->
-            people.personOf(earlier.student()) == person
-                && isAffected.test(earlier)
-                && isWithdrawn(earlier, stated));
-    if (stated != null) {
-      deadlines.add(stated);
+    LabFacts facts = context.facts.lab(lab);
+    List<PersonalDeadline> standing = ofStudent(facts.deadlines());
+    List<PersonalDeadline> overruled = ofStudent(facts.overruled());
+    if (stated != null && !(context.isRosterOnly() && stated.isFromStaff())) {
+      if (standing.contains(stated)) {
+        return;
+      }
+      if (overruled.stream().anyMatch(earlier -> Objects.equals(earlier.due(), stated.due()))) {
+        noticeKept(standing);
+        return;
+      }
     }
+    for (PersonalDeadline earlier : standing) {
+      if (isAffected.test(earlier) && isWithdrawn(earlier, stated)) {
+        facts.deadlines().remove(earlier);
+        if (earlier.due() != null
+            && !isFromThisTable(earlier)
+            && (stated == null || !earlier.due().equals(stated.due()))) {
+          facts.overruled().add(earlier);
+        }
+      } else if (earlier.table() == null
+          && earlier.isFromStaff()
+          && isAffected.test(earlier)
+          && roster != null
+          && context.hasColumn(RosterColumn.DUE)
+          && (stated == null || stated.isBefore(earlier))) {
+        noticeKept(standing);
+      }
+    }
+    if (stated != null) {
+      facts.deadlines().add(stated);
+    } else if (!overruled.isEmpty()
+        && ofStudent(facts.deadlines()).stream().noneMatch(PersonalDeadline::isFromStaff)) {
+      // Without a date from the staff, the platform's extensions apply again.
+      for (PersonalDeadline earlier : overruled) {
+        if (!earlier.isFromStaff()) {
+          facts.overruled().remove(earlier);
+          facts.deadlines().add(earlier);
+        }
+      }
+    }
+  }
+
+  private List<PersonalDeadline> ofStudent(Collection<PersonalDeadline> deadlines) {
+    CoursePeople people = context.facts.people;
+    int person = people.personOf(mention);
+    return deadlines.stream()
+        .filter(deadline -> people.personOf(deadline.student()) == person)
+        .toList();
+  }
+
+  private void noticeKept(List<PersonalDeadline> standing) {
+    CoursePeople people = context.facts.people;
+    String due =
+        PersonalDeadline.latest(standing.stream())
+            .map(PersonalDeadline::due)
+            .map(context.zone()::format)
+            .orElse("the lab's deadline");
+    context.notice(
+        RecordingNotice.Kind.DEADLINE_KEPT,
+        people.student(people.personOf(mention)).nameWithIdentifier(),
+        due);
+  }
+
+  /**
+   * Earlier releases didn't record a deadline's table. It is the roster, unless the student was
+   * also in a table of exceptions.
+   */
+  private boolean isFromThisTable(PersonalDeadline deadline) {
+    if (deadline.table() != null) {
+      return table.equals(deadline.table());
+    }
+    return roster != null
+        && roster.isFromMoodle() == !deadline.isFromStaff()
+        && !context.facts.people.isInShortTable(mention, roster);
   }
 
   private boolean isWithdrawn(PersonalDeadline earlier, @Nullable PersonalDeadline stated) {
@@ -90,15 +172,15 @@ final class DeadlineRecorder {
       // so a row without a date there does too.
       return stated != null || (roster != null && roster.isFromMoodle());
     }
-    boolean isSameTable = table != null && table.equals(earlier.table());
+    boolean isSameTable = roster != null && isFromThisTable(earlier);
     if (stated == null) {
       boolean staffLeftCellEmpty =
           roster != null && roster.givenColumns().contains(RosterColumn.DUE);
-      return staffLeftCellEmpty && earlier.isFromStaff() && (isSameTable || context.isCorrection());
+      return staffLeftCellEmpty && earlier.isFromStaff() && (isSameTable || context.isRosterOnly());
     }
     // A date from the staff replaces a platform's extension. In a roster that comes without files,
     // it replaces any date.
     return isSameTable
-        || (stated.isFromStaff() && (context.isCorrection() || !earlier.isFromStaff()));
+        || (stated.isFromStaff() && (context.isRosterOnly() || !earlier.isFromStaff()));
   }
 }

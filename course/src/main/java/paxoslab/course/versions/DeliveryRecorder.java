@@ -1,20 +1,21 @@
 package paxoslab.course.versions;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.Digests;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterRow;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
-import paxoslab.course.people.SubmissionIndex.LabSubmission;
+import paxoslab.course.people.SubmissionIndex;
 
 /**
  * Adds a {@link Delivery}, the submissions and roster that one grading command brings, to the saved
@@ -24,11 +25,11 @@ import paxoslab.course.people.SubmissionIndex.LabSubmission;
  * <p>{@link #record} takes these steps:
  *
  * <ol>
- *   <li>Update the class list from the roster.
- *   <li>Find each submission's authors, and correct those of earlier versions.
+ *   <li>Update the class list, and look up the authors that the roster and the download name.
  *   <li>Store the roster's dates as <i>pending</i>, because some may be for files that arrive
  *       later.
- *   <li>Have a {@link StudentRecorder} record each student's version and dates.
+ *   <li>For each lab, have an {@link AuthorRecorder} decide whose each version is, and a {@link
+ *       StudentRecorder} record it with its dates.
  *   <li>Drop the pending dates that now belong to a version.
  * </ol>
  *
@@ -36,20 +37,16 @@ import paxoslab.course.people.SubmissionIndex.LabSubmission;
  * resolves it to a person's number.
  */
 public final class DeliveryRecorder {
-  final CourseFacts facts;
-  final Delivery delivery;
-  final @Nullable RosterFile roster;
+  private final CourseFacts facts;
+  private final CoursePeople people;
+  private final Delivery delivery;
+  private final @Nullable RosterFile roster;
 
   /**
    * The lab that {@code --lab} names, or the folder's only lab; null if each submission's code
    * decides its labs.
    */
-  final @Nullable String namedLab;
-
-  /** The students as the learning platform's download names them, by submission name. */
-  final Map<String, List<DownloadEntry>> downloadEntries;
-
-  private final CoursePeople people;
+  private final @Nullable String namedLab;
 
   /** By person: the download entries for which their pending dates have now been used. */
   private final Map<Integer, List<DownloadEntry>> arrivedEntries = new HashMap<>();
@@ -64,50 +61,67 @@ public final class DeliveryRecorder {
     this.delivery = delivery;
     this.roster = roster;
     this.namedLab = namedLab;
-    downloadEntries =
-        delivery.students().stream().collect(Collectors.groupingBy(DownloadEntry::submission));
   }
 
-  public void record() {
+  public List<RecordingNotice> record() {
     List<String> labs = namedLab == null ? facts.schedule.labs() : List.of(namedLab);
+    Set<Integer> unidentified = people.unidentifiedMentions();
+    List<SubmissionIndex.LabSubmission> indexBefore = people.submissions().all();
     if (roster != null) {
       people.updateClassList(roster);
     }
-    for (String lab : labs) {
-      people.recordContainedLab(
-          lab, submissions(lab).stream().map(InspectedSubmission::name).toList());
-    }
     // New mentions can renumber the people, so find all authors before looking up any rows.
-    labs.forEach(this::recordAuthors);
-    List<String> rosterLabs = labs.stream().filter(this::rosterAppliesTo).toList();
-    if (roster != null && !rosterLabs.isEmpty()) {
+    for (String lab : labs) {
+      people.recordDownload(lab, entries(lab), roster, delivery.regraded());
+      identifyDamagedResults(lab);
+    }
+    List<LabDelivery> parts =
+        labs.stream()
+            .map(
+                lab ->
+                    new LabDelivery(
+                        facts,
+                        delivery,
+                        lab,
+                        namedLab != null,
+                        rosterAppliesTo(lab) ? roster : null))
+            .toList();
+    if (roster != null && parts.stream().anyMatch(part -> part.roster != null)) {
       people.pendingDates.add(roster);
     }
-    for (String lab : labs) {
-      recordStudents(
-          lab,
-          roster != null && rosterLabs.contains(lab) ? people.rowsByPerson(lab, roster) : Map.of());
+    String lastLab = labs.get(0);
+    for (LabDelivery part : parts) {
+      if (!part.arrivals.values().stream().allMatch(part::isDraft)) {
+        lastLab = part.lab;
+      }
+    }
+    for (LabDelivery part : parts) {
+      part.lastLab = lastLab;
+      rememberRoster(part);
+      recordStudents(part, new AuthorRecorder(part, unidentified, indexBefore).record());
     }
     forgetUsedDates();
-  }
-
-  private List<InspectedSubmission> submissions(String lab) {
-    return delivery.submissions().stream()
-        .filter(submission -> submission.labs().containsKey(lab))
-        .toList();
-  }
-
-  private List<DownloadEntry> entries(InspectedSubmission submission) {
-    return downloadEntries.getOrDefault(submission.name(), List.of());
+    return parts.stream().flatMap(part -> part.notices.stream()).toList();
   }
 
   private List<DownloadEntry> entries(String lab) {
-    return submissions(lab).stream().flatMap(submission -> entries(submission).stream()).toList();
+    Map<String, List<DownloadEntry>> byName =
+        delivery.students().stream().collect(Collectors.groupingBy(DownloadEntry::submission));
+    return delivery.submissionsWith(lab).stream()
+        .flatMap(submission -> byName.getOrDefault(submission.name(), List.of()).stream())
+        .toList();
   }
 
-  /** True if a roster comes without files, and so is about the named lab's earlier submissions. */
-  boolean isCorrection() {
-    return namedLab != null && delivery.students().isEmpty();
+  /** A version that was imported from an unreadable result gets its real digest now. */
+  private void identifyDamagedResults(String lab) {
+    Map<SubmissionId, List<SubmittedVersion>> byFiles =
+        facts.lab(lab).versionsBy(version -> version.files);
+    for (InspectedSubmission submission : delivery.submissionsWith(lab)) {
+      byFiles
+          .getOrDefault(
+              new SubmissionId(submission.name(), ResultImporter.UNKNOWN_DIGEST), List.of())
+          .forEach(version -> version.files = submission.id());
+    }
   }
 
   /**
@@ -118,7 +132,7 @@ public final class DeliveryRecorder {
     if (roster == null) {
       return false;
     }
-    if (isCorrection()) {
+    if (namedLab != null && delivery.students().isEmpty()) {
       return !facts.schedule.isSingleLab()
           || people
               .submissions()
@@ -127,118 +141,95 @@ public final class DeliveryRecorder {
     return people.submissions().rosterAppliesTo(lab, entries(lab), roster);
   }
 
-  /**
-   * Finds the authors of a lab's submissions, and passes any changes on to the recorded versions.
-   */
-  private void recordAuthors(String lab) {
-    Map<String, List<Integer>> authorsBefore = new HashMap<>();
-    people
-        .submissions()
-        .inLab(lab)
-        .forEach(indexed -> authorsBefore.put(indexed.name(), indexed.authors()));
-    if (roster != null && isCorrection()) {
-      people.submissions().correctAuthors(lab, roster);
-    } else {
-      people.recordDownload(lab, entries(lab), roster, delivery.regraded());
-    }
-    Set<Integer> rosterMentions = roster == null ? Set.of() : Set.copyOf(people.addTable(roster));
-    Map<String, SubmissionId> delivered = new HashMap<>();
-    submissions(lab).forEach(submission -> delivered.put(submission.name(), submission.id()));
-    Map<String, List<SubmittedVersion>> versionsByName =
-        facts.lab(lab).versionsBy(version -> version.files.name());
-    for (LabSubmission indexed : people.submissions().inLab(lab)) {
-      String name = indexed.name();
-      List<SubmittedVersion> versions = versionsByName.get(name);
-      boolean authorsChanged = !indexed.authors().equals(authorsBefore.get(name));
-      boolean rosterStatesAuthors =
-          delivered.containsKey(name) && rosterMentions.containsAll(indexed.authors());
-      if (versions != null && (authorsChanged || rosterStatesAuthors)) {
-        SubmissionId lastFiles = versions.get(versions.size() - 1).files;
-        correctTeam(indexed, versions, delivered.getOrDefault(name, lastFiles));
-      }
+  /** Notes what the roster said with these files, and whether it said the same last time. */
+  private void rememberRoster(LabDelivery part) {
+    Map<String, Map<String, String>> rosters = facts.lab(part.lab).rosters();
+    if (part.isRosterOnly()) {
+      rosters.remove(part.table);
+    } else if (part.roster != null && !part.arrivals.isEmpty()) {
+      // The same rows mean something else after an answer about who is who, or a new deadline.
+      String digest =
+          Digests.ofText(
+              List.of(
+                      part.roster.rows(),
+                      part.roster.givenColumns(),
+                      part.rows.keySet(),
+                      people.answerCount(),
+                      part.isLabNamed,
+                      facts.schedule.labs().stream()
+                          .map(lab -> String.valueOf(facts.schedule.due(lab)))
+                          .toList())
+                  .toString());
+      String earlier =
+          rosters
+              .computeIfAbsent(part.table, table -> new TreeMap<>())
+              .put(part.downloadKey, digest);
+      part.isRepeated =
+          digest.equals(earlier) && !part.isCorrection() && delivery.regraded().isEmpty();
     }
   }
 
-  /**
-   * Applies a submission's current authors to the versions that were recorded under its name.
-   *
-   * <p>If the described files are already known, their recorded team was wrong, so all of that
-   * team's versions are corrected. If the files are new, the team has really changed, so earlier
-   * versions keep their authors. Versions whose authors no roster had named are always corrected.
-   *
-   * @param describedFiles the files to which the current authors refer
-   */
-  private void correctTeam(
-      LabSubmission indexed, List<SubmittedVersion> versions, SubmissionId describedFiles) {
-    Map<SubmissionId, List<SubmittedVersion>> byFiles =
-        versions.stream().collect(Collectors.groupingBy(version -> version.files));
-    Set<Integer> teamToReplace = team(byFiles.getOrDefault(describedFiles, List.of()));
-    for (List<SubmittedVersion> sameFiles : byFiles.values()) {
-      if (team(sameFiles).equals(teamToReplace)
-          || sameFiles.stream().noneMatch(version -> people.isNamedInRoster(version.author))) {
-        facts.lab(indexed.lab()).replaceAuthors(sameFiles, indexed.authors(), people);
-      }
-    }
-  }
-
-  private Set<Integer> team(List<SubmittedVersion> versions) {
-    return versions.stream()
-        .map(version -> people.personOf(version.author))
-        .collect(Collectors.toSet());
-  }
-
-  /** Records every student's version and dates in a lab, given the roster's rows by person. */
-  private void recordStudents(String lab, Map<Integer, List<RosterRow>> rows) {
-    Map<Integer, List<SubmittedVersion>> byPerson = facts.lab(lab).versionsByPerson(people);
-    Map<SubmissionId, List<SubmittedVersion>> byFiles =
-        facts.lab(lab).versionsBy(version -> version.files);
+  /** Records every student's version and dates in a lab, given the authors by submission name. */
+  private void recordStudents(LabDelivery part, Map<String, List<Integer>> authors) {
+    Map<Integer, List<SubmittedVersion>> byPerson = facts.lab(part.lab).versionsByPerson(people);
     Function<Integer, StudentRecorder> recorderOf =
-        mention -> {
-          int person = people.personOf(mention);
-          return new StudentRecorder(
-              this,
-              lab,
-              mention,
-              byPerson.computeIfAbsent(person, key -> new ArrayList<>()),
-              rows.getOrDefault(person, List.of()));
-        };
-    Set<Integer> peopleWithoutFiles = new LinkedHashSet<>(rows.keySet());
-    for (InspectedSubmission submission : submissions(lab)) {
-      List<SubmittedVersion> knownVersions = byFiles.getOrDefault(submission.id(), List.of());
-      List<Integer> authors =
-          knownVersions.isEmpty()
-              ? people.submissions().authorMentions(lab, submission.name())
-              : knownVersions.stream().map(version -> version.author).distinct().toList();
-      List<SubmittedVersion> teamVersions = new ArrayList<>();
-      for (int author : authors) {
+        mention ->
+            new StudentRecorder(
+                part,
+                mention,
+                byPerson.computeIfAbsent(people.personOf(mention), key -> new ArrayList<>()));
+    // Canvas's mark is about the assignment, which is a later lab's if most submissions are.
+    boolean isOwnAssignment =
+        2
+                * delivery.submissions().stream()
+                    .map(submission -> part.arrivals.get(submission.name()))
+                    .filter(arrival -> arrival != null && !part.isForLaterLab(arrival))
+                    .count()
+            >= delivery.submissions().size();
+    Set<Integer> peopleWithoutFiles = new LinkedHashSet<>(part.rows.keySet());
+    for (Arrival arrival : part.arrivals.values()) {
+      List<Integer> team = authors.getOrDefault(arrival.name(), List.of());
+      for (int author : team) {
         int person = people.personOf(author);
-        teamVersions.add(
-            recorderOf.apply(author).recordSubmission(submission, entries(submission)));
+        SubmittedVersion version = recorderOf.apply(author).recordSubmission(arrival);
+        version.isPunctual |=
+            arrival.known().isEmpty()
+                && arrival.origin().isPunctual()
+                && isOwnAssignment
+                && !part.isForLaterLab(arrival);
+        if (version.statedTeams.isEmpty() && arrival.known().isEmpty()) {
+          version.statedTeams.put(part.table, AuthorRecorder.describeTeam(people, team));
+        }
         peopleWithoutFiles.remove(person);
-        if (knownVersions.isEmpty() || rows.containsKey(person)) {
+        if (arrival.known().isEmpty() || part.rows.containsKey(person)) {
           arrivedEntries
               .computeIfAbsent(person, key -> new ArrayList<>())
-              .addAll(entries(submission));
+              .addAll(arrival.entries());
         }
       }
-      shareTime(teamVersions);
     }
-    if (namedLab != null) {
-      // A person's number is also the index of their first mention.
-      peopleWithoutFiles.forEach(person -> recorderOf.apply(person).recordDatesWithoutFiles());
-      people.pendingDates.forgetDeadlines(rows.keySet());
+    if (namedLab == null) {
+      return;
     }
-  }
-
-  /** Gives each team member without a submission time the earliest time of the others. */
-  private static void shareTime(List<SubmittedVersion> teamVersions) {
-    SubmissionTime earliest =
-        teamVersions.stream()
-            .filter(version -> version.time.isKnown())
-            .min(Comparator.comparing(SubmittedVersion::timeOrFirstSeen))
-            .map(version -> version.time)
-            .orElse(SubmissionTime.UNKNOWN);
-    teamVersions.forEach(version -> version.time = version.time.orElse(earliest));
+    Map<SubmissionId, List<SubmittedVersion>> byFiles =
+        facts.lab(part.lab).versionsBy(version -> version.files);
+    // A person's number is also the index of their first mention.
+    for (int person : part.isRepeated ? Set.<Integer>of() : peopleWithoutFiles) {
+      for (SubmittedVersion described : recorderOf.apply(person).recordRowWithoutFiles()) {
+        List<SubmittedVersion> team = byFiles.getOrDefault(described.files, List.of());
+        List<RosterRow> rows =
+            team.stream()
+                .flatMap(version -> part.row(version.author, version.files.name()).stream())
+                .toList();
+        for (SubmittedVersion version : team) {
+          recorderOf
+              .apply(version.author)
+              .times
+              .recordWithoutFiles(version, SubmissionTime.statedIn(rows, part.table, part.zone()));
+        }
+      }
+    }
+    people.pendingDates.forgetDeadlines(part.rows.keySet());
   }
 
   /**
@@ -252,10 +243,7 @@ public final class DeliveryRecorder {
       people.pendingDates.forgetTimes(
           (person, time) ->
               byPerson.getOrDefault(person, List.of()).stream()
-                  .anyMatch(
-                      version ->
-                          time.equals(version.time.value())
-                              || time.equals(version.time.original())));
+                  .anyMatch(version -> version.time.wasStated(time)));
     }
   }
 }

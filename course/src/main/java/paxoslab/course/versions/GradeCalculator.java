@@ -1,6 +1,7 @@
 package paxoslab.course.versions;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -124,7 +125,8 @@ public final class GradeCalculator {
   }
 
   private boolean areRivals(SubmittedVersion version, SubmittedVersion other) {
-    return people.submissions().areInOneDownload(lab, version.files.name(), other.files.name());
+    return !Collections.disjoint(version.downloads, other.downloads)
+        && people.submissions().areInOneDownload(lab, version.files.name(), other.files.name());
   }
 
   /** True if the staff have preferred one of the version's rivals to it. */

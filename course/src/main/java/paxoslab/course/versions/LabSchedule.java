@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.rubric.CourseRubric;
@@ -42,7 +43,11 @@ public record LabSchedule(Map<String, CourseRubric> rubrics) {
   }
 
   private Stream<String> laterLabsIn(SubmittedVersion version, String lab) {
-    return labs().stream().skip(labs().indexOf(lab) + 1L).filter(version.labs::contains);
+    return labsAfter(lab).filter(version.labs::contains);
+  }
+
+  Stream<String> labsAfter(String lab) {
+    return labs().stream().skip(labs().indexOf(lab) + 1L);
   }
 
   /**
@@ -50,8 +55,13 @@ public record LabSchedule(Map<String, CourseRubric> rubrics) {
    * earlier lab that it contains.
    */
   boolean isDraft(SubmittedVersion version, String lab) {
-    return earlierLabsIn(version, lab)
-        .anyMatch(earlier -> isNearer(due(earlier), due(lab), version.timeOrFirstSeen()));
+    return isDraft(version.labs, version.timeOrFirstSeen(), lab);
+  }
+
+  boolean isDraft(Set<String> containedLabs, Instant time, String lab) {
+    return labsBefore(lab).stream()
+        .filter(containedLabs::contains)
+        .anyMatch(earlier -> isNearer(due(earlier), due(lab), time));
   }
 
   /** True if this is the last lab that the version contains, and it is more than a draft. */
@@ -64,16 +74,18 @@ public record LabSchedule(Map<String, CourseRubric> rubrics) {
    * deadline, or one that is further from the submission time.
    */
   boolean mayBeFor(SubmittedVersion version, String lab) {
-    return laterLabsIn(version, lab)
-        .allMatch(
-            later ->
-                areDueTogether(lab, later)
-                    || isNearer(due(lab), due(later), version.timeOrFirstSeen()));
+    return mayBeFor(version.labs, version.timeOrFirstSeen(), lab);
+  }
+
+  boolean mayBeFor(Set<String> containedLabs, Instant time, String lab) {
+    return labsAfter(lab)
+        .filter(containedLabs::contains)
+        .allMatch(later -> areDueTogether(lab, later) || isNearer(due(lab), due(later), time));
   }
 
   /**
    * Sorts a student's versions by time. One without a time follows those that arrived before it,
-   * except those for a later lab.
+   * except those for a later lab, unless Canvas's numbers give the order.
    */
   List<SubmittedVersion> oldestFirst(List<SubmittedVersion> inArrivalOrder, String lab) {
     List<SubmittedVersion> sorted = new ArrayList<>();
@@ -95,6 +107,9 @@ public record LabSchedule(Map<String, CourseRubric> rubrics) {
   private boolean isOlder(SubmittedVersion version, SubmittedVersion other, String lab) {
     if (version.time.isKnown() && other.time.isKnown()) {
       return version.timeOrFirstSeen().isBefore(other.timeOrFirstSeen());
+    }
+    if (version.uploadNumber != null && other.uploadNumber != null) {
+      return version.uploadNumber.compareTo(other.uploadNumber) < 0;
     }
     return mayBeFor(version, lab) && !mayBeFor(other, lab);
   }

@@ -47,11 +47,15 @@ record PersonalDeadline(
     return due != null && !notes.isExtension();
   }
 
-  PersonalDeadline limitedTo(SubmissionId files) {
-    return new PersonalDeadline(student, table, due, notes, files.digest());
+  PersonalDeadline limitedTo(SubmittedVersion version) {
+    return new PersonalDeadline(student, table, due, notes, version.upload());
   }
 
   PersonalDeadline copyFor(int otherStudent) {
     return new PersonalDeadline(otherStudent, table, due, notes, onlyFor);
+  }
+
+  boolean isBefore(PersonalDeadline other) {
+    return due != null && other.due != null && due.isBefore(other.due);
   }
 }

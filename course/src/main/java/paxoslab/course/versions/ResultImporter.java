@@ -232,6 +232,7 @@ public final class ResultImporter {
     SubmittedVersion version = new SubmittedVersion(files, author, Instant.now());
     version.labs.add(lab);
     version.isImported = true;
+    version.downloads.add(SubmittedVersion.UNKNOWN_DOWNLOAD);
     version.lastVerdict = VersionVerdict.COUNTS;
     savedRow(person, resultName)
         .ifPresent(
@@ -266,18 +267,20 @@ public final class ResultImporter {
    */
   private SubmissionTime savedTime(Student row, SubmissionId files) {
     CourseZone zone = facts.schedule.rubric(lab).zone();
-    SubmissionTime saved = SubmissionTime.statedIn(row, /* table= */ null, zone);
-    Instant time = saved.value();
+    Instant time = row.submitted();
     if (time == null) {
-      return saved;
+      return SubmissionTime.statedIn(List.of(row), /* table= */ "", zone);
     }
-    Optional<OffsetDateTime> platformTime =
-        DateColumn.parseWithOffset(row.dateNotes().platformTime());
-    if (platformTime.isPresent()) {
-      return SubmissionTime.fromPlatform(platformTime.get().toInstant(), zone).correctedTo(saved);
+    Instant platformTime =
+        DateColumn.parseWithOffset(row.dateNotes().platformTime())
+            .map(OffsetDateTime::toInstant)
+            .orElse(people.submissions().hasWorksheet(lab, files.name()) ? time : null);
+    SubmissionTime saved = SubmissionTime.UNKNOWN;
+    if (platformTime != null) {
+      saved = saved.with(SubmissionTime.Statement.byPlatform(platformTime, zone));
     }
-    return people.submissions().hasWorksheet(lab, files.name())
-        ? SubmissionTime.fromPlatform(time, zone)
-        : saved;
+    return time.equals(platformTime)
+        ? saved
+        : saved.with(SubmissionTime.Statement.byStaff(time, /* table= */ ""));
   }
 }

@@ -1,45 +1,34 @@
 package paxoslab.course.versions;
 
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterRow;
-import paxoslab.course.StudentDetails;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.versions.SubmittedVersion.Acceptance;
 import paxoslab.course.versions.SubmittedVersion.State;
 
 /**
- * Records what one grading command says about one student in one lab: a {@link SubmittedVersion},
- * its submission time, and free late days. {@link DeadlineRecorder} records their personal
- * deadline.
- *
- * <p>There are two sources, both given as {@link RosterRow}s. An <i>entry</i> is what the learning
- * platform's download says, and a <i>row</i> is what the roster says. A time that the staff wrote
- * into the roster corrects the platform's. The staff often give the same files or roster again, so
- * most of this class decides whether a time repeats a known one, corrects it, or reveals a new
- * upload.
+ * Records what one grading command brings for one student in one lab: a {@link SubmittedVersion},
+ * the staff's choice of it, and free late days. {@link TimeRecorder} and {@link DeadlineRecorder}
+ * record the dates.
  *
  * <p>A student can have several versions, of which {@link GradeCalculator} later picks the one that
- * <i>counts</i> for the grade. A version that is <i>set aside</i> can't be picked. A submission may
- * contain code for several labs; {@code context.namedLab} is non-null if the command is known to be
- * about just this one.
+ * <i>counts</i> for the grade. A version that is <i>set aside</i> can't be picked.
  *
- * <p>A <i>repair</i> is a submission that the staff have unpacked and fixed. It is a new version,
- * but has the time of the upload from which it was made.
+ * <p>The staff can replace an upload in two ways: with a <i>repair</i> in {@code handed-in}, or by
+ * changing its files <i>in place</i>. Either is a new version with the time of the upload.
  */
 final class StudentRecorder {
-  /** Stands in for a missing row or entry. */
   private static final RosterRow NO_DATES = RosterRow.undated("", "", "", "");
 
-  private final DeliveryRecorder context;
+  final TimeRecorder times;
+
+  private final LabDelivery context;
   private final CoursePeople people;
   private final LabSchedule schedule;
   private final String lab;
@@ -50,206 +39,180 @@ final class StudentRecorder {
   /** The student's versions of this lab, in the order of their arrival. */
   private final List<SubmittedVersion> versions;
 
-  /** The student's rows in the roster, at most one for each submission. */
-  private final List<RosterRow> rows;
-
-  /** The roster's file name. A roster with the same name replaces what the earlier one said. */
-  private final @Nullable String rosterName;
-
   private final DeadlineRecorder deadlines;
 
-  StudentRecorder(
-      DeliveryRecorder context,
-      String lab,
-      int mention,
-      List<SubmittedVersion> versions,
-      List<RosterRow> rows) {
+  StudentRecorder(LabDelivery context, int mention, List<SubmittedVersion> versions) {
     this.context = context;
     this.people = context.facts.people;
     this.schedule = context.facts.schedule;
-    this.lab = lab;
+    this.lab = context.lab;
     this.mention = mention;
     this.versions = versions;
-    this.rows = rows;
-    this.rosterName = context.delivery.rosterName();
-    this.deadlines =
-        new DeadlineRecorder(context, lab, mention, rows.isEmpty() ? null : context.roster);
+    times = new TimeRecorder(context, versions);
+    deadlines = new DeadlineRecorder(context, mention);
   }
 
-  /**
-   * Finds or adds the version of a submission, whose authors the download lists in {@code entries}.
-   */
-  SubmittedVersion recordSubmission(InspectedSubmission submission, List<DownloadEntry> entries) {
-    DownloadEntry entry = entries.get(0);
-    RosterRow row = bestMatch(rows, submission.name());
-    // The roster's time wins. If the staff wrote it, the download's is kept as the original.
-    SubmissionTime stated =
-        statedTime(row).isFromStaff()
-            ? statedTime(entry).correctedTo(statedTime(row))
-            : statedTime(row).orElse(statedTime(entry));
-    // A version that was imported from an unreadable result gets its real digest now.
-    SubmissionId damaged = new SubmissionId(submission.name(), ResultImporter.UNKNOWN_DIGEST);
-    versionsOf(damaged).forEach(version -> version.files = submission.id());
-
-    SubmittedVersion version;
-    if (versionsOf(submission.id()).isEmpty()) {
-      // An earlier roster may have given dates for these files before they arrived.
-      RosterRow pendingRow =
-          bestMatch(
-              people.pendingDates.datesFor(people.personOf(mention), entries), submission.name());
-      row = row.withMissingDatesFrom(pendingRow, Set.of());
-      SubmissionTime timeBeforeRepair =
-          isRepair(submission, entry)
-              ? timeOfLastUpload(submission.name())
-              : SubmissionTime.UNKNOWN;
-      version =
-          addVersion(
-              submission.id(), stated.orElse(timeBeforeRepair).orElse(statedTime(pendingRow)));
-    } else {
-      version = recordKnownFiles(submission, entry, stated);
+  /** Finds or adds the student's version of a submission. */
+  SubmittedVersion recordSubmission(Arrival arrival) {
+    InspectedSubmission submission = arrival.submission();
+    RosterRow row = context.row(mention, arrival.name()).orElse(NO_DATES);
+    boolean isNew = versionsOf(submission.id()).isEmpty();
+    if (isNew) {
+      row =
+          row.withMissingDatesFrom(context.pendingRow(mention, arrival).orElse(NO_DATES), Set.of());
     }
+    SubmittedVersion version = isNew ? recordNewFiles(arrival) : recordKnownFiles(arrival);
     version.labs.addAll(submission.labs().keySet());
     version.sources = submission.labs().getOrDefault(lab, List.of());
-    version.state = State.ACTIVE;
-    String replyTo = row.replyTo().isEmpty() ? entry.replyTo() : row.replyTo();
+    if (arrival.place() != null) {
+      version.place = arrival.place();
+    }
+    String replyTo = row.replyTo().isEmpty() ? arrival.entry().replyTo() : row.replyTo();
     if (!replyTo.isEmpty()) {
       versionsOf(submission.id()).forEach(sameFiles -> sameFiles.replyTo = replyTo);
     }
-    recordFreeDays(row, List.of(version));
-    deadlines.recordWithFiles(row, version);
-    recordStaffChoice(version);
+    if (context.isLeftOver(arrival)) {
+      deadlines.recordWithLeftOverFiles(row, version);
+    } else {
+      if (!version.downloads.contains(context.downloadKey)) {
+        version.downloads.add(context.downloadKey);
+      }
+      recordFreeDays(row, List.of(version));
+      if (isNew || !context.isRepeated) {
+        deadlines.recordWithFiles(row, version);
+      }
+    }
+    version.state = State.ACTIVE;
+    version.isRolledBack = false;
+    recordStaffChoice(version, arrival);
     return version;
   }
 
-  /** A submission from a platform is an archive, so a folder must be the staff's repair. */
-  private static boolean isRepair(InspectedSubmission submission, DownloadEntry entry) {
-    // Without a platform, an entry has nothing but the submission's name.
-    boolean isFromPlatform = !entry.equals(DownloadEntry.of(submission.name()));
-    return submission.isFolder() && isFromPlatform;
-  }
-
-  private SubmissionTime timeOfLastUpload(String name) {
-    return newest(version -> version.files.name().equals(name))
-        .map(version -> version.time)
-        .orElse(SubmissionTime.UNKNOWN);
-  }
-
-  private SubmittedVersion addVersion(SubmissionId files, SubmissionTime time) {
-    SubmittedVersion added = new SubmittedVersion(files, mention, context.delivery.firstSeen());
-    added.time = time;
-    for (SubmittedVersion earlier : versions) {
-      // This upload's time may have come first, and been mistaken for a correction.
-      earlier.time = earlier.time.withoutTimeOf(time);
-      if (earlier.hasSameBytes(added) && earlier.resultName != null) {
-        added.resultName = earlier.resultName;
-      }
+  private SubmittedVersion recordNewFiles(Arrival arrival) {
+    String repairOf = arrival.origin().repairOf();
+    List<SubmittedVersion> originals =
+        versions.stream().filter(version -> version.upload().equals(repairOf)).toList();
+    if (!originals.isEmpty()) {
+      addRepair(arrival, originals);
+      SubmittedVersion repair = recordKnownFiles(arrival);
+      noticeTime(repair);
+      return repair;
     }
+    List<RosterRow> pending =
+        arrival.authors().stream()
+            .flatMap(author -> context.pendingRow(author, arrival).stream())
+            .toList();
+    SubmissionTime stated =
+        arrival.stated().orElse(SubmissionTime.statedIn(pending, context.table, context.zone()));
+    SubmittedVersion replaced =
+        newest(version -> version.isActive() && mayBeInPlaceOf(version, arrival)).orElse(null);
+    if (replaced != null && keepsTimeOf(replaced, arrival, stated)) {
+      SubmittedVersion version = addVersion(arrival, replaced.time);
+      noticeTime(version);
+      return version;
+    }
+    times.withdrawTimeOfNextUpload(stated);
+    return addVersion(arrival, stated);
+  }
+
+  /**
+   * True if the files lie where a version did, or may do so because an earlier release didn't
+   * record that.
+   */
+  private static boolean mayBeInPlaceOf(SubmittedVersion version, Arrival arrival) {
+    if (arrival.place() == null || !version.files.name().equals(arrival.name())) {
+      return false;
+    }
+    return version.place == null
+        ? !arrival.isFromPlatform() || arrival.origin().repairOf() != null
+        : version.place.equals(arrival.place());
+  }
+
+  /**
+   * False for a new upload: one with its own time or a further lab, or one that the platform would
+   * date.
+   */
+  private boolean keepsTimeOf(SubmittedVersion replaced, Arrival arrival, SubmissionTime stated) {
+    if (stated.effective().isPresent()) {
+      return stated.isKnown()
+          && Objects.equals(stated.value(), replaced.time.original())
+          && replaced.time.lastFrom(context.table).stream().allMatch(stated.statements()::contains);
+    }
+    boolean addsLab =
+        schedule
+            .labsAfter(lab)
+            .anyMatch(
+                later ->
+                    arrival.submission().labs().containsKey(later)
+                        && !replaced.labs.contains(later));
+    return !addsLab
+        && !hasCell(RosterColumn.SUBMITTED)
+        && (arrival.origin().repairOf() != null
+            || replaced.time.statements().stream().allMatch(SubmissionTime.Statement::isFromStaff));
+  }
+
+  private SubmittedVersion addVersion(Arrival arrival, SubmissionTime time) {
+    SubmittedVersion added = newVersion(arrival, context.delivery.firstSeen(), time);
     versions.add(added);
     context.facts.lab(lab).versions().add(added);
     return added;
   }
 
+  /** Adds a repair right after its original, so that it doesn't overtake a resubmission. */
+  private void addRepair(Arrival arrival, List<SubmittedVersion> originals) {
+    SubmittedVersion original = originals.get(originals.size() - 1);
+    SubmittedVersion repair = newVersion(arrival, original.firstSeen, original.time);
+    repair.statedTeams.putAll(original.statedTeams);
+    repair.statedFreeDays.putAll(original.statedFreeDays);
+    repair.freeDays = original.freeDays;
+    for (List<SubmittedVersion> list : List.of(versions, context.facts.lab(lab).versions())) {
+      list.add(list.indexOf(original) + 1, repair);
+    }
+  }
+
+  private SubmittedVersion newVersion(Arrival arrival, Instant firstSeen, SubmissionTime time) {
+    SubmittedVersion version = new SubmittedVersion(arrival.submission().id(), mention, firstSeen);
+    version.time = time;
+    version.repairOf = arrival.origin().repairOf();
+    version.uploadNumber = arrival.uploadNumber();
+    version.downloads.add(context.downloadKey);
+    for (SubmittedVersion earlier : versions) {
+      if (earlier.hasSameBytes(version) && earlier.resultName != null) {
+        version.resultName = earlier.resultName;
+      }
+    }
+    return version;
+  }
+
   /**
-   * Handles files that already have a version. Updates that version's time and returns it, or adds
-   * a version if the stated time shows that the student uploaded the files again.
+   * Returns the version of known files, or adds one if the stated time shows that the student
+   * uploaded them again.
    */
-  private SubmittedVersion recordKnownFiles(
-      InspectedSubmission submission, DownloadEntry entry, SubmissionTime stated) {
-    List<SubmittedVersion> sameFiles = versionsOf(submission.id());
+  private SubmittedVersion recordKnownFiles(Arrival arrival) {
+    List<SubmittedVersion> sameFiles = versionsOf(arrival.submission().id());
     SubmittedVersion version =
         sameFiles.stream()
-            .filter(known -> known.time.matches(stated))
+            .filter(known -> known.time.matches(arrival.stated()))
             .findFirst()
             .orElse(sameFiles.get(0));
-    boolean isSameRoster = isThisRoster(version.time.table());
-    boolean staffClearedTime =
-        hasColumn(RosterColumn.SUBMITTED) && !stated.isFromStaff() && isSameRoster;
-    if (staffClearedTime) {
-      version.time = version.time.withoutStaffTime();
+    if (version.repairOf == null) {
+      version.repairOf = arrival.origin().repairOf();
     }
-    if (!version.time.isKnown()) {
-      version.time = stated.orElse(version.time);
-      return version;
-    }
-    if (version.time.matches(stated)) {
-      // It is the same upload, but the staff may have added or changed a correction.
-      if (stated.isFromStaff() && (stated.corrected() != null || isSameRoster)) {
-        version.time = version.time.correctedTo(stated);
-      }
-      return version;
-    }
-    if (!stated.isKnown() || isTimeOfOtherFiles(stated, version, versions)) {
-      return version;
-    }
-    // The time differs. Either the saved one was wrong, or the same files were uploaded again,
-    // perhaps for another lab.
-    boolean isAboutThisUpload =
-        context.namedLab != null || isRegraded(version) || entry.isFromMoodle();
-    if (stated.isFromStaff() && isAboutThisUpload) {
-      correctTime(version, stated);
-      return version;
-    }
-    if (isReadInAnotherZone(version.time, stated)
-        || (hasOutdatedTime(version) && !isRepair(submission, entry))) {
-      version.time = stated;
-      return version;
-    }
-    return addVersion(submission.id(), stated);
-  }
-
-  /** True if both times are a platform's, and the course's time zone was changed between them. */
-  private static boolean isReadInAnotherZone(SubmissionTime saved, SubmissionTime stated) {
-    return !saved.isFromStaff()
-        && !stated.isFromStaff()
-        && !Objects.equals(saved.platformZone(), stated.platformZone());
+    return times.recordWithFiles(version, arrival)
+        ? version
+        : addVersion(arrival, arrival.stated());
   }
 
   /**
-   * True if the version came with an outdated roster, which still had the time of an earlier
-   * version.
+   * Records that the staff chose this version, with {@code --lab} or {@code --regrade} or by
+   * putting it in the place of newer ones, which are then set aside.
    */
-  private boolean hasOutdatedTime(SubmittedVersion version) {
-    return isTimeOfOtherFiles(
-        version.time, version, versions.subList(0, versions.indexOf(version)));
-  }
-
-  /** True if the time is that of a candidate whose files differ from the version's. */
-  private static boolean isTimeOfOtherFiles(
-      SubmissionTime time, SubmittedVersion version, List<SubmittedVersion> candidates) {
-    return candidates.stream()
-        .anyMatch(
-            other ->
-                !other.hasSameBytes(version)
-                    && time.isKnown()
-                    && Objects.equals(time.value(), other.time.original()));
-  }
-
-  /**
-   * Corrects the time of all versions with these files. If the time moves earlier, versions that
-   * shared the old time move too, so that a repair doesn't become older than its original.
-   */
-  private void correctTime(SubmittedVersion version, SubmissionTime staffTime) {
-    SubmissionTime oldTime = version.time;
-    Instant newTime = staffTime.value();
-    boolean movesEarlier = newTime != null && newTime.isBefore(version.timeOrFirstSeen());
-    for (SubmittedVersion other : versions) {
-      if (other.hasSameBytes(version) || (movesEarlier && other.time.matches(oldTime))) {
-        other.time = other.time.correctedTo(staffTime);
-      }
-    }
-  }
-
-  /**
-   * Records that the staff chose this version with {@code --lab} or {@code --regrade}, and sets the
-   * newer versions aside. A version that is not provably newer is set aside even without such a
-   * choice, so that the files given last count.
-   */
-  private void recordStaffChoice(SubmittedVersion version) {
+  private void recordStaffChoice(SubmittedVersion version, Arrival arrival) {
     boolean isChosen = false;
-    if (context.namedLab != null && !schedule.isSingleLab()) {
+    if (context.isLabNamed && !schedule.isSingleLab()) {
       version.acceptance = Acceptance.FOR_THIS_LAB;
       isChosen = true;
-    } else if (isRegraded(version)) {
+    } else if (context.delivery.regraded().contains(arrival.name())) {
       if (version.acceptance == Acceptance.NONE) {
         version.acceptance = Acceptance.REGRADED;
       }
@@ -259,24 +222,57 @@ final class StudentRecorder {
     for (SubmittedVersion newer : sorted.subList(sorted.indexOf(version) + 1, sorted.size())) {
       // GradeCalculator handles two submissions by one student in the same download.
       boolean isInSameDownload =
-          !newer.files.name().equals(version.files.name())
-              && context.downloadEntries.containsKey(newer.files.name());
-      if (newer.isActive() && !isInSameDownload && (isChosen || isOrderUnknown(version, newer))) {
+          !newer.files.name().equals(arrival.name())
+              && context.arrivals.containsKey(newer.files.name());
+      if (!newer.isActive() || isInSameDownload) {
+        continue;
+      }
+      boolean isGivenLast =
+          schedule.isSingleLab() && !(version.time.isKnown() && newer.time.isKnown());
+      boolean isUndoneRepair =
+          newer.isSameUpload(version)
+              && !newer.hasSameBytes(version)
+              && newer.files.name().equals(arrival.name());
+      if (isChosen || isGivenLast || isUndoneRepair) {
         newer.state = State.SET_ASIDE;
+      } else if (mayBeInPlaceOf(newer, arrival) && !newer.hasSameBytes(version)) {
+        rollBack(newer, version, arrival);
       }
     }
   }
 
   /**
-   * True if the times don't show which version is newer. With several labs, a version without a
-   * time can still be ordered by the labs that it contains.
+   * Records that older files have taken a version's place, as when the staff check out an earlier
+   * commit.
    */
-  private boolean isOrderUnknown(SubmittedVersion given, SubmittedVersion other) {
-    if (given.time.isKnown() && other.time.isKnown()) {
-      boolean wasUploadedOnce = versionsOf(given.files).size() == 1;
-      return given.time.matches(other.time) && wasUploadedOnce;
+  private void rollBack(SubmittedVersion newer, SubmittedVersion version, Arrival arrival) {
+    boolean hasSameTime = Objects.equals(version.time.value(), newer.time.value());
+    boolean isSeparateDownload =
+        (arrival.isFromPlatform() && !hasSameTime)
+            || (newer.place == null && !arrival.known().isEmpty());
+    if (isSeparateDownload
+        || newer.isRolledBack
+        || !schedule.mayBeFor(version, lab)
+        || !schedule.mayBeFor(newer, lab)
+        || schedule.isDraft(version, lab)) {
+      return;
     }
-    return schedule.isSingleLab();
+    if (newer.place != null
+        && (schedule.isSingleLab() || (hasSameTime && version.time.isKnown()))) {
+      newer.state = State.SET_ASIDE;
+    } else {
+      newer.isRolledBack = true;
+    }
+    noticeTime(version);
+  }
+
+  private void noticeTime(SubmittedVersion version) {
+    if (version.time.isKnown()) {
+      context.notice(
+          RecordingNotice.Kind.FILES_REPLACED,
+          version.files.name(),
+          version.time.describe(context.zone()));
+    }
   }
 
   /**
@@ -298,70 +294,47 @@ final class StudentRecorder {
     return schedule.oldestFirst(others, otherLab).stream()
         .filter(SubmittedVersion::isActive)
         .limit(1)
-        .anyMatch(version::hasSameBytes);
-  }
-
-  private boolean isRegraded(SubmittedVersion version) {
-    return context.delivery.regraded().contains(version.files.name());
+        .anyMatch(version::isSameUpload);
   }
 
   /**
-   * Records the row of a student who has no files in this command. Call it only if it is known
-   * which lab the roster is for. The row's time applies to the version that counts.
+   * Records the row of a student who has no files in this command, and returns the versions that
+   * its time is about. Call it only if the lab is named.
    */
-  void recordDatesWithoutFiles() {
+  List<SubmittedVersion> recordRowWithoutFiles() {
     Optional<SubmittedVersion> counting =
         newest(SubmittedVersion::wasCounting).or(() -> newest(SubmittedVersion::isActive));
-    RosterRow row = bestMatch(rows, counting.map(version -> version.files.name()).orElse(""));
+    RosterRow row =
+        context
+            .row(mention, counting.map(version -> version.files.name()).orElse(""))
+            .orElseThrow();
     deadlines.recordForThisLab(row);
     // With several labs, a row that comes with other students' files is about a future submission.
-    boolean isAboutKnownFiles = context.isCorrection() || schedule.isSingleLab();
-    if (counting.isEmpty() || !isAboutKnownFiles) {
-      return;
+    if (counting.isEmpty() || !(context.isRosterOnly() || schedule.isSingleLab())) {
+      return List.of();
     }
     recordFreeDays(row, versions);
-    SubmittedVersion version = counting.get();
-    SubmissionTime stated = statedTime(row);
-    if (isTimeOfOtherFiles(stated, version, versions)) {
-      return;
-    }
-    if (stated.isFromStaff()) {
-      correctTime(version, stated);
-    } else if (hasColumn(RosterColumn.SUBMITTED) && isThisRoster(version.time.table())) {
-      version.time = version.time.withoutStaffTime();
-    } else if (!version.time.matches(stated)) {
-      // A platform's table has the time of the latest upload, which the grader may not have seen.
-      // So it only fills in a missing time.
-      SubmittedVersion latest =
-          newest(other -> other.files.name().equals(version.files.name())).orElse(version);
-      if (!latest.time.isKnown()) {
-        latest.time = stated.orElse(latest.time);
+    // An empty cell also withdraws a correction of a version that no longer counts.
+    return versions.stream()
+        .filter(
+            version ->
+                version.equals(counting.get())
+                    || (row.submitted() == null && version.time.wasCorrectedBy(context.table)))
+        .toList();
+  }
+
+  private void recordFreeDays(RosterRow row, List<SubmittedVersion> affected) {
+    for (SubmittedVersion version : affected) {
+      if ((row.lateDays() != null || hasCell(RosterColumn.LATE_DAYS))
+          && context.noteStatement(version.statedFreeDays, Objects.toString(row.lateDays(), ""))) {
+        version.freeDays = row.lateDays();
       }
     }
   }
 
-  private void recordFreeDays(RosterRow row, List<SubmittedVersion> affected) {
-    if (row.lateDays() != null || hasColumn(RosterColumn.LATE_DAYS)) {
-      affected.forEach(version -> version.freeDays = row.lateDays());
-    }
-  }
-
-  private boolean isThisRoster(@Nullable String name) {
-    return rosterName != null && rosterName.equals(name);
-  }
-
-  /**
-   * True if the staff wrote the roster, and it has a cell for this student in the column, even an
-   * empty one.
-   */
-  private boolean hasColumn(RosterColumn column) {
-    return !rows.isEmpty()
-        && context.roster != null
-        && context.roster.givenColumns().contains(column);
-  }
-
-  private SubmissionTime statedTime(StudentDetails source) {
-    return SubmissionTime.statedIn(source, rosterName, schedule.rubric(lab).zone());
+  /** True if the staff's table has a cell for this student in the column, even an empty one. */
+  private boolean hasCell(RosterColumn column) {
+    return context.hasColumn(column) && context.rows.containsKey(people.personOf(mention));
   }
 
   private List<SubmittedVersion> versionsOf(SubmissionId files) {
@@ -372,14 +345,5 @@ final class StudentRecorder {
     return schedule.oldestFirst(versions, lab).stream()
         .filter(condition)
         .reduce((older, newer) -> newer);
-  }
-
-  /** Of several rows or entries, the one about this submission and this student. */
-  private RosterRow bestMatch(List<RosterRow> candidates, String submission) {
-    Comparator<RosterRow> relevance =
-        Comparator.comparing(
-                (RosterRow candidate) -> candidate.submission().equalsIgnoreCase(submission))
-            .thenComparing(candidate -> people.findPerson(candidate) == people.personOf(mention));
-    return candidates.stream().max(relevance).orElse(NO_DATES);
   }
 }

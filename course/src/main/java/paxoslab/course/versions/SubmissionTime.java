@@ -1,50 +1,112 @@
 package paxoslab.course.versions;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DateNotes;
 import paxoslab.course.StudentDetails;
 
 /**
- * When a version was submitted, with the origin of that time and any correction by the staff.
- *
- * @param original the time that came with its files
- * @param unreadable the location and text of that time, if it couldn't be read
- * @param platformZone the course's time zone when a platform's time was read; null for a time from
- *     the staff
- * @param corrected the staff's correction
- * @param table the file name of the table in which the staff last stated the time
+ * Everything that was stated about when a version was submitted, oldest first. No statement is ever
+ * changed or removed; {@link #value} computes the time that counts.
  */
-record SubmissionTime(
-    @Nullable Instant original,
-    @Nullable String unreadable,
-    @Nullable String platformZone,
-    @Nullable Instant corrected,
-    @Nullable String table) {
-  static final SubmissionTime UNKNOWN = new SubmissionTime(null, null, null, null, null);
+record SubmissionTime(List<Statement> statements) {
+  static final SubmissionTime UNKNOWN = new SubmissionTime(List.of());
 
-  /** The time in a row of a table, or in an entry of a download. */
-  static SubmissionTime statedIn(StudentDetails row, @Nullable String table, CourseZone zone) {
-    DateNotes notes = row.dateNotes();
-    if (!notes.unreadableTime().isEmpty()) {
-      return new SubmissionTime(null, notes.unreadableTime(), null, null, null);
-    } else if (row.submitted() == null) {
-      return UNKNOWN;
-    } else if (notes.platformTime().isEmpty()) {
-      return new SubmissionTime(row.submitted(), null, null, null, table);
+  /**
+   * What one source said. It supersedes the earlier statements of that source.
+   *
+   * @param time null if it is unreadable, or if the staff emptied the cell
+   * @param unreadable the location and text of an unreadable time
+   * @param platformZone the course's time zone when a platform's time was read; null for a time
+   *     from the staff
+   * @param table the file name of the staff's table; empty for a platform, or if an earlier release
+   *     didn't record it
+   */
+  record Statement(
+      @Nullable Instant time,
+      @Nullable String unreadable,
+      @Nullable String platformZone,
+      String table) {
+    static Statement byStaff(@Nullable Instant time, String table) {
+      return new Statement(time, null, null, table);
     }
-    return fromPlatform(row.submitted(), zone);
+
+    static Statement byPlatform(Instant time, CourseZone zone) {
+      return new Statement(time, null, Objects.toString(zone.zoneId(), "unnamed"), "");
+    }
+
+    boolean isFromStaff() {
+      return platformZone == null && unreadable == null;
+    }
   }
 
-  static SubmissionTime fromPlatform(Instant time, CourseZone zone) {
-    return new SubmissionTime(time, null, Objects.toString(zone.zoneId(), "unnamed"), null, null);
+  /**
+   * The earliest time that the platform gives in a team's rows or entries, and the earliest from
+   * the staff.
+   */
+  static SubmissionTime statedIn(
+      List<? extends StudentDetails> sources, String table, CourseZone zone) {
+    List<Statement> all = new ArrayList<>();
+    for (StudentDetails source : sources) {
+      DateNotes notes = source.dateNotes();
+      Instant time = source.submitted();
+      if (!notes.unreadableTime().isEmpty()) {
+        all.add(new Statement(null, notes.unreadableTime(), null, ""));
+      } else if (time != null) {
+        all.add(
+            notes.platformTime().isEmpty()
+                ? Statement.byStaff(time, table)
+                : Statement.byPlatform(time, zone));
+      }
+    }
+    all.sort(
+        Comparator.comparing(statement -> Objects.requireNonNullElse(statement.time, Instant.MAX)));
+    return new SubmissionTime(
+        Stream.concat(
+                all.stream().filter(statement -> !statement.isFromStaff()).limit(1),
+                all.stream().filter(Statement::isFromStaff).limit(1))
+            .toList());
   }
 
-  /** The time that counts. */
+  /** The staff's last statement that they haven't withdrawn, or else the platform's last. */
+  Optional<Statement> effective() {
+    Statement platform = null;
+    Set<String> seenTables = new HashSet<>();
+    for (int i = statements.size() - 1; i >= 0; i--) {
+      Statement statement = statements.get(i);
+      if (statement.isFromStaff() && seenTables.add(statement.table) && statement.time != null) {
+        return Optional.of(statement);
+      }
+      if (!statement.isFromStaff() && platform == null) {
+        platform = statement;
+      }
+    }
+    return Optional.ofNullable(platform);
+  }
+
   @Nullable Instant value() {
-    return corrected == null ? original : corrected;
+    return effective().map(Statement::time).orElse(null);
+  }
+
+  @Nullable String unreadable() {
+    return effective().map(Statement::unreadable).orElse(null);
+  }
+
+  /** The time that came with the files. */
+  @Nullable Instant original() {
+    return statements.stream()
+        .flatMap(statement -> Stream.ofNullable(statement.time))
+        .findFirst()
+        .orElse(null);
   }
 
   boolean isKnown() {
@@ -52,47 +114,65 @@ record SubmissionTime(
   }
 
   boolean isUnreadable() {
-    return !isKnown() && unreadable != null;
+    return unreadable() != null;
   }
 
   boolean isFromStaff() {
-    return corrected != null || (original != null && platformZone == null);
+    return effective().filter(Statement::isFromStaff).isPresent();
+  }
+
+  boolean wasStated(@Nullable Instant time) {
+    return time != null && statements.stream().anyMatch(statement -> time.equals(statement.time));
   }
 
   /** True if both describe the same upload, before or after a correction. */
   boolean matches(SubmissionTime other) {
-    return isKnown()
-        && (Objects.equals(value(), other.value())
-            || (original != null && original.equals(other.original)));
+    return other.statements.stream().anyMatch(statement -> wasStated(statement.time));
+  }
+
+  Optional<Statement> lastFrom(String table) {
+    return statements.stream()
+        .filter(statement -> statement.isFromStaff() && statement.table.equals(table))
+        .reduce((earlier, later) -> later);
+  }
+
+  boolean wasCorrectedBy(String table) {
+    return lastFrom(table).isPresent() && !statements.get(0).table.equals(table);
   }
 
   SubmissionTime orElse(SubmissionTime fallback) {
-    return isKnown() || isUnreadable() ? this : fallback;
+    return effective().isPresent() ? this : fallback;
   }
 
-  SubmissionTime correctedTo(SubmissionTime staffTime) {
-    if (!isKnown()) {
-      return staffTime;
+  SubmissionTime with(Statement statement) {
+    return insert(statements.size(), statement);
+  }
+
+  /** Adds a statement that only confirms the original time, and so overrides no correction. */
+  SubmissionTime confirmedBy(Statement statement) {
+    return insert(1, statement);
+  }
+
+  private SubmissionTime insert(int index, Statement statement) {
+    List<Statement> longer = new ArrayList<>(statements);
+    longer.add(index, statement);
+    return new SubmissionTime(longer);
+  }
+
+  /** This time after a table has withdrawn its statement, if it made one. */
+  SubmissionTime withdrawnBy(String table) {
+    return lastFrom(table).map(Statement::time).isPresent()
+        ? with(Statement.byStaff(null, table))
+        : this;
+  }
+
+  /** The time that counts, with the table that it is from. */
+  String describe(CourseZone zone) {
+    Instant time = value();
+    String table = effective().map(Statement::table).orElse("");
+    if (time == null) {
+      return "no time";
     }
-    Instant correction = Objects.equals(original, staffTime.value()) ? null : staffTime.value();
-    return new SubmissionTime(original, unreadable, platformZone, correction, staffTime.table);
-  }
-
-  /**
-   * This time without anything that the staff wrote, for when they empty the cell in their table.
-   */
-  SubmissionTime withoutStaffTime() {
-    return new SubmissionTime(
-        platformZone == null ? null : original, unreadable, platformZone, null, null);
-  }
-
-  /** Drops a correction that turns out to be the time of the student's next upload. */
-  SubmissionTime withoutTimeOf(SubmissionTime next) {
-    boolean wasMistaken =
-        original != null
-            && corrected != null
-            && corrected.isAfter(original)
-            && corrected.equals(next.value());
-    return wasMistaken ? new SubmissionTime(original, unreadable, platformZone, null, null) : this;
+    return zone.format(time) + (table.isEmpty() ? "" : ", from " + table);
   }
 }

@@ -1,7 +1,11 @@
 package paxoslab.course.versions;
 
+import java.math.BigInteger;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -34,7 +38,34 @@ final class SubmittedVersion {
     REMOVED
   }
 
+  /** Stands in for the download of a version that an earlier release recorded. */
+  static final String UNKNOWN_DOWNLOAD = "";
+
   SubmissionId files;
+
+  /** The keys of the downloads that had it, oldest first. */
+  final List<String> downloads = new ArrayList<>();
+
+  /** See {@link Arrival#place}; null if an earlier release recorded the version. */
+  @Nullable String place;
+
+  /** See {@link SubmissionOrigin#repairOf}. */
+  @Nullable String repairOf;
+
+  /** True if the staff put older files in its place, so that it counts only if it earns more. */
+  boolean isRolledBack;
+
+  /** True if Canvas took it for this lab without marking it as late. */
+  boolean isPunctual;
+
+  /** Canvas's number of the uploaded file. A later upload has a greater one. */
+  @Nullable BigInteger uploadNumber;
+
+  /** By table: the authors that it last gave for these files. */
+  final Map<String, String> statedTeams = new LinkedHashMap<>();
+
+  /** By table: the free late days that it last gave. */
+  final Map<String, String> statedFreeDays = new LinkedHashMap<>();
 
   /**
    * The index of the student's mention in the list of people. Unlike a person's number, it never
@@ -102,6 +133,15 @@ final class SubmittedVersion {
 
   boolean wasCounting() {
     return lastVerdict == VersionVerdict.COUNTS;
+  }
+
+  /** The digest of what the student uploaded, which a repair shares with its original. */
+  String upload() {
+    return Objects.requireNonNullElse(repairOf, files.digest());
+  }
+
+  boolean isSameUpload(SubmittedVersion other) {
+    return upload().equals(other.upload());
   }
 
   boolean hasSameBytes(SubmittedVersion other) {

@@ -78,6 +78,9 @@ final class VersionChoice {
       first = version;
     }
     Rule rule = rule(version);
+    if (rule == Rule.COUNTS && version.isRolledBack && current != null) {
+      rule = Rule.IF_IT_EARNS_MORE;
+    }
     if (rule == Rule.UNCHANGED) {
       verdicts.put(version, VersionVerdict.UNCHANGED);
     } else if (rule == Rule.TOO_LATE) {
@@ -141,11 +144,19 @@ final class VersionChoice {
     if (next.hasSourcesOf(previous.result)) {
       return Rule.UNCHANGED;
     }
-    if (daysLate(next.timeOrFirstSeen(), withDatesOf(next)) == 0) {
+    if (next.isSameUpload(previous.version)) {
+      return schedule.mayBeFor(next, lab) && !schedule.isDraft(next, lab)
+          ? Rule.COUNTS
+          : Rule.IF_IT_EARNS_MORE;
+    }
+    if ((next.isPunctual && !next.time.isKnown())
+        || daysLate(next.timeOrFirstSeen(), withDatesOf(next)) == 0) {
       return isForThisLab(next) ? Rule.COUNTS : Rule.IF_IT_EARNS_MORE;
     }
-    boolean replacesDraft = schedule.mayBeFor(next, lab) && cameWithEarlierLab(previous.version);
-    return isRegraded || next.isImported || replacesDraft ? Rule.IF_IT_EARNS_MORE : Rule.TOO_LATE;
+    boolean mayBeLate =
+        schedule.mayBeFor(next, lab)
+            && (next.repairOf != null || cameWithEarlierLab(previous.version));
+    return isRegraded || next.isImported || mayBeLate ? Rule.IF_IT_EARNS_MORE : Rule.TOO_LATE;
   }
 
   /** The rule if the choice so far was rejected, or is waiting for the staff's review. */
@@ -172,7 +183,7 @@ final class VersionChoice {
   }
 
   private boolean isFirst(SubmittedVersion version) {
-    return first != null && first.hasSameBytes(version);
+    return first != null && first.isSameUpload(version);
   }
 
   /**
@@ -234,7 +245,7 @@ final class VersionChoice {
     Student previous = current == null ? student : current.student;
     Instant time = version.time.isKnown() ? version.time.value() : previous.submitted();
     Student dated =
-        withDeadline(time, isFirst(version) ? version.files.digest() : null)
+        withDeadline(time, isFirst(version) ? version.upload() : null)
             .withSubmissionDetails(
                 version.freeDays == null ? previous.lateDays() : version.freeDays,
                 version.replyTo.isEmpty() ? previous.replyTo() : version.replyTo);

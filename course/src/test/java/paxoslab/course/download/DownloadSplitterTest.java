@@ -533,8 +533,11 @@ class DownloadSplitterTest {
     put("Jane Doe_102_assignsubmission_file/PaxosPeer.java", "class PaxosPeer {}");
     DownloadSplitter later = delivery();
     assertThat(unpack(later)).containsExactly(dir.resolve("handed-in/Jane Doe_102.zip"));
-    assertThat(notes).singleElement().asString().contains("new version", ".mended");
-    assertThat(dir.resolve("handed-in/.mended/Jane Doe_102/PaxosPeer.java")).hasContent(PEER);
+    assertThat(notes).singleElement().asString().contains("Jane Doe_102", ".versions");
+    try (Stream<Path> kept = Files.walk(dir.resolve("handed-in/.versions"))) {
+      assertThat(kept.map(file -> file.getFileName().toString()))
+          .contains("PaxosPeer.java", "Jane Doe_102.zip");
+    }
   }
 
   @Test
@@ -577,8 +580,11 @@ class DownloadSplitterTest {
 
   private List<Path> unpack(DownloadSplitter download) throws IOException {
     HandedInFolder handedIn = new HandedInFolder(new ResultFolder(dir));
-    List<Path> paths = download.unpack(handedIn);
+    List<Path> paths =
+        download.unpack(handedIn).stream()
+            .map(path -> handedIn.committedPath(Submissions.fromPaths(List.of(path)).get(0)))
+            .toList();
     handedIn.commit(notes::add);
-    return paths.stream().map(handedIn::committedPath).toList();
+    return paths;
   }
 }

@@ -82,7 +82,10 @@ public class RosterTest {
               List.of()));
     }
     new DeliveryRecorder(
-            facts, new Delivery(submissions, handedIn, null, Set.of(), Instant.EPOCH), file, "")
+            facts,
+            new Delivery(submissions, handedIn, null, Set.of(), Instant.EPOCH, Map.of()),
+            file,
+            "")
         .record();
     return GradeCalculator.calculate(facts, Map.of("", new LabResults(results, Map.of())), Map.of())
         .get("")

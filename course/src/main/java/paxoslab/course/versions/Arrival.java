@@ -1,0 +1,44 @@
+package paxoslab.course.versions;
+
+import java.math.BigInteger;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import paxoslab.course.DownloadEntry;
+
+/**
+ * One submission of a command, with what the download and the roster say about it for one lab.
+ *
+ * @param authors the mentions of the authors that they name
+ * @param stated the time that they give
+ * @param known the versions that these files already have
+ */
+record Arrival(
+    InspectedSubmission submission,
+    List<DownloadEntry> entries,
+    SubmissionOrigin origin,
+    List<Integer> authors,
+    SubmissionTime stated,
+    List<SubmittedVersion> known) {
+  String name() {
+    return submission.name();
+  }
+
+  DownloadEntry entry() {
+    return entries.get(0);
+  }
+
+  /** Without a platform, an entry has nothing but the submission's name. */
+  boolean isFromPlatform() {
+    return !entry().equals(DownloadEntry.of(name()));
+  }
+
+  /** Where the files lie. Other files with the same name and place have replaced them there. */
+  @Nullable String place() {
+    return origin.path().isEmpty() ? null : origin.path() + "/" + entry().replyTo();
+  }
+
+  @Nullable BigInteger uploadNumber() {
+    String prefix = entry().replyTo();
+    return prefix.isEmpty() ? null : new BigInteger(prefix.substring(prefix.lastIndexOf('_') + 1));
+  }
+}

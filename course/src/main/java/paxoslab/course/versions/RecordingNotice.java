@@ -1,0 +1,17 @@
+package paxoslab.course.versions;
+
+/**
+ * Something that the staff should know about the authors or dates that a command brought.
+ *
+ * @param subject the name of a submission or a student
+ */
+public record RecordingNotice(String lab, Kind kind, String subject, String detail) {
+  /** What happened. */
+  public enum Kind {
+    AUTHORS_CORRECTED,
+    AUTHORS_KEPT,
+    FILES_REPLACED,
+    TIME_KEPT,
+    DEADLINE_KEPT
+  }
+}
