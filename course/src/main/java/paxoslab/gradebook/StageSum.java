@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -110,7 +111,9 @@ public record StageSum(
         // Prefer the roster's entry, whose ids distinguish students with the same name.
         Student known =
             roster.students(student.submission()).stream()
-                .filter(listed -> listed.name().equals(student.name()))
+                .filter(
+                    listed -> listed.name().equals(student.name()) && !scores.containsKey(listed))
+                .sorted(Comparator.comparing(listed -> !listed.email().equals(student.email())))
                 .findFirst()
                 .orElse(student);
         String score = table.cell(row, "score");

@@ -92,7 +92,7 @@ public final class HandedInFolder implements Closeable {
     lastStaged.put(name, archive);
     Optional<Path> repair = repairedCopy(name);
     if (repair.isPresent()
-        && (isInPlace(name, archive)
+        && (isInPlace(archive)
             || matcher.isForIncoming(repair.get(), archive(name).orElse(null), archive))) {
       repaired.put(name, archive);
       return repair.get();
@@ -101,9 +101,9 @@ public final class HandedInFolder implements Closeable {
     return Files.isDirectory(waiting) ? waiting : archive;
   }
 
-  private boolean isInPlace(String name, Path archive) throws IOException {
-    Optional<Path> current = archive(name);
-    return current.isPresent() && Files.mismatch(current.get(), archive) < 0;
+  private boolean isInPlace(Path archive) throws IOException {
+    Path current = folder.resolve(archive.getFileName());
+    return Files.isRegularFile(current) && Files.mismatch(current, archive) < 0;
   }
 
   private Path waitingFolder(@Nullable Path archive) {
@@ -146,7 +146,7 @@ public final class HandedInFolder implements Closeable {
       Path archive = entry.getKey();
       String name = entry.getValue();
       Path displaced = archive(name).orElse(null);
-      if (displaced != null && !isInPlace(name, archive)) {
+      if (displaced != null && !isInPlace(archive)) {
         Path copy = Files.copy(displaced, newScratchFolder().resolve(displaced.getFileName()));
         Path waiting = waitingFolder(displaced);
         new WrittenFiles(waiting, name, results.userFiles())

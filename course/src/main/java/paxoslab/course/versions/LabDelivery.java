@@ -151,8 +151,8 @@ final class LabDelivery {
     if (isRepeated && earlier != null) {
       return false;
     }
-    stated.put(table, value);
-    return isRosterOnly() || !value.equals(earlier);
+    boolean isNewTable = stated.put(table, value) == null;
+    return isRosterOnly() || (isNewTable && isCorrection()) || !value.equals(earlier);
   }
 
   /** True if this lab only came along in files that are for a later one. */

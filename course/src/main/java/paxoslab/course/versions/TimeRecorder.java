@@ -108,9 +108,11 @@ record TimeRecorder(LabDelivery context, List<SubmittedVersion> versions) {
           && time.isAfter(original)
           && time.equals(next.value())
           && earlier.time.isFromStaff()) {
+        String table = earlier.time.effective().orElseThrow().table();
+        // If the original time is from the same table, that one stands again.
         earlier.time =
             earlier.time.with(
-                Statement.byStaff(original, earlier.time.effective().orElseThrow().table()));
+                Statement.byStaff(earlier.time.wasCorrectedBy(table) ? null : original, table));
       }
     }
   }
