@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -13,8 +14,10 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.Student;
+import paxoslab.course.UnicodeFileNames;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
@@ -84,6 +87,7 @@ class CourseBookTest {
 
   /** On Windows and macOS one would replace the other's page. */
   @Test
+  @EnabledIf(UnicodeFileNames.CONDITION)
   void namesThatCollideOnSomeFileSystemsGetSeparateFolders() throws IOException {
     write(
         List.of(),
@@ -93,9 +97,11 @@ class CourseBookTest {
         row("Zoe\u0308", "20"));
 
     try (Stream<Path> folders = Files.list(folder.resolve("html/students"))) {
-      assertThat(folders.map(path -> path.getFileName().toString()))
+      assertThat(
+              folders.map(
+                  path -> Normalizer.normalize(path.getFileName().toString(), Normalizer.Form.NFC)))
           .containsExactlyInAnyOrder(
-              "Ada Lee (17)", "ada lee (18)", "Zo\u00eb (19)", "Zoe\u0308 (20)");
+              "Ada Lee (17)", "ada lee (18)", "Zo\u00eb (19)", "Zo\u00eb (20)");
     }
   }
 

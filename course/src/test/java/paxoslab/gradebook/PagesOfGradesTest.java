@@ -18,6 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.Student;
@@ -28,7 +30,8 @@ import paxoslab.diagnose.Hints;
 import paxoslab.graded.GradedSuite;
 
 class PagesOfGradesTest {
-  private static final String NAME = "ada & \"<b>\"";
+  /** Windows forbids quotes and angle brackets in a file name. */
+  private static final String NAME = OS.WINDOWS.isCurrentOs() ? "ada & b" : "ada & \"<b>\"";
 
   @TempDir private Path root;
   private ResultFolder results;
@@ -233,6 +236,7 @@ class PagesOfGradesTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a file name with angle brackets")
   void indexShowsWhoViolatedWhichRule() throws IOException {
     write(Hints.FULL, before(), false);
     String index = Files.readString(root.resolve("html/index.html"));

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +29,7 @@ import paxoslab.course.CourseZone;
 import paxoslab.course.DateNotes;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.Student;
+import paxoslab.course.UnicodeFileNames;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.intake.Intake;
 import paxoslab.intake.SourceFile;
@@ -92,6 +96,7 @@ class DownloadSplitterTest {
   }
 
   @Test
+  @EnabledIf(UnicodeFileNames.CONDITION)
   void moodleHasAFolderForEachStudentAndKindOfSubmission() throws IOException {
     put("Jane Doe_102_assignsubmission_file/PaxosPeer.java", PEER);
     put("Jane Doe_102_assignsubmission_file/util/Helper.java", HEAD + "class Helper {}");
@@ -115,6 +120,7 @@ class DownloadSplitterTest {
   }
 
   @Test
+  @EnabledIf(UnicodeFileNames.CONDITION)
   void namesAndTimesAreReadFromTheSakaiTable() throws IOException {
     put("Paxos/Doe, Jane(jdoe)/Submission attachment(s)/PaxosPeer.java", PEER);
     put("Paxos/Doe, Jane(jdoe)/timestamp.txt", "2026-10-01T10:00:00Z");
@@ -216,6 +222,7 @@ class DownloadSplitterTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a link needs a privilege")
   void downloadIsReadThroughASymbolicLink() throws IOException {
     put("Jane Doe_102_assignsubmission_file/PaxosPeer.java", PEER);
     delivery();

@@ -9,10 +9,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.Submission;
+import paxoslab.course.UnicodeFileNames;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.course.grading.Shard;
 import paxoslab.course.results.GradeResult;
@@ -57,6 +61,7 @@ class SubmissionsTest {
   }
 
   @Test
+  @EnabledIf(UnicodeFileNames.CONDITION)
   void namesThatCollideOnSomeFileSystemsAreRejected() throws IOException {
     for (List<Path> paths :
         List.of(
@@ -168,11 +173,6 @@ class SubmissionsTest {
 
     Submissions.requireSeparateFolders(in.resolve("handed-in/ada.zip"), in);
 
-    Path link = Files.createSymbolicLink(folder.resolve("link"), in);
-    assertThatThrownBy(() -> Submissions.requireSeparateFolders(in, link.resolve("results")))
-        .as("by another name")
-        .hasMessageContaining("keep them apart");
-
     Submission ada = Submissions.fromPaths(List.of(file("ada.zip"))).get(0);
     GradeResult result = HandedIn.job(null).notRun(ada, GradeResult.Status.REFUSED, "empty");
     ResultFolder.write(in.resolve("submissions/ada/result.json"), result);
@@ -189,5 +189,15 @@ class SubmissionsTest {
                     in, new HandedInFolder(out), CourseZone.MACHINE_DEFAULT, List.of()))
         .hasMessageEndingWith(
             "in holds the results of a grading, not submissions; name the submissions themselves");
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a link needs a privilege")
+  void overlapThroughALinkIsRejected() throws IOException {
+    Path in = Files.createDirectories(folder.resolve("in"));
+    Path link = Files.createSymbolicLink(folder.resolve("link"), in);
+
+    assertThatThrownBy(() -> Submissions.requireSeparateFolders(in, link.resolve("results")))
+        .hasMessageContaining("keep them apart");
   }
 }
