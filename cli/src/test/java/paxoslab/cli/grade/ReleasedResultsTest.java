@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,5 +66,26 @@ class ReleasedResultsTest {
     folder.grade(0, "--out results --roster extension.csv --lab A");
     assertThat(folder.read("results/grades.csv"))
         .contains("ada@example.edu,58,", "Dev Marsh,dev@example.edu,60,", "Ivy Stone");
+  }
+
+  /** A pair has late days, an extension and an appeal, and Cy's time was corrected. */
+  @Test
+  void folderOfFactsKeepsItsGradesAndTheTimeBeforeACorrection() throws IOException {
+    folder.unpack("cli/src/test/released/3db0874c1/results.zip");
+    for (String lab : List.of("labs/counter", "labs/backup")) {
+      VerdictWorkers.copy(ProjectRoot.ofProcess().resolve(lab), root.resolve(lab));
+    }
+    String before = folder.read("results/grades.csv");
+
+    for (String options : List.of("", "--roster first.csv --lab counter")) {
+      folder.grade(0, "--out results " + options);
+      assertThat(folder.read("results/grades.csv")).isEqualTo(before);
+    }
+
+    folder.table("time.csv", "submission,submitted|cy,");
+    folder.grade(0, "--out results --roster time.csv --lab counter");
+    folder.grade(0, "--out results --merge part");
+    assertThat(folder.scores("results/labs/counter"))
+        .isEqualTo("Ada Ash 7.5, Bob Birch 8, Cy Cole 6, Di Dunn 9");
   }
 }
