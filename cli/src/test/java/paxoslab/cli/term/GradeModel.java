@@ -6,50 +6,56 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
+import paxoslab.cli.term.TermDownload.Delivered;
+import paxoslab.cli.term.TermDownload.Line;
+import paxoslab.cli.term.TermDownload.Upload;
 
 /**
  * The manual's rules for grades (docs/instructor/grading-reference.md), without any class of the
- * grader. Students and labs are numbered from 0. The model holds sets of facts, so the order in
- * which it learns them can't matter, except for the staff's explicit choices.
+ * grader.
  */
 final class GradeModel {
   static final int PERCENT_PER_DAY = 10;
 
-  /**
-   * The files that a student handed in at one time.
-   *
-   * @param content a number that is equal for equal files
-   * @param points what the tests give it in each lab that it contains, of 1000
-   * @param isRejected true if it uses a forbidden API, and so earns nothing
-   */
-  record Upload(
-      int student,
-      Instant time,
-      int content,
-      SortedMap<Integer, Integer> points,
-      boolean isRejected) {
-    int lastLab() {
-      return points.lastKey();
+  /** When the grader sees the files: after all deadlines, or in a trial run before all of them. */
+  private static final Instant NOW = Instant.parse("2070-01-01T00:00:00Z");
+
+  /** One student's version of one lab. */
+  private static final class Version {
+    final int student;
+    final int lab;
+    final Upload upload;
+
+    /** The upload, or the files that were mailed in its place. */
+    final Upload files;
+
+    /** The staff's corrections of the time by table, oldest first. */
+    final Map<String, Instant> corrections = new LinkedHashMap<>();
+
+    boolean isRegraded;
+    boolean isSetAside;
+    boolean isPunctualOnCanvas;
+
+    Version(int student, int lab, Upload upload, Upload files) {
+      this.student = student;
+      this.lab = lab;
+      this.upload = upload;
+      this.files = files;
     }
 
-    Set<Integer> labsBefore(int lab) {
-      return points.headMap(lab).keySet();
-    }
-
-    int earned(int lab) {
-      return isRejected ? 0 : points.get(lab);
+    Set<Integer> earlierLabs() {
+      return files.points().headMap(lab).keySet();
     }
   }
 
-  private record StudentInLab(int student, int lab) {}
-
-  private record Version(Upload upload, int lab) {}
+  /** A personal deadline. With {@code onlyFor}, it was meant for a later lab in that upload. */
+  private record Extension(int student, int lab, Instant due, @Nullable Upload onlyFor) {}
 
   private enum Counts {
     YES,
@@ -57,94 +63,189 @@ final class GradeModel {
     NO
   }
 
+  private final TermFiles term;
   private final List<Instant> deadlines;
-  private final Set<Upload> uploads = new HashSet<>();
-  private final Set<Upload> accepted = new HashSet<>();
-  private final Set<Version> setAside = new HashSet<>();
-  private final Map<StudentInLab, Instant> extensions = new HashMap<>();
-  private final Map<Version, Instant> extensionsOfLaterLabs = new HashMap<>();
-  private final Map<StudentInLab, Integer> appeals = new HashMap<>();
+  private final boolean namesLabs;
+  private final List<Version> versions = new ArrayList<>();
+  private final Map<Upload, String> names = new HashMap<>();
+  private final Map<Upload, Upload> mailed = new HashMap<>();
+  private final Set<Extension> extensions = new HashSet<>();
+  private final Set<Extension> overruled = new HashSet<>();
+  private final Map<List<Integer>, Integer> appeals = new HashMap<>();
 
   /** Models one results folder, with a deadline for each of its labs. */
-  GradeModel(List<Instant> deadlines) {
+  GradeModel(TermFiles term, List<Instant> deadlines, boolean namesLabs) {
+    this.term = term;
     this.deadlines = deadlines;
+    this.namesLabs = namesLabs;
   }
 
-  /** Adds an upload, with the personal deadline in the roster that came with it. */
-  void handIn(Upload upload, @Nullable Instant extension) {
-    uploads.add(upload);
-    setAside.removeIf(version -> version.upload.equals(upload));
-    if (extension == null) {
-      return;
-    }
-
-    int extendedLab = upload.points.firstKey();
-    for (int lab : upload.points.keySet()) {
-      if (deadlines.get(lab).isBefore(extension)) {
-        extendedLab = lab;
+  /** Adds a submission of a download, with the personal deadlines in the roster. */
+  void handIn(Delivered submission, TermDownload download) {
+    Upload upload = submission.upload();
+    boolean isNew = names.putIfAbsent(upload, term.platform.folder(submission)) == null;
+    for (int lab : upload.points().keySet()) {
+      if (isNew && (!namesLabs || lab == upload.assignment())) {
+        addVersions(upload, lab, download);
       }
     }
-    extend(upload.student, extendedLab, extension);
-    for (int earlier : upload.labsBefore(extendedLab)) {
-      extensionsOfLaterLabs.put(new Version(upload, earlier), extension);
+    for (Version version : versionsOf(upload)) {
+      version.isSetAside = false;
+      if (namesLabs || (deadlines.size() == 1 && !term.hasTimes)) {
+        setAsideNewer(version);
+      }
+    }
+    for (Line member : submission.members()) {
+      if (member.extension() != null) {
+        extendWithFiles(member.who(), upload, member.extension());
+      }
     }
   }
 
-  /** Adds a personal deadline. Of several, the latest applies. */
-  void extend(int student, int lab, Instant deadline) {
-    extensions.merge(new StudentInLab(student, lab), deadline, GradeModel::later);
+  private void addVersions(Upload upload, int lab, TermDownload download) {
+    List<Integer> formerTeam =
+        versions.stream()
+            .filter(old -> old.lab == lab && names.get(old.upload).equals(names.get(upload)))
+            .map(old -> old.student)
+            .toList();
+    long forLaterLab =
+        download.submissions().stream()
+            .filter(other -> other.upload().points().lastKey() != lab)
+            .count();
+    for (int student : upload.authors()) {
+      Version version = new Version(student, lab, upload, upload);
+      boolean cameAlong = !namesLabs && isNearerToLaterLab(version);
+      version.isPunctualOnCanvas =
+          term.platform == TermPlatform.CANVAS
+              && !upload.isLate()
+              && !cameAlong
+              && 2 * forLaterLab <= download.submissions().size();
+      // A new member doesn't get the labs that the team did before.
+      if (!cameAlong || formerTeam.isEmpty() || formerTeam.contains(student)) {
+        versions.add(version);
+      }
+    }
+  }
+
+  private List<Version> versionsOf(Upload upload) {
+    return versions.stream()
+        .filter(version -> version.files.equals(mailed.getOrDefault(upload, upload)))
+        .toList();
+  }
+
+  void mail(Upload upload, Upload files) {
+    for (Version original : versionsOf(upload)) {
+      Version version = new Version(original.student, original.lab, upload, files);
+      version.corrections.putAll(original.corrections);
+      version.isPunctualOnCanvas = original.isPunctualOnCanvas;
+      versions.add(versions.indexOf(original) + 1, version);
+    }
+    mailed.put(upload, files);
+  }
+
+  private void extendWithFiles(int student, Upload upload, Instant due) {
+    int extendedLab = deadlines.size() == 1 ? 0 : upload.assignment();
+    for (Version version : versionsOf(upload)) {
+      if (version.student == student && version.lab <= extendedLab) {
+        extend(student, version.lab, due, version.lab == extendedLab ? null : upload);
+      }
+    }
+  }
+
+  /**
+   * Adds a personal deadline, unless the staff have replaced it. Of several, the latest applies.
+   */
+  void extend(int student, int lab, Instant due, @Nullable Upload onlyFor) {
+    if (!overruled.contains(new Extension(student, lab, due, null))) {
+      extensions.add(new Extension(student, lab, due, onlyFor));
+    }
   }
 
   /** Replaces all personal deadlines, as the staff's table does if it comes without submissions. */
-  void replaceDeadline(int student, int lab, Instant deadline) {
-    extensions.put(new StudentInLab(student, lab), deadline);
-    extensionsOfLaterLabs
-        .keySet()
-        .removeIf(version -> version.upload.student == student && version.lab == lab);
+  void replaceDeadline(int student, int lab, Instant due) {
+    for (Extension old : List.copyOf(extensions)) {
+      if (old.student == student && old.lab == lab) {
+        extensions.remove(old);
+        overruled.add(new Extension(student, lab, old.due, null));
+      }
+    }
+    extensions.add(new Extension(student, lab, due, null));
+  }
+
+  /** Corrects the time of the version that counts, for all its authors, and returns them. */
+  List<Integer> correctTime(int student, int lab, String table, Instant time) {
+    Upload upload = counting(student, lab).orElseThrow().upload;
+    for (Version version : versions) {
+      if (version.lab == lab && version.upload.content() == upload.content()) {
+        version.corrections.put(table, time);
+      }
+    }
+    return upload.authors();
+  }
+
+  void withdraw(String table) {
+    versions.forEach(version -> version.corrections.remove(table));
   }
 
   /** The staff name an upload with {@code --regrade}. */
   void accept(Upload upload) {
-    accepted.add(upload);
-    int lab = upload.lastLab();
-    for (Upload other : versions(upload.student, lab)) {
-      if (other.time.isAfter(upload.time) && isFor(upload, lab)) {
-        setAside.add(new Version(other, lab));
+    for (Version version : versionsOf(upload)) {
+      version.isRegraded = true;
+      if (isForItsLab(version)) {
+        setAsideNewer(version);
       }
     }
   }
 
+  private void setAsideNewer(Version version) {
+    List<Version> sorted = oldestFirst(version.student, version.lab);
+    sorted
+        .subList(sorted.indexOf(version) + 1, sorted.size())
+        .forEach(newer -> newer.isSetAside = true);
+  }
+
   void appeal(int student, int lab, int points) {
-    appeals.merge(new StudentInLab(student, lab), points, Integer::sum);
+    appeals.merge(List.of(student, lab), points, Integer::sum);
   }
 
   /** A student's points in a lab; empty if no version counts. */
-  OptionalInt grade(int student, int lab) {
-    List<Upload> counted = countedInTurn(student, lab);
-    if (counted.isEmpty()) {
-      return OptionalInt.empty();
-    }
-    int points = afterPenalty(counted.get(counted.size() - 1), lab);
-    return OptionalInt.of(points + appeals.getOrDefault(new StudentInLab(student, lab), 0));
+  Optional<Integer> grade(int student, int lab) {
+    return counting(student, lab)
+        .map(version -> afterPenalty(version) + appeals.getOrDefault(List.of(student, lab), 0));
   }
 
-  private List<Upload> versions(int student, int lab) {
-    return uploads.stream()
-        .filter(upload -> upload.student == student && upload.points.containsKey(lab))
-        .filter(upload -> !setAside.contains(new Version(upload, lab)))
-        .sorted(Comparator.comparing(Upload::time))
+  private Optional<Version> counting(int student, int lab) {
+    return countedInTurn(student, lab).stream().reduce((older, newer) -> newer);
+  }
+
+  private Instant time(Version version) {
+    return version.corrections.values().stream()
+        .reduce(term.hasTimes ? version.upload.time() : NOW, (older, newer) -> newer);
+  }
+
+  private List<Version> oldestFirst(int student, int lab) {
+    Comparator<Version> order = Comparator.comparing(this::time);
+    if (!term.hasTimes && !namesLabs) {
+      order = Comparator.comparing(this::isNearerToLaterLab);
+    }
+    if (term.platform == TermPlatform.CANVAS) {
+      order = Comparator.comparing(version -> version.upload.content());
+    }
+    return versions.stream()
+        .filter(version -> version.student == student && version.lab == lab && !version.isSetAside)
+        .sorted(order)
         .toList();
   }
 
   /** The versions that replaced each other. The last one counts. */
-  private List<Upload> countedInTurn(int student, int lab) {
-    List<Upload> counted = new ArrayList<>();
-    Upload current = null;
-    for (Upload next : versions(student, lab)) {
-      Counts counts = table(current, next, lab);
-      int toBeat = current == null ? 0 : afterPenalty(current, lab);
+  private List<Version> countedInTurn(int student, int lab) {
+    List<Version> counted = new ArrayList<>();
+    Version current = null;
+    for (Version next : oldestFirst(student, lab)) {
+      Counts counts = rule(current, next);
+      int toBeat = current == null ? 0 : afterPenalty(current);
       if (counts == Counts.YES
-          || (counts == Counts.IF_IT_EARNS_MORE && afterPenalty(next, lab) > toBeat)) {
+          || (counts == Counts.IF_IT_EARNS_MORE && afterPenalty(next) > toBeat)) {
         counted.add(next);
         current = next;
       }
@@ -152,88 +253,91 @@ final class GradeModel {
     return counted;
   }
 
-  /** The table under "Which version counts", row by row. */
-  private Counts table(@Nullable Upload current, Upload next, int lab) {
-    if (current != null && current.content == next.content) {
+  /** The section "Which version counts", case by case. */
+  private Counts rule(@Nullable Version current, Version next) {
+    if (current != null && current.files.content() == next.files.content()) {
       return Counts.NO;
     }
-    if (deadlines.size() == 1) {
+    if (deadlines.size() == 1 || namesLabs) {
       return Counts.YES;
     }
     if (current == null) {
-      return isDraft(next, lab) ? Counts.IF_IT_EARNS_MORE : Counts.YES;
+      return isDraft(next) ? Counts.IF_IT_EARNS_MORE : Counts.YES;
     }
-    if (current.isRejected) {
-      boolean isNoLater = daysLate(next, lab) <= daysLate(current, lab);
-      return isFor(next, lab) || isNoLater ? Counts.YES : Counts.IF_IT_EARNS_MORE;
+    if (current.files.isRejected()) {
+      boolean isNoLater = !term.hasTimes || daysLate(next) <= daysLate(current);
+      return isForItsLab(next) || isNoLater ? Counts.YES : Counts.IF_IT_EARNS_MORE;
     }
-    if (daysLate(next, lab) == 0 || accepted.contains(next)) {
-      return isFor(next, lab) ? Counts.YES : Counts.IF_IT_EARNS_MORE;
+    if (current.upload.equals(next.upload)) {
+      return isDraft(next) || isNearerToLaterLab(next) ? Counts.IF_IT_EARNS_MORE : Counts.YES;
     }
-    if (cameWithEarlierLab(current, lab) && !isNearerToLaterLab(next, lab)) {
-      return Counts.IF_IT_EARNS_MORE;
+    if (daysLate(next) == 0 || next.isRegraded || next.isPunctualOnCanvas) {
+      return isForItsLab(next) ? Counts.YES : Counts.IF_IT_EARNS_MORE;
     }
-    return Counts.NO;
+    boolean isMailed = !next.files.equals(next.upload);
+    return (isMailed || cameWithEarlierLab(current)) && !isNearerToLaterLab(next)
+        ? Counts.IF_IT_EARNS_MORE
+        : Counts.NO;
   }
 
-  private boolean isFor(Upload upload, int lab) {
-    for (int earlier : upload.labsBefore(lab)) {
-      if (isFirst(upload, earlier)) {
-        return false;
-      }
-    }
-    return upload.lastLab() == lab && !isDraft(upload, lab);
+  private boolean isForItsLab(Version version) {
+    return version.earlierLabs().stream().noneMatch(earlier -> isFirst(version, earlier))
+        && version.files.points().lastKey() == version.lab
+        && !isDraft(version);
   }
 
-  private boolean isFirst(Upload upload, int lab) {
-    return versions(upload.student, lab).get(0).content == upload.content;
+  private boolean isFirst(Version version, int lab) {
+    return oldestFirst(version.student, lab).stream()
+        .limit(1)
+        .anyMatch(first -> first.upload.content() == version.upload.content());
   }
 
-  private boolean isDraft(Upload upload, int lab) {
-    return upload.labsBefore(lab).stream()
-        .anyMatch(earlier -> distance(upload, earlier) < distance(upload, lab));
+  private boolean isDraft(Version version) {
+    return version.earlierLabs().stream()
+        .anyMatch(earlier -> distance(version, earlier) < distance(version, version.lab));
   }
 
-  private boolean isNearerToLaterLab(Upload upload, int lab) {
-    return upload.points.tailMap(lab + 1).keySet().stream()
-        .anyMatch(later -> distance(upload, later) <= distance(upload, lab));
+  private boolean isNearerToLaterLab(Version version) {
+    return version.files.points().tailMap(version.lab + 1).keySet().stream()
+        .anyMatch(later -> distance(version, later) <= distance(version, version.lab));
   }
 
-  private boolean cameWithEarlierLab(Upload upload, int lab) {
-    for (int earlier = 0; earlier < lab; earlier++) {
+  private boolean cameWithEarlierLab(Version version) {
+    for (int earlier = 0; earlier < version.lab; earlier++) {
       boolean countedThere =
-          countedInTurn(upload.student, earlier).stream()
-              .anyMatch(other -> other.content == upload.content);
-      if (countedThere || !upload.time.isAfter(deadlines.get(earlier))) {
+          countedInTurn(version.student, earlier).stream()
+              .anyMatch(other -> other.files.content() == version.files.content());
+      if (countedThere || !time(version).isAfter(deadlines.get(earlier))) {
         return true;
       }
     }
-    return isDraft(upload, lab);
+    return isDraft(version);
   }
 
-  private long distance(Upload upload, int lab) {
-    return Duration.between(upload.time, deadlines.get(lab)).abs().toMinutes();
+  private long distance(Version version, int lab) {
+    return Duration.between(time(version), deadlines.get(lab)).abs().toMinutes();
   }
 
-  private int daysLate(Upload upload, int lab) {
-    Instant deadline =
-        extensions.getOrDefault(new StudentInLab(upload.student, lab), deadlines.get(lab));
-    for (Version extended : extensionsOfLaterLabs.keySet()) {
-      if (extended.lab == lab
-          && extended.upload.content == upload.content
-          && isFirst(upload, lab)) {
-        deadline = later(deadline, extensionsOfLaterLabs.get(extended));
+  private int daysLate(Version version) {
+    Instant due = deadlines.get(version.lab);
+    for (Extension extension : extensions) {
+      if (extension.student == version.student
+          && extension.lab == version.lab
+          && extension.due.isAfter(due)
+          && (extension.onlyFor == null
+              || (extension.onlyFor.content() == version.upload.content()
+                  && isFirst(version, version.lab)))) {
+        due = extension.due;
       }
     }
     return (int)
-        Math.max(0, Math.ceil(Duration.between(deadline, upload.time).toMinutes() / (24.0 * 60)));
+        Math.max(0, Math.ceil(Duration.between(due, time(version)).toMinutes() / (24.0 * 60)));
   }
 
-  private int afterPenalty(Upload upload, int lab) {
-    return upload.earned(lab) * Math.max(0, 100 - PERCENT_PER_DAY * daysLate(upload, lab)) / 100;
-  }
-
-  private static Instant later(Instant first, Instant second) {
-    return first.isAfter(second) ? first : second;
+  private int afterPenalty(Version version) {
+    int earned = version.files.isRejected() ? 0 : version.files.points().get(version.lab);
+    return term.hasTimes
+        ? earned * Math.max(0, 100 - PERCENT_PER_DAY * daysLate(version)) / 100
+        : earned;
   }
 }

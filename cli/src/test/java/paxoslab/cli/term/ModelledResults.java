@@ -7,28 +7,43 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.jspecify.annotations.Nullable;
-import paxoslab.cli.term.TermFiles.Download;
+import paxoslab.cli.term.TermDownload.Delivered;
+import paxoslab.cli.term.TermDownload.Line;
+import paxoslab.cli.term.TermDownload.Sheet;
+import paxoslab.cli.term.TermDownload.Upload;
 
-/** A results folder, and what the model expects in its tables and pages. */
+/** A results folder, what it was given, and the grades that are expected in it. */
 final class ModelledResults {
-  private static final Pattern POINTS_ON_PAGE = Pattern.compile("<h1>\\d+ of 1000 points");
+  /** The score of a student without a row. An open score is empty. */
+  static final String NONE = "none";
 
+  final TermFiles term;
   final Path folder;
   final GradeModel model;
+  final UnchangedGrades unchanged = new UnchangedGrades();
   final int labCount;
 
+  /** True if the course has several labs, and each download comes with {@code --lab}. */
+  final boolean namesLabs;
+
   /** The downloads that belong into this folder, oldest first. */
-  final List<Download> downloads = new ArrayList<>();
+  final List<TermDownload> downloads = new ArrayList<>();
+
+  final Set<TermDownload> given = new LinkedHashSet<>();
+
+  /** The table that was given last, by assignment. */
+  final Map<Integer, Sheet> sheets = new HashMap<>();
 
   /** The labs whose pages must show their points. */
   final Set<Integer> publishedLabs = new HashSet<>();
@@ -36,17 +51,18 @@ final class ModelledResults {
   /** The stage that {@code --after} has named; null until then. */
   @Nullable ModelledResults earlierStage;
 
-  ModelledResults(Path folder, List<Instant> deadlines) {
-    this.folder = folder;
-    model = new GradeModel(deadlines);
+  /** False while a version may lack its result. */
+  boolean isSettled;
+
+  ModelledResults(TermFiles term, String name, List<Instant> deadlines, boolean namesLabs) {
+    this.term = term;
+    this.namesLabs = namesLabs;
+    folder = term.root.resolve(name);
+    model = new GradeModel(term, deadlines, namesLabs);
     labCount = deadlines.size();
   }
 
-  boolean hasTables() {
-    return Files.exists(folder.resolve("grades.csv"));
-  }
-
-  int labOf(Download download) {
+  int labOf(TermDownload download) {
     return labCount == 1 ? 0 : download.assignment();
   }
 
@@ -55,78 +71,91 @@ final class ModelledResults {
     return labCount == 1 ? top : top.resolve("labs").resolve(TermFiles.LABS.get(lab));
   }
 
-  void add(Download download) {
-    download
-        .uploads()
-        .forEach((student, upload) -> model.handIn(upload, download.extensions().get(student)));
+  void add(TermDownload download) {
+    given.add(download);
+    sheets.put(download.assignment(), download.sheet());
+    (namesLabs ? download.ownSubmissions() : download.submissions())
+        .forEach(submission -> add(submission, download));
   }
 
-  /** How a student's rows differ from the model. */
-  List<String> differences(int student) throws IOException {
-    List<String> differences = new ArrayList<>();
-    int total = 0;
-    for (int lab = 0; lab < labCount; lab++) {
-      OptionalInt grade = model.grade(student, lab);
-      total += grade.orElse(0);
-      Optional<CSVRecord> row = row(labFolder(folder, lab).resolve("grades.csv"), student);
-      String actual = row.map(cells -> cells.get("score")).orElse("none");
-      String expected = grade.isPresent() ? String.valueOf(grade.getAsInt()) : "none";
-      if (!actual.equals(expected)) {
-        differences.add("lab %d has %s instead of %s".formatted(lab, actual, expected));
-      }
-      if (row.isPresent()) {
-        checkPage(lab, row.get());
+  void add(Delivered submission, TermDownload download) {
+    model.handIn(submission, download);
+    UnchangedGrades.Promise promise = namesLabs ? UnchangedGrades.Promise.NAMED_LAB : null;
+    if (labCount == 1 && !term.hasTimes) {
+      promise = UnchangedGrades.Promise.GIVEN_LAST;
+    }
+    bringFiles(submission.upload(), promise);
+    for (Line member : submission.members()) {
+      if (member.extension() != null) {
+        labsOf(submission.upload())
+            .forEach(lab -> unchanged.bring(member.who(), lab, member.extension()));
       }
     }
-    if (labCount > 1 && lastNumber("grades.csv", student) != total) {
-      differences.add("the total isn't " + total);
+  }
+
+  void bringFiles(Upload upload, UnchangedGrades.@Nullable Promise promise) {
+    for (int lab : labsOf(upload)) {
+      upload.authors().forEach(student -> unchanged.bringFiles(student, lab, upload, promise));
     }
-    return differences;
+  }
+
+  private Set<Integer> labsOf(Upload upload) {
+    return namesLabs ? Set.of(upload.assignment()) : upload.points().keySet();
+  }
+
+  String expected(int student, int lab) {
+    return model.grade(student, lab).map(String::valueOf).orElse(NONE);
+  }
+
+  String score(int student, int lab) throws IOException {
+    return row(folder, student, lab).map(row -> row.get("score")).orElse(NONE);
   }
 
   /** True if {@code sum.csv} adds up the tables of both stages, or wasn't asked for. */
   boolean hasCurrentSum(int student) throws IOException {
-    return earlierStage == null
-        || lastNumber("sum.csv", student) == score(student) + earlierStage.score(student);
-  }
-
-  private int score(int student) throws IOException {
-    return row(folder.resolve("grades.csv"), student)
-        .map(cells -> Integer.parseInt(cells.get("score")))
-        .orElse(0);
-  }
-
-  private int lastNumber(String table, int student) throws IOException {
-    Optional<CSVRecord> row = row(folder.resolve(table), student);
-    assertThat(row.map(cells -> cells.get("name")).orElse("no row"))
-        .as("the name in " + table)
-        .startsWith(TermFiles.NAMES.get(student));
-    return Integer.parseInt("0" + row.get().get(row.get().size() - 1));
-  }
-
-  private void checkPage(int lab, CSVRecord row) throws IOException {
-    String page =
-        Files.readString(
-            labFolder(folder, lab).resolve("html/students/" + row.get("submission") + ".html"));
-    boolean showsPoints = POINTS_ON_PAGE.matcher(page).find();
-    if (publishedLabs.isEmpty()) {
-      assertThat(showsPoints).as("points on a page before --publish").isFalse();
-    } else if (publishedLabs.contains(lab) && row.get("status").equals("graded")) {
-      assertThat(showsPoints).as("points on a page after --publish").isTrue();
+    if (earlierStage == null) {
+      return true;
     }
+    int sum = number(score(student, 0)) + number(earlierStage.score(student, 0));
+    List<Integer> sums =
+        rows(folder.resolve("sum.csv"), student).stream()
+            .map(row -> number(row.get(row.size() - 1)))
+            .toList();
+    return sums.equals(List.of(sum)) || (sum == 0 && sums.isEmpty());
   }
 
-  static Optional<CSVRecord> row(Path table, int student) throws IOException {
+  static int number(String score) {
+    return score.isEmpty() || score.equals(NONE) ? 0 : Integer.parseInt(score);
+  }
+
+  Optional<CSVRecord> row(Path top, int student, int lab) throws IOException {
+    List<CSVRecord> rows =
+        new ArrayList<>(rows(labFolder(top, lab).resolve("grades.csv"), student));
+    if (term.people.hasNamesake(student)) {
+      rows.removeIf(
+          row ->
+              row.get("email").isEmpty()
+                  && !term.studentsByKey.get(row.get("submission")).contains(student));
+    }
+    assertThat(rows).as("the rows of student %d in lab %d", student, lab).hasSizeLessThan(2);
+    return rows.stream().findFirst();
+  }
+
+  /** A student's rows, and those of any namesakes if the table has no addresses. */
+  List<CSVRecord> rows(Path table, int student) throws IOException {
+    return read(table).stream()
+        .filter(row -> term.people.matches(student, row.get("name"), row.get("email")))
+        .toList();
+  }
+
+  static List<CSVRecord> read(Path table) throws IOException {
     if (!Files.exists(table)) {
-      return Optional.empty();
+      return List.of();
     }
     String text = Files.readString(table).replace("\uFEFF", "");
     try (CSVParser parser =
         CSVParser.parse(text, CSVFormat.DEFAULT.builder().setHeader().build())) {
-      List<CSVRecord> rows =
-          parser.stream().filter(row -> row.get("email").equals(TermFiles.email(student))).toList();
-      assertThat(rows).as("a student's rows in " + table).hasSizeLessThan(2);
-      return rows.stream().findFirst();
+      return parser.getRecords();
     }
   }
 }

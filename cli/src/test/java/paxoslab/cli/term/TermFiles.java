@@ -1,121 +1,185 @@
 package paxoslab.cli.term;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import paxoslab.cli.term.GradeModel.Upload;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.cli.term.TermDownload.Delivered;
+import paxoslab.cli.term.TermDownload.Line;
+import paxoslab.cli.term.TermDownload.Sheet;
+import paxoslab.cli.term.TermDownload.Upload;
+import paxoslab.trace.files.WholeFile;
 
 /**
- * Generates the students' random uploads for a term, and writes the downloads and rosters that the
- * staff get.
+ * Generates a term's random teams and uploads, and writes the downloads and rosters that the staff
+ * get.
  */
 final class TermFiles {
-  static final List<String> LABS = List.of("A", "B", "D");
+  static final List<String> LABS = List.of("A", "B", "D", "counter", "backup", "raft", "shards");
 
-  /** Two students share a name, and the last one never hands anything in. */
-  static final List<String> NAMES = List.of("Kim Lee", "Ada Quill", "Kim Lee", "Ivy Stone");
+  /** The number of the assignment that gets the total. */
+  static final int TOTAL = LABS.size();
 
-  private static final List<String> CLASSES = List.of("PaxosPeer", "KvServer", "Disk");
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("d MMMM yyyy HH:mm", Locale.ENGLISH).withZone(ZoneOffset.UTC);
+  private static final int PAXOS_PARTS = 3;
+  private static final List<String> CLASSES =
+      List.of(
+          "PaxosPeer",
+          "KvServer",
+          "Disk",
+          "CounterServer",
+          "ViewServer",
+          "RaftServer",
+          "MasterServer");
 
-  /** Each student's latest upload for an assignment, and the extensions so far, by student. */
-  record Download(
-      String folder,
-      int assignment,
-      Map<Integer, Upload> uploads,
-      Map<Integer, Instant> extensions) {
-    String roster() {
-      return folder + ".csv";
-    }
-  }
+  final Path root;
+  final TermPlatform platform;
+  final TermPeople people;
+  final boolean hasTimes;
 
-  final boolean usesMoodle;
-  private final Path root;
+  /** The students whom a number, a login, an address or a submission's name has meant. */
+  final Map<String, Set<Integer>> studentsByKey = new HashMap<>();
+
   private final Random random;
+  private final boolean hasTeams;
+
+  /** True if the staff try the grader before all deadlines. */
+  private final boolean isTrial;
+
+  /** The latest upload to each repository. */
+  private final Map<String, Upload> repositories = new HashMap<>();
+
   private int contents;
 
-  TermFiles(Path root, Random random) {
+  TermFiles(Path root, Random random, TermPlatform platform, int classSize) {
     this.root = root;
     this.random = random;
-    usesMoodle = random.nextBoolean();
+    this.platform = platform;
+    hasTimes =
+        platform.hasTimes() || (platform == TermPlatform.REPOSITORIES && random.nextInt(3) > 0);
+    hasTeams = platform.hasTeams() && random.nextInt(4) > 0;
+    isTrial = !hasTimes && random.nextInt(4) == 0;
+    // Sakai has no addresses, so the test couldn't tell a team's namesakes apart in the grades.
+    people = new TermPeople(random, classSize, platform != TermPlatform.SAKAI || !hasTeams);
   }
 
-  static Instant deadline(int assignment) {
-    return Instant.parse("2020-10-01T12:00:00Z").plus(Duration.ofDays(30L * assignment));
-  }
-
-  static String email(int student) {
-    return "s" + student + "@example.edu";
-  }
-
-  /** The name that a student's files have in every download of an assignment. */
-  String submission(int assignment, int student) {
-    return usesMoodle
-        ? NAMES.get(student) + "_" + participant(assignment, student)
-        : "work" + student;
-  }
-
-  private static int participant(int assignment, int student) {
-    return 100 * (assignment + 1) + student;
+  Instant deadline(int assignment) {
+    return Instant.parse((isTrial ? 2120 : 2020) + "-10-05T12:00:00Z")
+        .plus(Duration.ofDays(24L * assignment));
   }
 
   /**
    * Writes two or three downloads of an assignment, which collects one of {@code labCount} labs.
+   * The first is taken before the deadline.
    */
-  List<Download> write(int assignment, int lab, int labCount) throws IOException {
-    List<Download> downloads = new ArrayList<>();
-    Map<Integer, Upload> uploads = new TreeMap<>();
-    Map<Integer, Instant> extensions = new TreeMap<>();
-    int count = 2 + random.nextInt(2);
-    for (int round = 0; round < count; round++) {
-      for (int student = 0; student < NAMES.size() - 1; student++) {
-        // The first student always uploads something new, so all downloads differ.
-        if (student > 0 && random.nextInt(3) == 0) {
-          continue;
-        }
-        Instant time =
-            deadline(assignment).plus(Duration.ofHours(60L * round - 80 + random.nextInt(60)));
-        Upload last = uploads.get(student);
-        if (usesMoodle && student > 0 && last != null && random.nextInt(5) == 0) {
-          uploads.put(
-              student, new Upload(student, time, last.content(), last.points(), last.isRejected()));
-        } else {
-          uploads.put(
-              student,
+  List<TermDownload> writeAssignment(int assignment, int lab, int labCount) throws IOException {
+    List<TermDownload> downloads = new ArrayList<>();
+    boolean hasGroups =
+        platform == TermPlatform.REPOSITORIES || (hasTeams && random.nextInt(4) > 0);
+    // Moodle also has groups whose members submit alone.
+    boolean isTeam = hasGroups && (platform != TermPlatform.MOODLE || random.nextInt(4) > 0);
+    List<List<Integer>> teams = formTeams(assignment, isTeam && hasTeams ? 3 : 1);
+    Map<Integer, Upload> uploads = new HashMap<>();
+    Map<Integer, Instant> extensions = new HashMap<>();
+    int rounds = 2 + random.nextInt(2);
+    for (int round = 0; round < rounds; round++) {
+      List<Delivered> submissions = new ArrayList<>();
+      List<Line> lines = new ArrayList<>();
+      for (int team = 0; team < teams.size(); team++) {
+        String group = hasGroups ? "Group " + (1 + (isTeam ? team : team / 2)) : "";
+        // The first team always uploads something new, so all downloads differ.
+        if (team == 0 || random.nextInt(5) < 3) {
+          Instant time =
+              deadline(assignment).plus(Duration.ofHours(60L * round - 80 + random.nextInt(60)));
+          Upload next =
               new Upload(
-                  student, time, contents++, points(lab, labCount), random.nextInt(10) == 0));
+                  assignment,
+                  teams.get(team),
+                  group,
+                  isTeam,
+                  time,
+                  time.isAfter(deadline(assignment)),
+                  contents++,
+                  points(lab, labCount),
+                  lab < PAXOS_PARTS && random.nextInt(10) == 0);
+          Upload last = uploads.get(team);
+          if (platform == TermPlatform.MOODLE
+              && team > 0
+              && last != null
+              && random.nextInt(5) == 0) {
+            next = next.withFiles(last.content(), last.points(), last.isRejected());
+          }
+          uploads.put(team, next);
+          repositories.put(group, next);
+          if (platform.hasExtensions() && random.nextInt(6) == 0) {
+            extensions.put(
+                teams.get(team).get(0), deadline(assignment).plus(Duration.ofDays(1L + round)));
+          }
         }
-        if (random.nextInt(6) == 0) {
-          extensions.put(student, deadline(assignment).plus(Duration.ofDays(1L + round)));
+        Upload upload = uploads.getOrDefault(team, unchangedRepository(group, lab));
+        Instant time = hasTimes && upload != null ? upload.time() : null;
+        List<Line> members =
+            teams.get(team).stream()
+                .map(who -> people.line(who, lab, group, time, extensions.get(who)))
+                .toList();
+        lines.addAll(members);
+        if (upload != null) {
+          submissions.add(new Delivered(upload, members));
         }
       }
-      Download download =
-          new Download(
-              "in-" + assignment + "-" + round,
-              assignment,
-              new TreeMap<>(uploads),
-              new TreeMap<>(extensions));
-      for (Upload upload : uploads.values()) {
-        writeSources(download, upload);
-      }
-      Files.writeString(
-          root.resolve(download.roster()), usesMoodle ? worksheet(download) : roster(download));
-      downloads.add(download);
+      lines.sort(Comparator.comparing(Line::who));
+      downloads.addAll(
+          writeBySection(
+              new TermDownload(
+                  "in-" + assignment + "-" + round,
+                  submissions,
+                  new Sheet(assignment, deadline(assignment), lines))));
     }
     return downloads;
+  }
+
+  /** Each assignment has new teams under the old names, so pairs split up and swap members. */
+  private List<List<Integer>> formTeams(int assignment, int maxSize) {
+    List<Integer> left =
+        new ArrayList<>(
+            IntStream.range(0, people.count)
+                .filter(who -> people.isEnrolled(who, assignment))
+                .boxed()
+                .toList());
+    if (maxSize > 1) {
+      Collections.shuffle(left, random);
+    }
+    List<List<Integer>> teams = new ArrayList<>();
+    while (!left.isEmpty()) {
+      List<Integer> members = left.subList(0, Math.min(left.size(), 1 + random.nextInt(maxSize)));
+      teams.add(List.copyOf(members));
+      members.clear();
+    }
+    return teams;
+  }
+
+  /** A repository is cloned even if its team hasn't begun the lab. */
+  private @Nullable Upload unchangedRepository(String group, int lab) {
+    Upload last = repositories.get(group);
+    return platform == TermPlatform.REPOSITORIES
+            && !isTrial
+            && last != null
+            && last.points().lastKey() < lab
+        ? last
+        : null;
   }
 
   /** A lab usually comes with the earlier ones, and sometimes with a draft of the next. */
@@ -129,58 +193,79 @@ final class TermFiles {
     return points;
   }
 
-  private void writeSources(Download download, Upload upload) throws IOException {
-    String name =
-        submission(download.assignment, upload.student())
-            + (usesMoodle ? "_assignsubmission_file" : "");
-    Path folder = Files.createDirectories(root.resolve(download.folder).resolve(name));
-    Files.writeString(
-        folder.resolve("PaxosPeer.java"), "package paxoslab.student; class PaxosPeer {}");
+  private List<TermDownload> writeBySection(TermDownload download) throws IOException {
+    if (platform != TermPlatform.SECTIONS) {
+      return List.of(write(download));
+    }
+    List<TermDownload> sections = new ArrayList<>();
+    for (int number : List.of(0, 1)) {
+      TermDownload section =
+          download.edited(
+              download.folder() + "-" + number, line -> line.who() % 2 == number, line -> line);
+      if (!section.submissions().isEmpty()) {
+        sections.add(write(section));
+      }
+    }
+    return sections;
+  }
+
+  TermDownload write(TermDownload download) throws IOException {
+    Path folder = root.resolve(download.folder());
+    for (Delivered submission : download.submissions()) {
+      writeSources(submission.upload(), file -> folder.resolve(platform.file(submission, file)));
+      submission.members().forEach(line -> remember(platform.folder(submission), line));
+    }
+    platform.about(folder, download.submissions());
+    writeTable(download.roster(), download.sheet());
+    return download;
+  }
+
+  void writeTable(String file, Sheet sheet) throws IOException {
+    platform.write(root.resolve(file), sheet);
+    for (Line line : sheet.lines()) {
+      List.of(
+              line.mail(),
+              platform.id(sheet.assignment(), line.who()),
+              "login" + line.who(),
+              "47" + line.who())
+          .forEach(key -> remember(key, line));
+    }
+  }
+
+  private void remember(String key, Line line) {
+    studentsByKey.computeIfAbsent(key, absent -> new TreeSet<>()).add(line.who());
+  }
+
+  /** Writes a version with the same labs as an upload, but other points. */
+  Upload writeMailed(Upload upload, Path folder) throws IOException {
+    SortedMap<Integer, Integer> points = new TreeMap<>(upload.points());
+    points.replaceAll((lab, old) -> 200 * random.nextInt(6));
+    Upload mailed = upload.withFiles(contents++, points, false);
+    writeSources(mailed, folder::resolve);
+    return mailed;
+  }
+
+  private static void writeSources(Upload upload, Function<String, Path> pathOf)
+      throws IOException {
+    // Parts B and D and the lab shards need a peer, if only a stub.
+    WholeFile.write(
+        pathOf.apply("PaxosPeer.java"),
+        "package paxoslab.student; class PaxosPeer {} // Later: env.disk()\n");
     for (int lab : upload.points().keySet()) {
       String members =
-          "int points_%s_%d = %d;"
-              .formatted(LABS.get(lab), upload.points().get(lab), upload.content());
+          "int points_"
+              + LABS.get(lab)
+              + "_"
+              + upload.points().get(lab)
+              + " = "
+              + upload.content()
+              + ";";
       members += LABS.get(lab).equals("D") ? " void disk() {}" : "";
       members += upload.isRejected() ? " void quit() { System.exit(0); }" : "";
-      Files.writeString(
-          folder.resolve(CLASSES.get(lab) + ".java"),
-          "package paxoslab.student; class %s { %s }".formatted(CLASSES.get(lab), members));
+      WholeFile.write(
+          pathOf.apply(CLASSES.get(lab) + ".java"),
+          "package paxoslab.student%s; class %s { %s }"
+              .formatted(lab < PAXOS_PARTS ? "" : "." + LABS.get(lab), CLASSES.get(lab), members));
     }
-  }
-
-  private String roster(Download download) {
-    StringBuilder rows = new StringBuilder("submission,name,email,submitted,due\n");
-    for (int student = 0; student < NAMES.size(); student++) {
-      Upload upload = download.uploads.get(student);
-      rows.append(
-          "%s,%s,%s,%s,%s\n"
-              .formatted(
-                  submission(download.assignment, student),
-                  NAMES.get(student),
-                  email(student),
-                  upload == null ? "" : upload.time(),
-                  Objects.toString(download.extensions.get(student), "")));
-    }
-    return rows.toString();
-  }
-
-  private static String worksheet(Download download) {
-    StringBuilder rows =
-        new StringBuilder(
-            "Identifier,Full name,Email address,Status,Grade,Maximum grade,Grade can be changed,"
-                + "Last modified (submission),Last modified (grade),Feedback comments\n");
-    for (int student = 0; student < NAMES.size(); student++) {
-      Upload upload = download.uploads.get(student);
-      Instant extension = download.extensions.get(student);
-      rows.append(
-          "Participant %d,%s,%s,Submitted%s,,1000,Yes,%s,-,\n"
-              .formatted(
-                  participant(download.assignment, student),
-                  NAMES.get(student),
-                  email(student),
-                  extension == null ? "" : " - Extension granted until: " + TIME.format(extension),
-                  upload == null ? "-" : TIME.format(upload.time())));
-    }
-    return rows.toString();
   }
 }

@@ -1,4 +1,4 @@
-package paxoslab.pipeline;
+package paxoslab.cli.term;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
  * Puts a test's folder into memory. The grader syncs its files, so on a disk a test would mostly
  * wait.
  */
-public final class InMemoryTempDir implements TempDirFactory {
+final class InMemoryTempDir implements TempDirFactory {
   @Override
   public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context)
       throws IOException {

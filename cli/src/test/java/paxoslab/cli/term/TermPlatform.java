@@ -1,41 +1,41 @@
-package paxoslab.cli;
+package paxoslab.cli.term;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import paxoslab.cli.RandomTerm.Form;
-import paxoslab.cli.TermWorld.Delivered;
-import paxoslab.cli.TermWorld.Excuse;
-import paxoslab.cli.TermWorld.Line;
-import paxoslab.cli.TermWorld.Sheet;
-import paxoslab.cli.TermWorld.Work;
+import paxoslab.cli.term.TermDownload.Delivered;
+import paxoslab.cli.term.TermDownload.Line;
+import paxoslab.cli.term.TermDownload.Sheet;
+import paxoslab.cli.term.TermDownload.Upload;
 
 /** The names that platforms give to downloads, and the tables that they export. */
-public enum TermPlatform {
+enum TermPlatform {
   /** Gives a student a different number in each lab. */
-  MOODLE(Form.ALONE, Form.BESIDE_GROUPS, Form.TEAMS) {
+  MOODLE {
     @Override
-    public String folder(Delivered submission) {
-      Work work = submission.work();
-      if (work.isTeam()) {
-        return work.group() + "_" + (700 + 50 * work.lab() + number(work.group()));
+    String folder(Delivered submission) {
+      Upload upload = submission.upload();
+      if (upload.isTeam()) {
+        return upload.group() + "_" + (700 + 50 * upload.assignment() + number(upload.group()));
       }
       Line line = submission.members().get(0);
-      String group = work.group().isEmpty() ? "" : work.group() + "-";
-      return group + line.name() + "_" + moodles(work.lab(), line.who());
+      String group = upload.group().isEmpty() ? "" : upload.group() + "-";
+      return group + line.name() + "_" + moodles(upload.assignment(), line.who());
     }
 
     @Override
-    public String file(Delivered submission, String name) {
+    String file(Delivered submission, String name) {
       return folder(submission) + "_assignsubmission_file_/" + name;
     }
 
@@ -50,19 +50,19 @@ public enum TermPlatform {
 
     @Override
     String row(Sheet sheet, Line line) {
-      LocalDateTime due = TermWorld.due(sheet.lab());
-      boolean isExtended = line.excuse() == Excuse.EXTENSION;
-      String later = line.isGarbled() ? GARBLED : time(due.plusDays(1), MOODLES_TIME);
-      String own = line.excuse() == Excuse.OVERRIDE ? later : time(due, MOODLES_TIME);
+      Instant due = Objects.requireNonNullElse(line.extension(), sheet.due());
+      boolean isExtended = line.extension() != null && !hasOverrides(sheet);
+      String deadline =
+          line.isGarbled() && line.extension() != null ? GARBLED : time(due, MOODLES_TIME);
       return "Participant %d,%s,%s,\"Submitted for grading%s -  - \",%s%s,%d.00,Yes,\"%s\",-,"
           .formatted(
-              moodles(sheet.lab(), line.who()),
+              moodles(sheet.assignment(), line.who()),
               line.name(),
               line.mail(),
-              isExtended ? " - Extension granted until: " + later : "",
-              hasOverrides(sheet) ? ",\"" + own + "\",," : "",
+              isExtended ? " - Extension granted until: " + deadline : "",
+              hasOverrides(sheet) ? ",\"" + deadline + "\",," : "",
               sheet.hasGroups() ? line.group() + "," : "",
-              sheet.lab() == TermWorld.TOTAL ? 7000 : 3000,
+              sheet.assignment() == TermFiles.TOTAL ? 7000 : 3000,
               submitted(line));
     }
 
@@ -70,29 +70,34 @@ public enum TermPlatform {
       if (line.time() == null) {
         return "-";
       }
-      if (line.isGarbled() && line.excuse() == Excuse.NONE) {
+      if (line.isGarbled() && line.extension() == null) {
         return GARBLED;
       }
       return time(line.time(), MOODLES_TIME);
     }
 
     private boolean hasOverrides(Sheet sheet) {
-      return sheet.lines().stream().anyMatch(line -> line.excuse() == Excuse.OVERRIDE);
+      return sheet.assignment() == 1;
     }
   },
 
   /** Has one number for each student; its table has no addresses. */
-  CANVAS(Form.ALONE) {
+  CANVAS {
     @Override
-    public String folder(Delivered submission) {
+    String folder(Delivered submission) {
       Line line = submission.members().get(0);
       String[] names = line.name().toLowerCase(Locale.ROOT).split(" ");
       return names[1] + names[0] + "_" + (5000 + line.who());
     }
 
     @Override
-    public String file(Delivered submission, String name) {
-      return folder(submission) + "_" + (80_000 + submission.work().points()) + "_" + name;
+    String file(Delivered submission, String name) {
+      String mark = submission.upload().isLate() ? "_LATE_" : "_";
+      return folder(submission).replace("_", mark)
+          + "_"
+          + (80_000 + submission.upload().content())
+          + "_"
+          + name;
     }
 
     @Override
@@ -110,17 +115,17 @@ public enum TermPlatform {
     }
   },
 
-  BLACKBOARD(Form.ALONE) {
+  BLACKBOARD {
     @Override
-    public String folder(Delivered submission) {
+    String folder(Delivered submission) {
       return "login" + submission.members().get(0).who();
     }
 
     @Override
-    public String file(Delivered submission, String name) {
+    String file(Delivered submission, String name) {
       return "Lab_"
           + folder(submission)
-          + time(submission.work().time(), "'_attempt_'yyyy-MM-dd-HH-mm-ss_")
+          + time(submission.upload().time(), "'_attempt_'yyyy-MM-dd-HH-mm-ss_")
           + name;
     }
 
@@ -136,24 +141,24 @@ public enum TermPlatform {
   },
 
   /** Its files have a number that no table has. */
-  BRIGHTSPACE(Form.ALONE) {
+  BRIGHTSPACE {
     @Override
-    public String folder(Delivered submission) {
+    String folder(Delivered submission) {
       Line line = submission.members().get(0);
       return line.name() + "_" + (90_000 + line.who());
     }
 
     @Override
-    public String file(Delivered submission, String name) {
+    String file(Delivered submission, String name) {
       Line line = submission.members().get(0);
       return "%d-%d - %s - %s/%s"
           .formatted(
               90_000 + line.who(),
-              300 + submission.work().lab(),
+              300 + submission.upload().assignment(),
               line.name(),
               line.isGarbled()
                   ? GARBLED.replace(":", "")
-                  : time(submission.work().time(), "MMM d, yyyy hmm a"),
+                  : time(submission.upload().time(), "MMM d, yyyy hmm a"),
               name);
     }
 
@@ -170,19 +175,20 @@ public enum TermPlatform {
   },
 
   /** Includes names, addresses and teams in the download, and exports no table. */
-  GRADESCOPE(Form.ALONE, Form.TEAMS) {
+  GRADESCOPE {
     @Override
-    public String folder(Delivered submission) {
-      return "submission_" + (1000 * submission.work().lab() + submission.work().points());
+    String folder(Delivered submission) {
+      return "submission_"
+          + (1000 * submission.upload().assignment() + submission.upload().content());
     }
 
     @Override
-    public String file(Delivered submission, String name) {
+    String file(Delivered submission, String name) {
       return folder(submission) + "/" + name;
     }
 
     @Override
-    public void about(Path download, List<Delivered> all) throws IOException {
+    void about(Path download, List<Delivered> all) throws IOException {
       StringBuilder text = new StringBuilder("---\n");
       for (Delivered submission : all) {
         text.append(folder(submission)).append(":\n  :submitters:\n");
@@ -198,17 +204,17 @@ public enum TermPlatform {
   },
 
   /** Has logins in its folders, and a table with names and times beside them. */
-  SAKAI(Form.ALONE, Form.TEAMS) {
+  SAKAI {
     @Override
-    public String folder(Delivered submission) {
+    String folder(Delivered submission) {
       // A group keeps its folder in all labs, whoever is in it.
-      return submission.work().isTeam()
-          ? submission.work().group() + " (" + groupId(submission) + ")"
+      return submission.upload().isTeam()
+          ? submission.upload().group() + " (" + groupId(submission) + ")"
           : member(submission.members().get(0));
     }
 
     private String groupId(Delivered submission) {
-      return new UUID(7, number(submission.work().group())).toString();
+      return new UUID(7, number(submission.upload().group())).toString();
     }
 
     private String member(Line line) {
@@ -216,21 +222,21 @@ public enum TermPlatform {
     }
 
     @Override
-    public String file(Delivered submission, String name) {
+    String file(Delivered submission, String name) {
       return folder(submission) + "/Submission attachment(s)/" + name;
     }
 
     @Override
-    public void about(Path download, List<Delivered> all) throws IOException {
+    void about(Path download, List<Delivered> all) throws IOException {
       String head =
-          all.get(0).work().isTeam() ? "Group,ID,Members" : "Display ID,ID,Last Name,First Name";
+          all.get(0).upload().isTeam() ? "Group,ID,Members" : "Display ID,ID,Last Name,First Name";
       StringBuilder text = new StringBuilder("Lab,Points\n\n" + head + ",grade,Submission date\n");
       for (Delivered submission : all) {
         Line line = submission.members().get(0);
-        if (submission.work().isTeam()) {
+        if (submission.upload().isTeam()) {
           String names =
               submission.members().stream().map(Line::name).collect(Collectors.joining("; "));
-          text.append(String.join(",", submission.work().group(), groupId(submission), names));
+          text.append(String.join(",", submission.upload().group(), groupId(submission), names));
           Files.writeString(
               download.resolve(folder(submission)).resolve("members.txt"),
               submission.members().stream()
@@ -247,14 +253,14 @@ public enum TermPlatform {
   },
 
   /** Repositories, named after their owners' logins. */
-  FOLDERS(Form.ALONE) {
+  FOLDERS {
     @Override
-    public String folder(Delivered submission) {
+    String folder(Delivered submission) {
       return "paxos-login" + submission.members().get(0).who();
     }
 
     @Override
-    public String file(Delivered submission, String name) {
+    String file(Delivered submission, String name) {
       return folder(submission) + "/" + name;
     }
 
@@ -270,14 +276,14 @@ public enum TermPlatform {
   },
 
   /** Two sections that are graded one after the other, with ids such as u100 and g100. */
-  SECTIONS(Form.ALONE) {
+  SECTIONS {
     @Override
-    public String folder(Delivered submission) {
+    String folder(Delivered submission) {
       return FOLDERS.folder(submission);
     }
 
     @Override
-    public String file(Delivered submission, String name) {
+    String file(Delivered submission, String name) {
       return FOLDERS.file(submission, name);
     }
 
@@ -290,6 +296,35 @@ public enum TermPlatform {
     String row(Sheet sheet, Line line) {
       return "paxos-login%d,%s,%s,%s".formatted(line.who(), line.name(), line.mail(), line.id());
     }
+  },
+
+  /** Teams' repositories, with the staff's own table of members and dates. */
+  REPOSITORIES {
+    @Override
+    String folder(Delivered submission) {
+      return submission.upload().group();
+    }
+
+    @Override
+    String file(Delivered submission, String name) {
+      return folder(submission) + "/" + name;
+    }
+
+    @Override
+    String head(Sheet sheet) {
+      return "submission,name,email,submitted,due";
+    }
+
+    @Override
+    String row(Sheet sheet, Line line) {
+      return String.join(
+          ",",
+          line.group(),
+          line.name(),
+          line.mail(),
+          Objects.toString(line.time(), ""),
+          Objects.toString(line.extension(), ""));
+    }
   };
 
   /** A date in a calendar that the grader doesn't know. */
@@ -298,23 +333,35 @@ public enum TermPlatform {
   private static final String MOODLES_TIME = "EEEE, d MMMM yyyy, h:mm a";
 
   /** The course's time zone, chosen to differ from the machine's. */
-  public static final ZoneId ZONE = ZoneId.of("Pacific/Auckland");
+  static final ZoneId ZONE = ZoneId.of("Pacific/Auckland");
 
-  private final List<Form> forms;
-
-  TermPlatform(Form... forms) {
-    this.forms = List.of(forms);
+  boolean hasTeams() {
+    return Set.of(MOODLE, GRADESCOPE, SAKAI, REPOSITORIES).contains(this);
   }
 
-  List<Form> forms() {
-    return forms;
+  /** True if the grader reads the folders where they are, and not from {@code handed-in}. */
+  boolean isPlain() {
+    return Set.of(FOLDERS, SECTIONS, REPOSITORIES).contains(this);
+  }
+
+  boolean hasExtensions() {
+    return this == MOODLE || this == REPOSITORIES;
+  }
+
+  /** The column by which the staff's own table names a student, and its value. */
+  Map.Entry<String, String> identifier(Line line) {
+    return switch (this) {
+      case CANVAS -> Map.entry("sis_id", "S" + (5000 + line.who()));
+      case BLACKBOARD, SAKAI -> Map.entry("login", "login" + line.who());
+      default -> Map.entry("email", line.mail());
+    };
   }
 
   /** The name by which the grader knows a submission. */
-  public abstract String folder(Delivered submission);
+  abstract String folder(Delivered submission);
 
   /** The path of a file in the download. */
-  public abstract String file(Delivered submission, String name);
+  abstract String file(Delivered submission, String name);
 
   String head(Sheet sheet) {
     return "";
@@ -325,18 +372,14 @@ public enum TermPlatform {
   }
 
   /** Writes what the platform adds to a download. */
-  public void about(Path download, List<Delivered> all) throws IOException {}
+  void about(Path download, List<Delivered> all) throws IOException {}
 
-  public boolean hasTables() {
+  boolean hasTables() {
     return this != GRADESCOPE && this != SAKAI;
   }
 
-  public boolean hasTimes() {
+  boolean hasTimes() {
     return this == BLACKBOARD || writesDatesAsText();
-  }
-
-  boolean deducts(Work work) {
-    return hasTimes() && work.isLate() && (this != MOODLE || work.excuse() == Excuse.NONE);
   }
 
   boolean writesDatesAsText() {
@@ -346,21 +389,21 @@ public enum TermPlatform {
   private static String written(Delivered submission, String pattern) {
     return submission.members().get(0).isGarbled()
         ? GARBLED
-        : time(submission.work().time(), pattern);
+        : time(submission.upload().time(), pattern);
   }
 
-  public static String time(LocalDateTime time, String pattern) {
+  static String time(Instant time, String pattern) {
     return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH).format(time.atZone(ZONE));
   }
 
-  public final void write(Path file, Sheet sheet) throws IOException {
+  final void write(Path file, Sheet sheet) throws IOException {
     StringBuilder text = new StringBuilder(head(sheet)).append('\n');
     sheet.lines().forEach(line -> text.append(row(sheet, line)).append('\n'));
     Files.writeString(file, text, StandardCharsets.UTF_8);
   }
 
   /** The number by which a platform's own table names a student. */
-  public final String id(int lab, int who) {
+  final String id(int lab, int who) {
     return String.valueOf(this == MOODLE ? moodles(lab, who) : 5000 + who);
   }
 
