@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import paxoslab.course.versions.RecordingNotice;
 
-/** Reports the authors that a command corrected, and the dates that differ from its roster's. */
+/** Reports the authors that a command corrected, and the authors and dates that it kept. */
 final class RecordingReport {
   private RecordingReport() {}
 

@@ -212,4 +212,17 @@ class VersionFactsTest {
         .isEqualTo(folder.read("direct/grades.csv"))
         .contains("ann,Ann,", "bob,Bob,");
   }
+
+  @Test
+  void resultThatCountedOnlyForARemovedAuthorBecomesNoNewStudent() throws IOException {
+    gradePunctualAndLateVersionOfATeam();
+    folder.table("due.csv", "name,due|Ann,@11-02");
+    folder.grade(0, "--roster due.csv --lab A --out r");
+    folder.table("team.csv", "submission,name|team,Bob");
+
+    folder.grade(0, "--roster team.csv --lab A --out r");
+    folder.grade(0, "--out r");
+
+    assertThat(rows()).containsExactly("Bob,,20,,20");
+  }
 }

@@ -109,12 +109,7 @@ final class DeadlineRecorder {
             && (stated == null || !earlier.due().equals(stated.due()))) {
           facts.overruled().add(earlier);
         }
-      } else if (earlier.table() == null
-          && earlier.isFromStaff()
-          && isAffected.test(earlier)
-          && roster != null
-          && context.hasColumn(RosterColumn.DUE)
-          && (stated == null || stated.isBefore(earlier))) {
+      } else if (isAffected.test(earlier) && mayMeanToShorten(earlier, stated)) {
         noticeKept(standing);
       }
     }
@@ -130,6 +125,17 @@ final class DeadlineRecorder {
         }
       }
     }
+  }
+
+  /**
+   * True if the row gives less time than a deadline whose table is unknown, and so may be this one.
+   */
+  private boolean mayMeanToShorten(PersonalDeadline earlier, @Nullable PersonalDeadline stated) {
+    return earlier.table() == null
+        && earlier.isFromStaff()
+        && roster != null
+        && context.hasColumn(RosterColumn.DUE)
+        && (stated == null || stated.isBefore(earlier));
   }
 
   private List<PersonalDeadline> ofStudent(Collection<PersonalDeadline> deadlines) {
@@ -162,7 +168,7 @@ final class DeadlineRecorder {
       return table.equals(deadline.table());
     }
     return roster != null
-        && roster.isFromMoodle() == !deadline.isFromStaff()
+        && roster.isFromMoodle() != deadline.isFromStaff()
         && !context.facts.people.isInShortTable(mention, roster);
   }
 

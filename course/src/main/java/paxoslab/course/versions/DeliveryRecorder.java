@@ -75,7 +75,7 @@ public final class DeliveryRecorder {
       people.recordDownload(lab, entries(lab), roster, delivery.regraded());
       identifyDamagedResults(lab);
     }
-    List<LabDelivery> parts =
+    List<LabDelivery> labDeliveries =
         labs.stream()
             .map(
                 lab ->
@@ -86,22 +86,22 @@ public final class DeliveryRecorder {
                         namedLab != null,
                         rosterAppliesTo(lab) ? roster : null))
             .toList();
-    if (roster != null && parts.stream().anyMatch(part -> part.roster != null)) {
+    if (roster != null && labDeliveries.stream().anyMatch(context -> context.roster != null)) {
       people.pendingDates.add(roster);
     }
     String lastLab = labs.get(0);
-    for (LabDelivery part : parts) {
-      if (!part.arrivals.values().stream().allMatch(part::isDraft)) {
-        lastLab = part.lab;
+    for (LabDelivery context : labDeliveries) {
+      if (!context.arrivals.values().stream().allMatch(context::isDraft)) {
+        lastLab = context.lab;
       }
     }
-    for (LabDelivery part : parts) {
-      part.lastLab = lastLab;
-      rememberRoster(part);
-      recordStudents(part, new AuthorRecorder(part, unidentified, indexBefore).record());
+    for (LabDelivery context : labDeliveries) {
+      context.lastLab = lastLab;
+      rememberRoster(context);
+      recordStudents(context, new AuthorRecorder(context, unidentified, indexBefore).record());
     }
     forgetUsedDates();
-    return parts.stream().flatMap(part -> part.notices.stream()).toList();
+    return labDeliveries.stream().flatMap(context -> context.notices.stream()).toList();
   }
 
   private List<DownloadEntry> entries(String lab) {
@@ -142,52 +142,50 @@ public final class DeliveryRecorder {
   }
 
   /** Notes what the roster said with these files, and whether it said the same last time. */
-  private void rememberRoster(LabDelivery part) {
-    Map<String, Map<String, String>> rosters = facts.lab(part.lab).rosters();
-    if (part.isRosterOnly()) {
-      rosters.remove(part.table);
-    } else if (part.roster != null && !part.arrivals.isEmpty()) {
+  private void rememberRoster(LabDelivery context) {
+    Map<String, Map<String, String>> rosters = facts.lab(context.lab).rosters();
+    if (context.isRosterOnly()) {
+      rosters.remove(context.table);
+    } else if (context.roster != null && !context.arrivals.isEmpty()) {
       // The same rows mean something else after an answer about who is who, or a new deadline.
       String digest =
           Digests.ofText(
               List.of(
-                      part.roster.rows(),
-                      part.roster.givenColumns(),
-                      part.rows.keySet(),
+                      context.roster.rows(),
+                      context.roster.givenColumns(),
+                      context.rows.keySet(),
                       people.answerCount(),
-                      part.isLabNamed,
+                      context.isLabNamed,
                       facts.schedule.labs().stream()
                           .map(lab -> String.valueOf(facts.schedule.due(lab)))
                           .toList())
                   .toString());
       String earlier =
           rosters
-              .computeIfAbsent(part.table, table -> new TreeMap<>())
-              .put(part.downloadKey, digest);
-      part.isRepeated =
-          digest.equals(earlier) && !part.isCorrection() && delivery.regraded().isEmpty();
+              .computeIfAbsent(context.table, table -> new TreeMap<>())
+              .put(context.downloadKey, digest);
+      context.isRepeated =
+          digest.equals(earlier) && !context.isCorrection() && delivery.regraded().isEmpty();
     }
   }
 
   /** Records every student's version and dates in a lab, given the authors by submission name. */
-  private void recordStudents(LabDelivery part, Map<String, List<Integer>> authors) {
-    Map<Integer, List<SubmittedVersion>> byPerson = facts.lab(part.lab).versionsByPerson(people);
+  private void recordStudents(LabDelivery context, Map<String, List<Integer>> authors) {
+    Map<Integer, List<SubmittedVersion>> byPerson = facts.lab(context.lab).versionsByPerson(people);
     Function<Integer, StudentRecorder> recorderOf =
         mention ->
             new StudentRecorder(
-                part,
+                context,
                 mention,
                 byPerson.computeIfAbsent(people.personOf(mention), key -> new ArrayList<>()));
     // Canvas's mark is about the assignment, which is a later lab's if most submissions are.
-    boolean isOwnAssignment =
-        2
-                * delivery.submissions().stream()
-                    .map(submission -> part.arrivals.get(submission.name()))
-                    .filter(arrival -> arrival != null && !part.isForLaterLab(arrival))
-                    .count()
-            >= delivery.submissions().size();
-    Set<Integer> peopleWithoutFiles = new LinkedHashSet<>(part.rows.keySet());
-    for (Arrival arrival : part.arrivals.values()) {
+    long forThisLab =
+        context.arrivals.values().stream()
+            .filter(arrival -> !context.isForLaterLab(arrival))
+            .count();
+    boolean isOwnAssignment = 2 * forThisLab >= delivery.submissions().size();
+    Set<Integer> peopleWithoutFiles = new LinkedHashSet<>(context.rows.keySet());
+    for (Arrival arrival : context.arrivals.values()) {
       List<Integer> team = authors.getOrDefault(arrival.name(), List.of());
       for (int author : team) {
         int person = people.personOf(author);
@@ -196,40 +194,53 @@ public final class DeliveryRecorder {
             arrival.known().isEmpty()
                 && arrival.origin().isPunctual()
                 && isOwnAssignment
-                && !part.isForLaterLab(arrival);
+                && !context.isForLaterLab(arrival);
         if (version.statedTeams.isEmpty() && arrival.known().isEmpty()) {
-          version.statedTeams.put(part.table, AuthorRecorder.describeTeam(people, team));
+          version.statedTeams.put(context.table, AuthorRecorder.describeTeam(people, team));
         }
         peopleWithoutFiles.remove(person);
-        if (arrival.known().isEmpty() || part.rows.containsKey(person)) {
+        if (arrival.known().isEmpty() || context.rows.containsKey(person)) {
           arrivedEntries
               .computeIfAbsent(person, key -> new ArrayList<>())
               .addAll(arrival.entries());
         }
       }
     }
-    if (namedLab == null) {
-      return;
+    if (namedLab != null) {
+      if (!context.isRepeated) {
+        recordRowsWithoutFiles(context, peopleWithoutFiles, recorderOf);
+      }
+      people.pendingDates.forgetDeadlines(context.rows.keySet());
     }
+  }
+
+  /**
+   * Records the dates of students who have no files in this command. A time also goes to their
+   * partners.
+   */
+  private void recordRowsWithoutFiles(
+      LabDelivery context,
+      Set<Integer> peopleWithoutFiles,
+      Function<Integer, StudentRecorder> recorderOf) {
     Map<SubmissionId, List<SubmittedVersion>> byFiles =
-        facts.lab(part.lab).versionsBy(version -> version.files);
+        facts.lab(context.lab).versionsBy(version -> version.files);
     // A person's number is also the index of their first mention.
-    for (int person : part.isRepeated ? Set.<Integer>of() : peopleWithoutFiles) {
+    for (int person : peopleWithoutFiles) {
       for (SubmittedVersion described : recorderOf.apply(person).recordRowWithoutFiles()) {
         List<SubmittedVersion> team = byFiles.getOrDefault(described.files, List.of());
         List<RosterRow> rows =
             team.stream()
-                .flatMap(version -> part.row(version.author, version.files.name()).stream())
+                .flatMap(version -> context.row(version.author, version.files.name()).stream())
                 .toList();
         for (SubmittedVersion version : team) {
           recorderOf
               .apply(version.author)
               .times
-              .recordWithoutFiles(version, SubmissionTime.statedIn(rows, part.table, part.zone()));
+              .recordWithoutFiles(
+                  version, SubmissionTime.statedIn(rows, context.table, context.zone()));
         }
       }
     }
-    people.pendingDates.forgetDeadlines(part.rows.keySet());
   }
 
   /**

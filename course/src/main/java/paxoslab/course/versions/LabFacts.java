@@ -58,7 +58,13 @@ record LabFacts(
         ofAuthors.add(copy);
       }
     }
-    ofFormerAuthors.forEach(versions::remove);
+    for (SubmittedVersion removed : ofFormerAuthors) {
+      versions.remove(removed);
+      // A result that no version names would be taken for a new student's.
+      ofAuthors.stream()
+          .filter(version -> version.resultName == null)
+          .forEach(version -> version.resultName = removed.resultName);
+    }
     return ofAuthors;
   }
 }
