@@ -5,13 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,14 +23,11 @@ final class TermStaff {
   private static final int REFUSED = 2;
   private static final int INTERRUPTED = 130;
 
-  /** A corrected time that hasn't been withdrawn. */
-  private record Correction(String table, Line student, int lab, List<Integer> authors) {}
-
   private final ModelledResults results;
   private final TermFiles term;
   private final TermConsole console;
   private final Random random;
-  private final Deque<Correction> corrections = new ArrayDeque<>();
+  private final StaffTables tables;
 
   /** True once the staff have preferred a version, or corrected its time. */
   private boolean hasOverruled;
@@ -45,6 +37,7 @@ final class TermStaff {
     this.term = results.term;
     this.console = console;
     this.random = random;
+    tables = new StaffTables(results, console, random);
   }
 
   void takeStep() throws IOException {
@@ -58,9 +51,9 @@ final class TermStaff {
     int lab = results.labOf(download);
     switch (random.nextInt(11)) {
       case 0 -> refuse(results.folder);
-      case 1 -> extend(download, student);
-      case 2 -> giveWorksheet(download);
-      case 3 -> appeal(submission, student, lab);
+      case 1 -> tables.extend(download, student);
+      case 2 -> tables.giveWorksheet(download);
+      case 3 -> tables.appeal(submission, student, lab);
       case 4 -> regrade(download, submission);
       case 5 -> {
         results.publishedLabs.addAll(term.hasTimes || lab == 0 ? Set.of(lab) : Set.of());
@@ -73,12 +66,17 @@ final class TermStaff {
           mail(download, submission);
         }
       }
-      case 8, 9 -> correctTime(download, student);
+      case 8, 9 -> {
+        if (term.hasTimes && results.isSettled) {
+          hasOverruled = true;
+          tables.correctTime(download, student);
+        } else {
+          grade(download, "");
+        }
+      }
       default -> grade(download, "");
     }
-    if (!corrections.isEmpty() && random.nextInt(3) == 0) {
-      withdraw(corrections.removeFirst());
-    }
+    tables.sometimesWithdrawCorrection();
   }
 
   private void deliver(TermDownload download) throws IOException {
@@ -149,9 +147,9 @@ final class TermStaff {
     Line student = pick(pick(download.ownSubmissions()).members());
     int lab = results.labOf(download);
     if (random.nextInt(4) == 0
-        && addAppeal(direct, student, lab)
-        && addAppeal(results.folder, student, lab)) {
-      expectAppeal(student, lab);
+        && tables.addAppeal(direct, student, lab)
+        && tables.addAppeal(results.folder, student, lab)) {
+      tables.expectAppeal(student, lab);
       console.check(results, "");
     }
   }
@@ -350,8 +348,8 @@ final class TermStaff {
         } else if (status == 0
             && allowsAppeals
             && random.nextInt(6) == 0
-            && addAppeal(term.root.resolve(part), student, lab)) {
-          expectAppeal(student, lab);
+            && tables.addAppeal(term.root.resolve(part), student, lab)) {
+          tables.expectAppeal(student, lab);
         }
       }
     }
@@ -390,126 +388,6 @@ final class TermStaff {
     assertThat(TermConsole.changedFiles(folder, before))
         .as("changed by a refused command")
         .isEmpty();
-  }
-
-  private void extend(TermDownload download, Line student) throws IOException {
-    Instant due =
-        download.sheet().due().plus(Duration.ofDays(pick(List.of(1, 2, 5, 40)))).plusSeconds(60);
-    int lab = results.labOf(download);
-    results.model.replaceDeadline(student.who(), lab, due);
-    results.unchanged.bring(student.who(), lab, "extension " + console.commands.size());
-    giveTable("extension.csv", student, lab, "due", due.toString());
-  }
-
-  /** Corrects a time with the row of only one author. */
-  private void correctTime(TermDownload download, Line student) throws IOException {
-    if (!term.hasTimes || !results.isSettled) {
-      grade(download, "");
-      return;
-    }
-    hasOverruled = true;
-    int lab = results.labOf(download);
-    String table = "time-" + console.commands.size() + ".csv";
-    Instant time =
-        download
-            .sheet()
-            .due()
-            .plus(Duration.ofHours(random.nextInt(120) - 60L))
-            .plusSeconds(60L * (1 + console.commands.size() % 59));
-    corrections.add(
-        new Correction(
-            table, student, lab, results.model.correctTime(student.who(), lab, table, time)));
-    giveTime(corrections.getLast(), time.toString());
-  }
-
-  private void withdraw(Correction correction) throws IOException {
-    results.model.withdraw(correction.table);
-    giveTime(correction, "");
-  }
-
-  private void giveTime(Correction correction, String time) throws IOException {
-    for (int author : correction.authors) {
-      results.unchanged.bring(author, correction.lab, correction.table + time);
-      results.unchanged.forgetOrder(author, correction.lab);
-    }
-    giveTable(correction.table, correction.student, correction.lab, "submitted", time);
-  }
-
-  private void giveTable(String table, Line student, int lab, String column, String value)
-      throws IOException {
-    Map.Entry<String, String> key = term.platform.identifier(student);
-    Files.writeString(
-        term.root.resolve(table),
-        key.getKey() + "," + column + "\n" + key.getValue() + "," + value + "\n");
-    console.commands.add("# " + table + ": " + key.getValue() + "," + value);
-    console.check(results, "--roster " + table + " --lab " + TermFiles.LABS.get(lab));
-  }
-
-  /**
-   * Gives any of an assignment's Moodle worksheets without its download. Only its extensions may
-   * count.
-   */
-  private void giveWorksheet(TermDownload given) throws IOException {
-    if (term.platform != TermPlatform.MOODLE || !results.isSettled) {
-      extend(given, pick(given.ownSubmissions()).members().get(0));
-      return;
-    }
-    TermDownload download =
-        pick(
-            results.downloads.stream()
-                .filter(other -> other.assignment() == given.assignment())
-                .toList());
-    int lab = results.labOf(download);
-    for (Line line : download.sheet().lines()) {
-      if (line.extension() != null) {
-        results.model.extend(line.who(), lab, line.extension(), null);
-        results.unchanged.bring(line.who(), lab, line.extension());
-      }
-    }
-    console.check(results, "--roster " + download.roster() + " --lab " + TermFiles.LABS.get(lab));
-  }
-
-  /**
-   * Adds a row to the changes in the results or a part; false if the student has no grade there.
-   */
-  private boolean addAppeal(Path top, Line student, int lab) throws IOException {
-    Path labFolder = results.labFolder(top, lab);
-    boolean isPart = Files.exists(top.resolve(".part.json"));
-    if (results.model.grade(student.who(), lab).isEmpty()
-        || (isPart && (!term.hasTimes || term.people.mayBeAsked(student.who(), term.platform)))
-        || results.rows(labFolder.resolve("grades.csv"), student.who()).stream()
-            .noneMatch(row -> !isPart || row.get("name").equals(student.name()))) {
-      return false;
-    }
-    String reference =
-        term.people.hasNamesake(student.who())
-            ? term.platform.identifier(student).getValue()
-            : student.name();
-    Files.writeString(
-        labFolder.resolve("changes.csv"),
-        "%s,+7,Appeal %d,Ray\n".formatted(reference, console.commands.size()),
-        StandardOpenOption.APPEND);
-    return true;
-  }
-
-  /** Gives points to a student, or by a submission's name to all its authors. */
-  private void appeal(Delivered submission, Line student, int lab) throws IOException {
-    if (term.platform == TermPlatform.MOODLE && results.isSettled && lab == results.labCount - 1) {
-      Files.writeString(
-          results.labFolder(results.folder, lab).resolve("changes.csv"),
-          term.platform.folder(submission) + ",+7,A talk,Ray\n",
-          StandardOpenOption.APPEND);
-      submission.members().forEach(member -> expectAppeal(member, lab));
-    } else if (addAppeal(results.folder, student, lab)) {
-      expectAppeal(student, lab);
-    }
-    console.check(results, "");
-  }
-
-  private void expectAppeal(Line student, int lab) {
-    console.commands.add("# appeal of student " + student.who() + " in lab " + lab);
-    results.model.appeal(student.who(), lab, 7);
-    results.unchanged.bring(student.who(), lab, "appeal " + console.commands.size());
   }
 
   private <T> T pick(List<T> choices) {
