@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import paxoslab.course.grading.Repricing;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.scores.PointChange;
 import paxoslab.course.versions.CourseFacts;
 import paxoslab.course.versions.LabResults;
 import paxoslab.course.versions.ResultImporter;
@@ -56,7 +58,7 @@ final class ResultStore {
   private final String lab;
 
   /** A cache of the results in {@code submissions}, by name. */
-  private final Map<String, StoredResult> current = new TreeMap<>();
+  private final SortedMap<String, StoredResult> current = new TreeMap<>();
 
   /**
    * Reads a lab's current results, and updates {@code facts} for any that the staff have added or
@@ -279,13 +281,32 @@ final class ResultStore {
    */
   void makeCurrent(Map<String, SubmissionId> counting) throws IOException {
     Map<String, StoredResult> incoming = new TreeMap<>();
+    Map<String, SubmissionId> renamed = new TreeMap<>();
     for (Map.Entry<String, SubmissionId> entry : counting.entrySet()) {
       StoredResult stored = current.get(entry.getKey());
       if (stored == null || !entry.getValue().produced(stored.result())) {
-        incoming.put(entry.getKey(), findInOtherVersions(entry.getValue()).orElseThrow());
+        SubmissionId version = entry.getValue();
+        Optional<String> oldName =
+            current.tailMap(version.name() + PointChange.SPLIT_TEAM_SEPARATOR).entrySet().stream()
+                .takeWhile(other -> version.isNumberedAs(other.getKey()))
+                .filter(
+                    other ->
+                        !counting.containsKey(other.getKey())
+                            && version.produced(other.getValue().result()))
+                .map(Map.Entry::getKey)
+                .findFirst();
+        oldName.ifPresent(name -> renamed.put(name, version));
+        Optional<StoredResult> source =
+            oldName.isPresent() ? oldName.map(current::get) : findInOtherVersions(version);
+        incoming.put(entry.getKey(), source.orElseThrow());
       }
     }
     replaceCurrent(incoming);
+    for (Map.Entry<String, SubmissionId> old : renamed.entrySet()) {
+      SubmissionId version = old.getValue();
+      move(folder.folderOf(old.getKey()), archiveFolder(version.digest()).folderOf(version.name()));
+      current.remove(old.getKey());
+    }
   }
 
   /**

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.trace.files.Folders;
@@ -191,11 +192,12 @@ class VersionFactsTest {
     assertThat(rows()).containsExactly("ada,,20,40,60");
   }
 
-  @Test
-  void resultsOfASplitPairGetTheSameNamesAfterAnIncompleteMerge() throws IOException {
-    HandedIn.promiseBreaker(root.resolve("first"), "pair");
+  @ParameterizedTest
+  @ValueSource(strings = {"pair", "ann"})
+  void resultsOfASplitPairGetTheSameNamesAfterAnIncompleteMerge(String pair) throws IOException {
+    HandedIn.promiseBreaker(root.resolve("first"), pair);
     folder.handIn("second", "ann", "bob");
-    folder.write("first.csv", "submission,name\npair,Ann\npair,Bob\n");
+    folder.write("first.csv", "submission,name\n%s,Ann\n%<s,Bob\n".formatted(pair));
     folder.write("second.csv", "submission,name\nann,Ann\nbob,Bob\n");
     for (String out : List.of("direct", "merged")) {
       folder.grade(0, "--lab A --in first --roster first.csv --out " + out);
@@ -207,6 +209,7 @@ class VersionFactsTest {
     folder.grade(1, "--merge p1 --out merged");
     folder.grade(0, second + "p2 --shard 2/2");
     folder.grade(0, "--merge p1 p2 --out merged");
+    folder.grade(0, "--out merged");
 
     assertThat(folder.read("merged/grades.csv"))
         .isEqualTo(folder.read("direct/grades.csv"))

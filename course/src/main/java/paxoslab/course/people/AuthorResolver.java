@@ -52,7 +52,6 @@ final class AuthorResolver {
     this.index = index;
     this.known = known;
     this.lab = lab;
-
     for (DownloadEntry entry : entries) {
       entriesBySubmission.computeIfAbsent(entry.submission(), key -> new ArrayList<>()).add(entry);
     }
@@ -64,7 +63,6 @@ final class AuthorResolver {
 
   void recordAuthors() {
     int downloadNumber = downloadNumber();
-
     Set<Integer> namedByDownload = new LinkedHashSet<>();
     entriesBySubmission.forEach(
         (name, students) -> {
@@ -96,7 +94,6 @@ final class AuthorResolver {
    * @param students its entries in the download
    */
   private List<Integer> resolve(LabSubmission old, List<DownloadEntry> students) {
-
     List<Integer> fromRoster = rosterAuthors.bySubmissionName(old.name(), old.authors());
     if (fromRoster.isEmpty()) {
       fromRoster = rosterAuthors.byGroupName(students.get(0).name());

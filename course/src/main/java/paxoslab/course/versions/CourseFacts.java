@@ -129,10 +129,20 @@ public final class CourseFacts {
     outcome
         .decisions()
         .forEach(decision -> people.submissions().clearResult(lab, decision.files().name()));
+    boolean isComplete = outcome.decisions(VersionVerdict.UNGRADED).isEmpty();
     for (VersionDecision decision : outcome.decisions()) {
       String name = decision.files().name();
       if (decision.verdict == VersionVerdict.COUNTS) {
-        decision.version.resultName = decision.resultName;
+        SubmittedVersion version = decision.version;
+        String resultName = Objects.requireNonNull(decision.resultName);
+        if (!isComplete
+            && !resultName.equals(version.resultName)
+            && version.files.isNumberedAs(resultName)) {
+          version.provisionalName = resultName;
+        } else if (isComplete && resultName.equals(version.provisionalName)) {
+          version.provisionalName = null;
+        }
+        version.resultName = resultName;
       }
       if (decision.resultName != null
           && people.submissions().authorPeople(lab, name).contains(decision.student.person())) {

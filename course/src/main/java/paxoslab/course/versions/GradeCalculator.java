@@ -169,9 +169,12 @@ public final class GradeCalculator {
 
   /** A result keeps its name, and a new version takes over the name of the one that it replaces. */
   private void nameResults() {
+    boolean isComplete =
+        choices.values().stream()
+            .noneMatch(choice -> choice.verdicts.containsValue(VersionVerdict.UNGRADED));
     for (Chosen chosen : counting.values().stream().flatMap(List::stream).toList()) {
       String storedName = results.resultNames().get(chosen.version().files);
-      if (storedName != null) {
+      if (storedName != null && !(isComplete && chosen.version().hasProvisionalName())) {
         resultNames.put(chosen.version().files, storedName);
       }
     }
@@ -212,6 +215,7 @@ public final class GradeCalculator {
       SubmissionId files, VersionChoice choice, Set<String> taken, Predicate<String> isOwnName) {
     for (SubmittedVersion version : choice.verdicts.keySet()) {
       if (version.resultName != null
+          && !version.hasProvisionalName()
           && !taken.contains(version.resultName)
           && (version.files.equals(files) || isOwnName.test(version.resultName))) {
         return version.resultName;

@@ -75,6 +75,9 @@ public final class ResultImporter {
         if (version.resultName != null && (result == null || version.files.produced(result))) {
           accountedFor.add(version.resultName);
         }
+        if (version.provisionalName != null) {
+          accountedFor.add(version.provisionalName);
+        }
       }
     }
     people.syncWithResults(lab, names, accountedFor);

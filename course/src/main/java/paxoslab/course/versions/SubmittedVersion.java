@@ -106,6 +106,12 @@ final class SubmittedVersion {
   @Nullable String resultName;
 
   /**
+   * A numbered result name that it got while results were missing, and gives up once they are
+   * there.
+   */
+  @Nullable String provisionalName;
+
+  /**
    * Its verdict when the grades were last written. It only serves to notice what has changed since.
    */
   @Nullable VersionVerdict lastVerdict;
@@ -129,6 +135,10 @@ final class SubmittedVersion {
 
   boolean isActive() {
     return state == State.ACTIVE;
+  }
+
+  boolean hasProvisionalName() {
+    return provisionalName != null && provisionalName.equals(resultName);
   }
 
   boolean wasCounting() {
