@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.grading.RoundListener;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.InspectedSubmission;
+import paxoslab.course.versions.RecordingNotice;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.CourseBook;
 
@@ -27,7 +28,7 @@ public interface PipelineListener {
   /**
    * A roster was parsed; {@code submitters} are the authors of the submissions that came with it.
    */
-  default void rosterRead(Path file, RosterFile roster, List<Student> submitters)
+  default void rosterRead(Path file, RosterFile roster, List<DownloadEntry> submitters)
       throws IOException {}
 
   /** A roster that came without submissions lists students who are new to the results folder. */
@@ -38,6 +39,9 @@ public interface PipelineListener {
    * that have results.
    */
   default void weightsReplaced(Map<String, Optional<Integer>> oldWeights) {}
+
+  /** The command's authors and dates were saved. */
+  default void recorded(List<RecordingNotice> notices) {}
 
   default void testsBegin(CourseLab lab) {}
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.SubmissionIndex;
 import paxoslab.course.versions.CourseFacts;
@@ -47,7 +47,7 @@ record UnrecordedParts(List<FolderContents> parts) {
             .forEach(sheet -> pipeline.worksheets.add(0, sheet));
       }
     }
-    List<Student> students =
+    List<DownloadEntry> students =
         submissions.stream()
             .map(InspectedSubmission::name)
             .distinct()
@@ -55,7 +55,7 @@ record UnrecordedParts(List<FolderContents> parts) {
             .toList();
     // Adding the submissions records them as one download, so restore their original grouping.
     List<SubmissionIndex.LabSubmission> indexBeforeMerge = facts.people.submissions().all();
-    pipeline.add(new Delivery(submissions, students, roster, Set.of(), Instant.now()));
+    pipeline.add(new Delivery(submissions, students, roster, Set.of(), Instant.now(), Map.of()));
     facts.people.submissions().restoreDownloads(indexBeforeMerge);
     return submissions;
   }

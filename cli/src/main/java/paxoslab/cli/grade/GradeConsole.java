@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.UserError;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.grading.RoundListener;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
@@ -22,6 +22,7 @@ import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreComparison;
 import paxoslab.course.versions.InspectedSubmission;
+import paxoslab.course.versions.RecordingNotice;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.CourseBook;
 import paxoslab.gradebook.CourseTotal;
@@ -119,7 +120,7 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
-  public void rosterRead(Path file, RosterFile roster, List<Student> submitters)
+  public void rosterRead(Path file, RosterFile roster, List<DownloadEntry> submitters)
       throws IOException {
     String name = surroundings.named(file);
     if (!roster.unusedColumns().isEmpty()) {
@@ -130,7 +131,7 @@ final class GradeConsole implements PipelineListener {
         && Worksheet.read(file).filter(Worksheet::isFromMoodle).isPresent()) {
       surroundings.out().println(timeZoneNotice.get());
     } else if (roster.unusedColumns().size() >= MIN_UNUSED_WORKSHEET_COLUMNS
-        && submitters.stream().anyMatch(Student::isFromMoodle)) {
+        && submitters.stream().anyMatch(DownloadEntry::isFromMoodle)) {
       warn(name + " isn't filled in; if it is Moodle's worksheet, give it as it was exported");
     }
     String encodingNote = RosterFile.encodingNote(file);
@@ -150,6 +151,11 @@ final class GradeConsole implements PipelineListener {
   @Override
   public void weightsReplaced(Map<String, Optional<Integer>> oldWeights) {
     lowered.addLoweredWeights(oldWeights, course.labs());
+  }
+
+  @Override
+  public void recorded(List<RecordingNotice> notices) {
+    RecordingReport.print(surroundings.out(), notices);
   }
 
   @Override

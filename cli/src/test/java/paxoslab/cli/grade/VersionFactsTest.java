@@ -12,11 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.trace.files.Folders;
 
-/** Teams, corrections and removals, which the generated terms don't have. */
+/** Examples of extensions, corrections and removals. */
 @Tag("slow")
 class VersionFactsTest {
   @TempDir private Path root;
@@ -189,5 +190,42 @@ class VersionFactsTest {
     folder.grade(0, "--out r --in " + later);
 
     assertThat(rows()).containsExactly("ada,,20,40,60");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pair", "ann"})
+  void resultsOfASplitPairGetTheSameNamesAfterAnIncompleteMerge(String pair) throws IOException {
+    HandedIn.promiseBreaker(root.resolve("first"), pair);
+    folder.handIn("second", "ann", "bob");
+    folder.write("first.csv", "submission,name\n%s,Ann\n%<s,Bob\n".formatted(pair));
+    folder.write("second.csv", "submission,name\nann,Ann\nbob,Bob\n");
+    for (String out : List.of("direct", "merged")) {
+      folder.grade(0, "--lab A --in first --roster first.csv --out " + out);
+    }
+    String second = "--lab A --in second --roster second.csv --out ";
+
+    folder.grade(0, second + "direct");
+    folder.grade(0, second + "p1 --shard 1/2");
+    folder.grade(1, "--merge p1 --out merged");
+    folder.grade(0, second + "p2 --shard 2/2");
+    folder.grade(0, "--merge p1 p2 --out merged");
+    folder.grade(0, "--out merged");
+
+    assertThat(folder.read("merged/grades.csv"))
+        .isEqualTo(folder.read("direct/grades.csv"))
+        .contains("ann,Ann,", "bob,Bob,");
+  }
+
+  @Test
+  void resultThatCountedOnlyForARemovedAuthorBecomesNoNewStudent() throws IOException {
+    gradePunctualAndLateVersionOfATeam();
+    folder.table("due.csv", "name,due|Ann,@11-02");
+    folder.grade(0, "--roster due.csv --lab A --out r");
+    folder.table("team.csv", "submission,name|team,Bob");
+
+    folder.grade(0, "--roster team.csv --lab A --out r");
+    folder.grade(0, "--out r");
+
+    assertThat(rows()).containsExactly("Bob,,20,,20");
   }
 }

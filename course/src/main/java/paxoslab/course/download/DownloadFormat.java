@@ -2,16 +2,20 @@ package paxoslab.course.download;
 
 import java.text.Normalizer;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DateColumn;
-import paxoslab.course.Student;
+import paxoslab.course.DateNotes;
+import paxoslab.course.DownloadEntry;
 import paxoslab.intake.Intake;
 
 /**
@@ -39,9 +43,10 @@ public enum DownloadFormat {
       String id = Objects.requireNonNullElse(match.group("id"), "");
       String person = match.group("name").strip();
       // A group's folder looks the same but has the group's number.
-      String number = id.isEmpty() ? "" : Student.MOODLE_FOLDER_ID_PREFIX + id;
+      String number = id.isEmpty() ? "" : DownloadEntry.MOODLE_FOLDER_ID_PREFIX + id;
       String submission = id.isEmpty() ? person : person + "_" + id;
-      Student student = student(submission, person, number, /* login= */ "", /* replyTo= */ "");
+      DownloadEntry student =
+          student(submission, person, number, /* login= */ "", /* replyTo= */ "");
       boolean isUpload = match.group("plugin").equals("file");
       return new ParsedEntry(student, /* attemptTime= */ "", match.group("file"), isUpload);
     }
@@ -70,7 +75,7 @@ public enum DownloadFormat {
       String attachment = match.group("attachment");
       String replyTo = attachment == null ? "" : submission + "_" + attachment;
       // In anonymous grading the number is not a gradebook id.
-      Student student =
+      DownloadEntry student =
           user.equalsIgnoreCase("anon")
               ? student(submission, submission, /* id= */ "", /* login= */ "", replyTo)
               : student(submission, user, match.group("id"), /* login= */ "", replyTo);
@@ -90,7 +95,7 @@ public enum DownloadFormat {
     @Override
     ParsedEntry parseMatch(Matcher match) {
       String file = match.group("file");
-      Student student = studentWithoutIds(match.group("name"), match.group("name"));
+      DownloadEntry student = studentWithoutIds(match.group("name"), match.group("name"));
       // Turns 2026-11-2-23-59-10 into 2026-11-02 23:59:10.
       String time =
           match
@@ -111,7 +116,7 @@ public enum DownloadFormat {
     @Override
     ParsedEntry parseMatch(Matcher match) {
       String person = match.group("name").strip();
-      Student student = studentWithoutIds(person + "_" + match.group("id"), person);
+      DownloadEntry student = studentWithoutIds(person + "_" + match.group("id"), person);
       // Turns 926 PM into 09:26 PM. Brightspace omits the colon, which file names can't contain.
       String time =
           match
@@ -156,7 +161,7 @@ public enum DownloadFormat {
 
     @Override
     ParsedEntry parseMatch(Matcher match) {
-      return ParsedEntry.undatedUpload(Student.of(match.group()), /* fileName= */ null);
+      return ParsedEntry.undatedUpload(DownloadEntry.of(match.group()), /* fileName= */ null);
     }
   },
 
@@ -172,7 +177,7 @@ public enum DownloadFormat {
     @Override
     ParsedEntry parseMatch(Matcher match) {
       boolean isArchiveOrSource = match.group("end") != null || Intake.isArchive(match.group());
-      Student student = submissionOnly(match.group("name"));
+      DownloadEntry student = submissionOnly(match.group("name"));
       return ParsedEntry.undatedUpload(student, isArchiveOrSource ? match.group() : null);
     }
   };
@@ -203,9 +208,9 @@ public enum DownloadFormat {
    *     text that the student typed online
    */
   public record ParsedEntry(
-      Student student, String attemptTime, @Nullable String fileName, boolean isUpload) {
+      DownloadEntry student, String attemptTime, @Nullable String fileName, boolean isUpload) {
     /** An uploaded file or folder whose name has no time. */
-    static ParsedEntry undatedUpload(Student student, @Nullable String fileName) {
+    static ParsedEntry undatedUpload(DownloadEntry student, @Nullable String fileName) {
       return new ParsedEntry(student, /* attemptTime= */ "", fileName, /* isUpload= */ true);
     }
   }
@@ -214,11 +219,11 @@ public enum DownloadFormat {
   abstract ParsedEntry parseMatch(Matcher match);
 
   /** Creates a student of whom only the submission's name is known. */
-  private static Student submissionOnly(String submission) {
+  private static DownloadEntry submissionOnly(String submission) {
     return studentWithoutIds(submission, /* name= */ "");
   }
 
-  private static Student studentWithoutIds(String submission, String name) {
+  private static DownloadEntry studentWithoutIds(String submission, String name) {
     return student(submission, name, /* id= */ "", /* login= */ "", /* replyTo= */ "");
   }
 
@@ -228,14 +233,16 @@ public enum DownloadFormat {
    *
    * @param replyTo the file name prefix by which Canvas routes feedback to the student
    */
-  static Student student(String submission, String name, String id, String login, String replyTo) {
+  static DownloadEntry student(
+      String submission, String name, String id, String login, String replyTo) {
     String safe =
         Normalizer.normalize(submission, Normalizer.Form.NFC)
             .replaceAll("[\\\\/:*?\"<>|\\p{Cntrl}]", "_")
             .replaceAll("^\\.|[. ]+$", "_");
     String submissionName = safe.isEmpty() ? "_" : safe;
     String shownName = name.isEmpty() ? submissionName : name;
-    return new Student(submissionName, shownName, "", id, "", login, "", null, null, null, replyTo);
+    return new DownloadEntry(
+        submissionName, shownName, "", id, "", login, null, replyTo, DateNotes.NONE);
   }
 
   private static String isoTime(String text) {
@@ -248,11 +255,34 @@ public enum DownloadFormat {
    * Detects the platform that matches the most names, because the staff may have added other files.
    * Returns {@link #PLAIN} if none matches.
    */
-  static DownloadFormat detect(List<String> names) {
+  static DownloadFormat detect(Download download) {
+    List<String> names = download.names();
     return Stream.of(values())
         .filter(format -> format.recognizes(names))
+        .filter(format -> format != CANVAS || !onlyResemblesCanvas(download))
         .max(Comparator.comparingLong(format -> format.countMatches(names)))
         .orElse(PLAIN);
+  }
+
+  /**
+   * True for names such as {@code lab_1_1001_ada} and {@code lab_1_1002_bob}. On Canvas, they would
+   * mean that everybody has the same name or id, and that somebody uploaded several projects.
+   */
+  private static boolean onlyResemblesCanvas(Download download) {
+    List<DownloadEntry> uploaders = new ArrayList<>();
+    Set<String> withProject = new HashSet<>();
+    boolean hasSecondProject = false;
+    for (String name : download.names()) {
+      DownloadEntry uploader = CANVAS.parse(name).map(ParsedEntry::student).orElse(null);
+      if (uploader != null && !uploader.isAnonymous()) {
+        uploaders.add(uploader);
+        boolean isProject = download.isDirectory(name) || Intake.isArchive(name);
+        hasSecondProject |= isProject && !withProject.add(uploader.id());
+      }
+    }
+    return hasSecondProject
+        && (uploaders.stream().map(DownloadEntry::name).distinct().count() == 1
+            || uploaders.stream().map(DownloadEntry::id).distinct().count() == 1);
   }
 
   /** True if a download with these top-level names may come from this platform. */

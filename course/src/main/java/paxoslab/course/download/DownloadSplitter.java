@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
-import paxoslab.course.Student;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.download.DownloadFormat.ParsedEntry;
 import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
@@ -51,13 +51,13 @@ final class DownloadSplitter {
   private final Map<String, List<String>> entriesBySubmission = new LinkedHashMap<>();
 
   /** The authors of each submission that has files. */
-  private final Map<String, List<Student>> students = new LinkedHashMap<>();
+  private final Map<String, List<DownloadEntry>> students = new LinkedHashMap<>();
 
   /** The submissions that the download mentions but has no files for. */
   private final List<String> withoutFile = new ArrayList<>();
 
   /** The student or group in each submission's entry names, whether or not it has files. */
-  private final Map<String, Student> studentsFromNames = new TreeMap<>();
+  private final Map<String, DownloadEntry> studentsFromNames = new TreeMap<>();
 
   /** The entries that belong to no submission or aren't submitted files. */
   final List<String> ignoredEntries = new ArrayList<>();
@@ -73,8 +73,8 @@ final class DownloadSplitter {
   /** The number of attempts that were left out because the student made a later one. */
   private int earlierAttempts;
 
-  /** Students whose last attempt is marked late but has no time. */
-  private final Set<String> markedLate = new TreeSet<>();
+  /** The submissions that are marked late but have no time, each with its student's name. */
+  private final Map<String, String> markedLate = new TreeMap<>();
 
   private DownloadSplitter(Path path, DownloadFormat format, String root, CourseZone zone) {
     this.path = path;
@@ -96,7 +96,7 @@ final class DownloadSplitter {
     SubmissionFolderDetector detector = new SubmissionFolderDetector(path, mainClasses);
     try (Download download = Download.open(path, Download.Depth.TWO_LEVELS)) {
       List<String> names = download.names();
-      DownloadFormat format = DownloadFormat.detect(names);
+      DownloadFormat format = DownloadFormat.detect(download);
       String root = "";
       if (format == DownloadFormat.PLAIN
           && names.size() == 1
@@ -131,7 +131,7 @@ final class DownloadSplitter {
   private static DownloadFormat formatOfOnlyFolder(Path path, Download download, String folder)
       throws IOException {
     List<String> names = download.subfolder(folder).names();
-    DownloadFormat format = DownloadFormat.detect(names);
+    DownloadFormat format = DownloadFormat.detect(download.subfolder(folder));
     if (format == DownloadFormat.PLAIN || names.contains("pom.xml")) {
       return DownloadFormat.PLAIN;
     }
@@ -218,7 +218,7 @@ final class DownloadSplitter {
     entriesBySubmission.computeIfAbsent(submission, key -> new ArrayList<>()).add(name);
     students.putIfAbsent(submission, List.of(studentWithTime(entry, name)));
     if (format.isMarkedLate(name)) {
-      markedLate.add(entry.student().name());
+      markedLate.put(submission, entry.student().name());
     }
   }
 
@@ -230,7 +230,7 @@ final class DownloadSplitter {
   }
 
   /** The student, with this attempt's time if the platform gives it. */
-  private Student studentWithTime(ParsedEntry entry, String name) {
+  private DownloadEntry studentWithTime(ParsedEntry entry, String name) {
     if (entry.attemptTime().isEmpty()) {
       return entry.student();
     }
@@ -244,7 +244,8 @@ final class DownloadSplitter {
       Download download = whole.subfolder(root);
       SakaiFiles sakai = SakaiFiles.read(download, zone);
       for (Map.Entry<String, List<String>> submission : entriesBySubmission.entrySet()) {
-        Student fromFolderName = Objects.requireNonNull(studentsFromNames.get(submission.getKey()));
+        DownloadEntry fromFolderName =
+            Objects.requireNonNull(studentsFromNames.get(submission.getKey()));
         // A submission that the staff added has none of Sakai's files with members and times.
         if (format.parse(submission.getValue().get(0)).isPresent()) {
           students.put(
@@ -290,14 +291,19 @@ final class DownloadSplitter {
 
   private void readGradescopeMetadata(Download download) throws IOException {
     byte[] file = download.file(GradescopeMetadata.FILE).bytes(Integer.MAX_VALUE);
-    Map<String, List<Student>> metadata = GradescopeMetadata.parse(DecodedText.decode(file).text());
+    Map<String, List<DownloadEntry>> metadata =
+        GradescopeMetadata.parse(DecodedText.decode(file).text());
     students.replaceAll((name, found) -> metadata.getOrDefault(name, found));
     metadata.keySet().stream()
         .filter(name -> !entriesBySubmission.containsKey(name))
         .forEach(withoutFile::add);
   }
 
-  List<Student> students() {
+  Set<String> markedLate() {
+    return markedLate.keySet();
+  }
+
+  List<DownloadEntry> students() {
     return students.values().stream().flatMap(List::stream).toList();
   }
 
@@ -316,7 +322,7 @@ final class DownloadSplitter {
     }
     return Optional.of(
         "marked as late by Canvas, which doesn't say by how much, so the mark deducts nothing: "
-            + String.join(", ", markedLate));
+            + String.join(", ", markedLate.values()));
   }
 
   /**
@@ -361,7 +367,8 @@ final class DownloadSplitter {
       Optional<Path> added = folder.repairedCopy(name);
       if (added.isPresent()) {
         unpacked.add(added.get());
-        students.putIfAbsent(name, List.of(studentsFromNames.getOrDefault(name, Student.of(name))));
+        students.putIfAbsent(
+            name, List.of(studentsFromNames.getOrDefault(name, DownloadEntry.of(name))));
       }
     }
     return unpacked;

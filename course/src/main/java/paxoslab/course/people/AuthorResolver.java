@@ -9,8 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.Student;
-import paxoslab.course.download.DownloadFormat;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
 
 /**
@@ -33,9 +32,7 @@ final class AuthorResolver {
   private final String lab;
 
   /** The students as the download names them, at least one per submission. */
-  private final List<Student> entries;
-
-  private final Map<String, List<Student>> entriesBySubmission = new LinkedHashMap<>();
+  private final Map<String, List<DownloadEntry>> entriesBySubmission = new LinkedHashMap<>();
 
   /** The roster's name in {@link KnownPeople#tables}. */
   private final String rosterTable;
@@ -50,13 +47,12 @@ final class AuthorResolver {
       SubmissionIndex index,
       KnownPeople known,
       String lab,
-      List<Student> entries,
+      List<DownloadEntry> entries,
       @Nullable RosterFile roster) {
     this.index = index;
     this.known = known;
     this.lab = lab;
-    this.entries = entries;
-    for (Student entry : entries) {
+    for (DownloadEntry entry : entries) {
       entriesBySubmission.computeIfAbsent(entry.submission(), key -> new ArrayList<>()).add(entry);
     }
     rosterTable = roster == null ? KnownPeople.EMPTY_TABLE : known.addTable(roster);
@@ -67,9 +63,6 @@ final class AuthorResolver {
 
   void recordAuthors() {
     int downloadNumber = downloadNumber();
-    if (!entries.isEmpty()) {
-      correctEarlierSubmissions();
-    }
     Set<Integer> namedByDownload = new LinkedHashSet<>();
     entriesBySubmission.forEach(
         (name, students) -> {
@@ -94,35 +87,25 @@ final class AuthorResolver {
     return namesInLast.containsAll(entriesBySubmission.keySet()) ? last : last + 1;
   }
 
-  /** The roster may also name the authors of submissions that aren't in this download. */
-  private void correctEarlierSubmissions() {
-    for (LabSubmission old : index.inLab(lab)) {
-      List<Integer> authors = rosterAuthors.bySubmissionName(old.name(), old.authors());
-      if (!entriesBySubmission.containsKey(old.name()) && !authors.isEmpty()) {
-        index.update(
-            lab, old.name(), submission -> submission.withAuthors(authors, old.worksheet()));
-      }
-    }
-  }
-
   /**
    * Finds one submission's authors.
    *
    * @param old what the index knew about the submission before
    * @param students its entries in the download
    */
-  private List<Integer> resolve(LabSubmission old, List<Student> students) {
-    // A member who has left keeps an existing grade, but gets none for a lab without a result yet.
-    List<Integer> gradedAuthors = old.hasResult() ? old.authors() : List.of();
-    List<Integer> fromRoster = rosterAuthors.bySubmissionName(old.name(), gradedAuthors);
+  private List<Integer> resolve(LabSubmission old, List<DownloadEntry> students) {
+    List<Integer> fromRoster = rosterAuthors.bySubmissionName(old.name(), old.authors());
     if (fromRoster.isEmpty()) {
-      fromRoster = rosterAuthors.byGroupName(students.get(0).name(), gradedAuthors);
+      fromRoster = rosterAuthors.byGroupName(students.get(0).name());
     }
     if (!fromRoster.isEmpty()) {
-      return hasTeamChangedForLaterLab(old) ? old.authors() : fromRoster;
+      return fromRoster;
     }
-    if (usesDownloadMemberList(old, students)) {
-      return membersFromDownload(students, gradedAuthors);
+    if (SubmissionIndex.listsMembers(students.get(0))
+        && old.authors().stream().noneMatch(known::isRow)) {
+      return students.stream()
+          .map(student -> known.add(PersonMention.fromDownload(student)))
+          .toList();
     }
     List<Integer> earlierAuthors =
         old.authors().isEmpty() ? index.teamInAnyLab(old.name()) : old.authors();
@@ -133,57 +116,10 @@ final class AuthorResolver {
   }
 
   /**
-   * True if a roster has named this lab's team, and the submission also has code for a later lab,
-   * for which a different team is recorded. The new roster is then about that later lab.
-   */
-  private boolean hasTeamChangedForLaterLab(LabSubmission old) {
-    return old.authors().stream().anyMatch(known::isRow)
-        && !known.people(old.authors()).equals(index.authorPeople(lastLabIn(old), old.name()));
-  }
-
-  /**
-   * True if the download lists the team's members and no roster has. Its list replaces known
-   * authors only for the last lab in the files.
-   */
-  private boolean usesDownloadMemberList(LabSubmission old, List<Student> students) {
-    return DownloadFormat.listsMembers(old.name())
-        && !students.get(0).isNameless()
-        && old.authors().stream().noneMatch(known::isRow)
-        && (old.authors().isEmpty() || lastLabIn(old).equals(lab));
-  }
-
-  /** The last lab, in course order, for which the submission has code. It may hold several labs. */
-  private String lastLabIn(LabSubmission submission) {
-    return index.lastLabs.getOrDefault(submission.name(), lab);
-  }
-
-  /**
-   * A team's members, plus former members who are nowhere in the download and so have left the
-   * course.
-   */
-  private List<Integer> membersFromDownload(List<Student> students, List<Integer> gradedAuthors) {
-    List<Integer> members = new ArrayList<>();
-    students.forEach(student -> members.add(known.add(PersonMention.fromDownload(student))));
-    List<Integer> formerMembers =
-        gradedAuthors.stream()
-            .filter(
-                author -> !members.contains(author) && !known.mentions.get(author).name().isEmpty())
-            .toList();
-    if (!formerMembers.isEmpty()) {
-      Set<Integer> peopleInDownload =
-          entries.stream().map(known::findPerson).collect(Collectors.toSet());
-      formerMembers.stream()
-          .filter(author -> !peopleInDownload.contains(known.grouping().personOf(author)))
-          .forEach(members::add);
-    }
-    return members;
-  }
-
-  /**
    * Moodle names a group's submission {@code Team 7_123} or {@code Team 7-Jane Doe_456}. Drops the
    * group's number from the first form, and the group's name from the second.
    */
-  private PersonMention mentionWithoutGroup(Student student) {
+  private PersonMention mentionWithoutGroup(DownloadEntry student) {
     PersonMention mention = PersonMention.fromDownload(student);
     String name = mention.name();
     if (groupNames.contains(name)) {

@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
+import paxoslab.course.DownloadEntry;
+import paxoslab.course.RosterRow;
 import paxoslab.course.Student;
+import paxoslab.course.StudentDetails;
 import paxoslab.course.people.PersonGrouping.Question;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
 import paxoslab.course.results.ResultFolder;
@@ -52,7 +55,7 @@ public final class CoursePeople {
   private static final String FILE = ".people.json";
 
   private static final String FORMAT = "paxoslab-people";
-  private static final int VERSION = 1;
+  private static final int VERSION = 2;
 
   /**
    * The content of the JSON file. The nullable fields are missing in files from earlier releases.
@@ -210,21 +213,34 @@ public final class CoursePeople {
     return known.grouping().personOf(mention);
   }
 
-  public boolean isNamedInRoster(int mention) {
-    return known.isNamedInRoster(mention);
+  /** False for a mention that has only the name of a submission. */
+  public boolean identifiesPerson(int mention) {
+    return known.mentions.get(mention).identifiesPerson();
+  }
+
+  public Set<Integer> unidentifiedMentions() {
+    return known.unidentifiedMentions();
+  }
+
+  public long answerCount() {
+    return known.questions.stream().filter(question -> question.isSame() != null).count();
+  }
+
+  public boolean isInShortTable(int mention, RosterFile roster) {
+    return known.isInShortTable(personOf(mention), roster);
   }
 
   /**
    * Adds a table unless it is known, and returns its rows by person. A row that names only a
    * submission is about all its authors.
    */
-  public Map<Integer, List<Student>> rowsByPerson(String lab, RosterFile file) {
-    Map<Integer, List<Student>> rows = new LinkedHashMap<>();
+  public Map<Integer, List<RosterRow>> rowsByPerson(String lab, RosterFile file) {
+    Map<Integer, List<RosterRow>> rows = new LinkedHashMap<>();
     List<Integer> mentions = addTable(file);
     for (int i = 0; i < mentions.size(); i++) {
-      Student row = file.rows().get(i).student();
+      RosterRow row = file.rows().get(i).student();
       Set<Integer> authors =
-          isNamedInRoster(mentions.get(i))
+          known.isNamedInRoster(mentions.get(i))
               ? Set.of()
               : submissions.authorPeople(lab, row.submission());
       for (int person : authors.isEmpty() ? Set.of(personOf(mentions.get(i))) : authors) {
@@ -236,7 +252,14 @@ public final class CoursePeople {
 
   /** Replaces the class list with rows of which several may be the same person. */
   void replaceClassList(List<Student> rows) {
-    classList = rows.stream().map(row -> known.add(PersonMention.fromStudent(row))).toList();
+    classList =
+        rows.stream()
+            .map(
+                row ->
+                    known.add(
+                        PersonMention.fromRow(
+                            new RosterEntry(row.toRow(), List.of()), RosterFile.Source.STAFF)))
+            .toList();
   }
 
   /** Adds rows from a table other than the roster; returns their person numbers. */
@@ -300,19 +323,11 @@ public final class CoursePeople {
    */
   public void recordDownload(
       String lab,
-      List<Student> downloadEntries,
+      List<DownloadEntry> downloadEntries,
       @Nullable RosterFile roster,
       Collection<String> chosen) {
     submissions.recordDownload(lab, downloadEntries, roster);
     chosen.forEach(name -> submissions.choose(lab, name));
-  }
-
-  /**
-   * Records that the named submissions contain code for a lab. Call it for the labs in course
-   * order, because only each submission's last lab is kept.
-   */
-  public void recordContainedLab(String lab, Collection<String> names) {
-    names.forEach(name -> submissions.lastLabs.put(name, lab));
   }
 
   /** The people who have ever had this name, email, login or id. */
@@ -328,7 +343,7 @@ public final class CoursePeople {
    * The person number for a row of any table, or {@link Student#NOBODY}. The number is the same in
    * all tables and labs.
    */
-  public int findPerson(Student row) {
+  public int findPerson(StudentDetails row) {
     return known.findPerson(row);
   }
 

@@ -26,6 +26,7 @@ import paxoslab.course.CourseZone;
 import paxoslab.course.DateColumn;
 import paxoslab.course.DateNotes;
 import paxoslab.course.RosterColumn;
+import paxoslab.course.RosterRow;
 import paxoslab.course.RosterTable;
 import paxoslab.course.RosterTable.Row;
 import paxoslab.course.Student;
@@ -47,12 +48,15 @@ import paxoslab.intake.DecodedText;
  * @param givenColumns the recognized columns of a table that the staff wrote. An empty cell in one
  *     of them is deliberate, and can clear an earlier value. The set is empty for the other kinds
  *     of file
+ * @param hasStaffTimes true if it has the column {@code submitted}, which the staff may also add to
+ *     a worksheet
  */
 public record RosterFile(
     List<RosterEntry> rows,
     List<String> unusedColumns,
     Set<RosterColumn> givenColumns,
-    Source source) {
+    Source source,
+    boolean hasStaffTimes) {
   /** The origin of a table, which determines how long its ids stay valid. */
   enum Source {
     /** The staff, who may have copied the ids from anywhere. */
@@ -70,7 +74,7 @@ public record RosterFile(
   /**
    * True for the staff's own table of dates, which may list only the students whose dates change.
    */
-  boolean mayBePartial() {
+  public boolean mayBePartial() {
     return Stream.of(RosterColumn.SUBMITTED, RosterColumn.DUE, RosterColumn.LATE_DAYS)
         .anyMatch(givenColumns::contains);
   }
@@ -78,8 +82,8 @@ public record RosterFile(
   /** A roster with only students, and no information about columns or groups. */
   static RosterFile of(List<Student> students) {
     List<RosterEntry> rows =
-        students.stream().map(student -> new RosterEntry(student, List.of())).toList();
-    return new RosterFile(rows, List.of(), Set.of(), Source.STAFF);
+        students.stream().map(student -> new RosterEntry(student.toRow(), List.of())).toList();
+    return new RosterFile(rows, List.of(), Set.of(), Source.STAFF, false);
   }
 
   /**
@@ -112,7 +116,12 @@ public record RosterFile(
   /** The roster in a platform's worksheet. */
   static RosterFile fromWorksheet(Worksheet sheet, CourseZone zone) {
     Source source = sheet.isFromMoodle() ? Source.MOODLE : Source.PLATFORM_WITH_STABLE_IDS;
-    return new RosterFile(sheet.rosterEntries(zone), List.of(), Set.of(), source);
+    return new RosterFile(
+        sheet.rosterEntries(zone),
+        List.of(),
+        Set.of(),
+        source,
+        RosterColumn.SUBMITTED.indexIn(sheet.table().header()) >= 0);
   }
 
   /** A note on the file's guessed encoding if that may have garbled names; otherwise empty. */
@@ -148,11 +157,16 @@ public record RosterFile(
               parseStudent(row, columns, location, zone),
               group.isEmpty() ? List.of() : List.of(group)));
     }
-    return new RosterFile(students, unused, columns.keySet(), Source.STAFF);
+    return new RosterFile(
+        students,
+        unused,
+        columns.keySet(),
+        Source.STAFF,
+        columns.containsKey(RosterColumn.SUBMITTED));
   }
 
   /** True for a row of totals that someone added in a spreadsheet. */
-  private static boolean isTotalRow(Student row) {
+  private static boolean isTotalRow(RosterRow row) {
     return row.email().isEmpty() && row.name().matches("(?i)(total|sum):?");
   }
 
@@ -162,11 +176,11 @@ public record RosterFile(
   private static void requireOneRowEach(RosterTable table, List<RosterEntry> rows) {
     // A temporary list of people finds the rows that describe the same person.
     List<Integer> people =
-        new CoursePeople().addPeople(rows.stream().map(RosterEntry::student).toList());
+        new CoursePeople().addPeople(rows.stream().map(row -> row.student().toStudent()).toList());
     record PersonAndSubmission(int person, String submission) {}
     Map<PersonAndSubmission, Integer> firstRows = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
-      Student student = rows.get(i).student();
+      RosterRow student = rows.get(i).student();
       Integer earlierRow =
           firstRows.putIfAbsent(new PersonAndSubmission(people.get(i), student.submission()), i);
       if (earlierRow != null && !student.submission().isEmpty()) {
@@ -186,7 +200,7 @@ public record RosterFile(
     return index == null ? "" : row.cells().get(index).strip();
   }
 
-  private static Student parseStudent(
+  private static RosterRow parseStudent(
       Row row, Map<RosterColumn, Integer> columns, String location, CourseZone zone) {
     Function<RosterColumn, String> cells = column -> cell(row, columns, column);
     // Brightspace prefixes "#" to values that a spreadsheet must not treat as numbers.
@@ -216,7 +230,7 @@ public record RosterFile(
                 () ->
                     new CourseException(
                         location + "no submission and no name; write the submission's name"));
-    return new Student(
+    return new RosterRow(
         submission,
         shownName,
         email,
@@ -227,7 +241,8 @@ public record RosterFile(
         parseTime(cells.apply(RosterColumn.SUBMITTED), location + "submitted", zone),
         parseTime(cells.apply(RosterColumn.DUE), location + "due", zone),
         parseLateDays(cells.apply(RosterColumn.LATE_DAYS), location),
-        cells.apply(RosterColumn.REPLY_TO));
+        cells.apply(RosterColumn.REPLY_TO),
+        DateNotes.NONE);
   }
 
   /**
@@ -274,13 +289,12 @@ public record RosterFile(
         String name = text(user, "name").isEmpty() ? submission : text(user, "name");
         String email = text(user, "email");
         String id = text(user, "id");
-        Student student =
-            Student.of(submission, name, email)
-                .withId(id)
+        RosterRow student =
+            RosterRow.undated(submission, name, email, id)
                 .withDates(submitted, due, DateNotes.NONE);
         students.add(new RosterEntry(student, /* groups= */ List.of()));
       }
-      return new RosterFile(students, List.of(), Set.of(), Source.PLATFORM_WITH_STABLE_IDS);
+      return new RosterFile(students, List.of(), Set.of(), Source.PLATFORM_WITH_STABLE_IDS, false);
     } catch (JsonParseException | IllegalStateException | ClassCastException e) {
       throw new CourseException(file + ": not metadata from Gradescope: " + e.getMessage());
     }

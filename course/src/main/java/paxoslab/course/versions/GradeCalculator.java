@@ -1,8 +1,10 @@
 package paxoslab.course.versions;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
@@ -122,7 +125,8 @@ public final class GradeCalculator {
   }
 
   private boolean areRivals(SubmittedVersion version, SubmittedVersion other) {
-    return people.submissions().areInOneDownload(lab, version.files.name(), other.files.name());
+    return !Collections.disjoint(version.downloads, other.downloads)
+        && people.submissions().areInOneDownload(lab, version.files.name(), other.files.name());
   }
 
   /** True if the staff have preferred one of the version's rivals to it. */
@@ -165,32 +169,55 @@ public final class GradeCalculator {
 
   /** A result keeps its name, and a new version takes over the name of the one that it replaces. */
   private void nameResults() {
+    boolean isComplete =
+        choices.values().stream()
+            .noneMatch(choice -> choice.verdicts.containsValue(VersionVerdict.UNGRADED));
     for (Chosen chosen : counting.values().stream().flatMap(List::stream).toList()) {
       String storedName = results.resultNames().get(chosen.version().files);
-      if (storedName != null) {
+      if (storedName != null && !(isComplete && chosen.version().hasProvisionalName())) {
         resultNames.put(chosen.version().files, storedName);
       }
     }
     // Some file systems ignore letter case.
     Set<String> taken = new TreeSet<>(Comparator.comparing(Intake::foldCase));
     taken.addAll(resultNames.values());
+    Map<SubmissionId, Set<Integer>> authors = new HashMap<>();
+    Map<String, Set<Integer>> nameHolders = new HashMap<>();
+    for (SubmittedVersion version : facts.lab(lab).versions()) {
+      int person = people.personOf(version.author);
+      authors.computeIfAbsent(version.files, files -> new HashSet<>()).add(person);
+      if (version.resultName != null) {
+        nameHolders.computeIfAbsent(version.resultName, name -> new HashSet<>()).add(person);
+      }
+    }
     choices.forEach(
         (person, choice) -> {
           for (Chosen chosen : counting.getOrDefault(person, List.of())) {
+            SubmissionId files = chosen.version().files;
+            // Whether a former partner still needs a name depends on which results have arrived.
+            Predicate<String> isOwnName =
+                name ->
+                    authors
+                        .getOrDefault(files, Set.of())
+                        .containsAll(nameHolders.getOrDefault(name, Set.of()));
             taken.add(
                 resultNames.computeIfAbsent(
-                    chosen.version().files, files -> unusedName(files, choice, taken)));
+                    files, key -> unusedName(files, choice, taken, isOwnName)));
           }
         });
   }
 
   /**
-   * The result name of one of the student's versions if it is free, or else the submission's name,
-   * numbered if necessary.
+   * The result name of one of the student's versions if it is free and no former partner shared it,
+   * or else the submission's name, numbered if necessary.
    */
-  private static String unusedName(SubmissionId files, VersionChoice choice, Set<String> taken) {
+  private static String unusedName(
+      SubmissionId files, VersionChoice choice, Set<String> taken, Predicate<String> isOwnName) {
     for (SubmittedVersion version : choice.verdicts.keySet()) {
-      if (version.resultName != null && !taken.contains(version.resultName)) {
+      if (version.resultName != null
+          && !version.hasProvisionalName()
+          && !taken.contains(version.resultName)
+          && (version.files.equals(files) || isOwnName.test(version.resultName))) {
         return version.resultName;
       }
     }
@@ -209,8 +236,7 @@ public final class GradeCalculator {
     Roster roster = roster();
     List<VersionDecision> decisions = decisions();
     Map<Student, List<PointChange>> changes =
-        PointChange.byStudent(
-            changeRows, roster.concat(awaitingFirstResult(decisions)), people, lab);
+        PointChange.byStudent(changeRows, roster.concat(withoutResult()), people, lab);
     Map<String, SubmissionId> filesByResultName = new TreeMap<>();
     resultNames.forEach((files, name) -> filesByResultName.put(name, files));
     List<Grade> grades = new ArrayList<>();
@@ -302,18 +328,23 @@ public final class GradeCalculator {
   }
 
   /**
-   * The students who have submitted but have no result yet. A manual change that names one of them
-   * is not an error.
+   * The students who have no result yet, or whose result the staff have deleted. A manual change
+   * that names one of them is not an error, and waits for a result.
    */
-  private Roster awaitingFirstResult(List<VersionDecision> decisions) {
+  private Roster withoutResult() {
     Map<Integer, Student> waiting = new LinkedHashMap<>();
-    for (VersionDecision decision : decisions) {
-      Student student = decision.student;
-      if (decision.verdict == VersionVerdict.UNGRADED && !counting.containsKey(student.person())) {
+    for (SubmittedVersion version : facts.lab(lab).versions()) {
+      int person = people.personOf(version.author);
+      VersionChoice choice = Objects.requireNonNull(choices.get(person));
+      boolean lacksResult =
+          version.state == SubmittedVersion.State.REMOVED
+              || choice.verdicts.get(version) == VersionVerdict.UNGRADED;
+      if (lacksResult && !counting.containsKey(person)) {
+        Student student = choice.withoutVersion();
         waiting.putIfAbsent(
-            student.person(),
+            person,
             student.withSubmissionAndName(
-                Objects.requireNonNullElse(decision.version.resultName, decision.files().name()),
+                Objects.requireNonNullElse(version.resultName, version.files.name()),
                 student.name()));
       }
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DateNotes;
-import paxoslab.course.Student;
+import paxoslab.course.RosterRow;
 
 /**
  * A student's own deadline for a lab, as a roster gave it.
@@ -26,7 +26,7 @@ record PersonalDeadline(
     @Nullable Instant due,
     DateNotes notes,
     @Nullable String onlyFor) {
-  static Optional<PersonalDeadline> statedIn(Student row, int student, @Nullable String table) {
+  static Optional<PersonalDeadline> statedIn(RosterRow row, int student, @Nullable String table) {
     DateNotes notes =
         new DateNotes(row.dateNotes().isExtension(), "", row.dateNotes().unreadableDue(), "");
     if (row.due() == null && notes.unreadableDue().isEmpty()) {
@@ -47,11 +47,15 @@ record PersonalDeadline(
     return due != null && !notes.isExtension();
   }
 
-  PersonalDeadline limitedTo(SubmissionId files) {
-    return new PersonalDeadline(student, table, due, notes, files.digest());
+  PersonalDeadline limitedTo(SubmittedVersion version) {
+    return new PersonalDeadline(student, table, due, notes, version.upload());
   }
 
   PersonalDeadline copyFor(int otherStudent) {
     return new PersonalDeadline(otherStudent, table, due, notes, onlyFor);
+  }
+
+  boolean isBefore(PersonalDeadline other) {
+    return due != null && other.due != null && due.isBefore(other.due);
   }
 }

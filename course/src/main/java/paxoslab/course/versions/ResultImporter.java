@@ -75,6 +75,9 @@ public final class ResultImporter {
         if (version.resultName != null && (result == null || version.files.produced(result))) {
           accountedFor.add(version.resultName);
         }
+        if (version.provisionalName != null) {
+          accountedFor.add(version.provisionalName);
+        }
       }
     }
     people.syncWithResults(lab, names, accountedFor);
@@ -123,10 +126,10 @@ public final class ResultImporter {
     for (Student row : savedRoster.students()) {
       int person = people.findPerson(row);
       if (row.submission().isEmpty() && person != Student.NOBODY) {
-        PersonalDeadline.statedIn(row, person, /* table= */ null)
+        PersonalDeadline.statedIn(row.toRow(), person, /* table= */ null)
             .ifPresent(facts.lab(lab).deadlines()::add);
         if (facts.schedule.isSingleLab()) {
-          people.pendingDates.addIfAbsent(person, row);
+          people.pendingDates.addIfAbsent(person, row.toRow());
         }
       }
     }
@@ -232,6 +235,7 @@ public final class ResultImporter {
     SubmittedVersion version = new SubmittedVersion(files, author, Instant.now());
     version.labs.add(lab);
     version.isImported = true;
+    version.downloads.add(SubmittedVersion.UNKNOWN_DOWNLOAD);
     version.lastVerdict = VersionVerdict.COUNTS;
     savedRow(person, resultName)
         .ifPresent(
@@ -239,7 +243,7 @@ public final class ResultImporter {
               version.time = savedTime(row, files);
               version.freeDays = row.lateDays();
               version.replyTo = row.replyTo();
-              PersonalDeadline.statedIn(row, author, /* table= */ null)
+              PersonalDeadline.statedIn(row.toRow(), author, /* table= */ null)
                   .ifPresent(facts.lab(lab).deadlines()::add);
             });
     facts.lab(lab).versions().add(version);
@@ -266,18 +270,20 @@ public final class ResultImporter {
    */
   private SubmissionTime savedTime(Student row, SubmissionId files) {
     CourseZone zone = facts.schedule.rubric(lab).zone();
-    SubmissionTime saved = SubmissionTime.statedIn(row, /* table= */ null, zone);
-    Instant time = saved.value();
+    Instant time = row.submitted();
     if (time == null) {
-      return saved;
+      return SubmissionTime.statedIn(List.of(row), /* table= */ "", zone);
     }
-    Optional<OffsetDateTime> platformTime =
-        DateColumn.parseWithOffset(row.dateNotes().platformTime());
-    if (platformTime.isPresent()) {
-      return SubmissionTime.fromPlatform(platformTime.get().toInstant(), zone).correctedTo(saved);
+    Instant platformTime =
+        DateColumn.parseWithOffset(row.dateNotes().platformTime())
+            .map(OffsetDateTime::toInstant)
+            .orElse(people.submissions().hasWorksheet(lab, files.name()) ? time : null);
+    SubmissionTime saved = SubmissionTime.UNKNOWN;
+    if (platformTime != null) {
+      saved = saved.with(SubmissionTime.Statement.byPlatform(platformTime, zone));
     }
-    return people.submissions().hasWorksheet(lab, files.name())
-        ? SubmissionTime.fromPlatform(time, zone)
-        : saved;
+    return time.equals(platformTime)
+        ? saved
+        : saved.with(SubmissionTime.Statement.byStaff(time, /* table= */ ""));
   }
 }

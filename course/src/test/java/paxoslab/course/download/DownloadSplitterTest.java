@@ -19,11 +19,17 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.CourseZone;
+import paxoslab.course.DateNotes;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.Student;
+import paxoslab.course.UnicodeFileNames;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.intake.Intake;
 import paxoslab.intake.SourceFile;
@@ -90,6 +96,7 @@ class DownloadSplitterTest {
   }
 
   @Test
+  @EnabledIf(UnicodeFileNames.CONDITION)
   void moodleHasAFolderForEachStudentAndKindOfSubmission() throws IOException {
     put("Jane Doe_102_assignsubmission_file/PaxosPeer.java", PEER);
     put("Jane Doe_102_assignsubmission_file/util/Helper.java", HEAD + "class Helper {}");
@@ -108,10 +115,12 @@ class DownloadSplitterTest {
         .containsEntry("Zo\u00eb D\u00f6_103", List.of("PaxosPeer.java"));
     assertThat(moodle.students().get(0))
         .isEqualTo(
-            new Student("Jane Doe_102", "Jane Doe", "", "?102", "", "", "", null, null, null, ""));
+            new DownloadEntry(
+                "Jane Doe_102", "Jane Doe", "", "?102", "", "", null, "", DateNotes.NONE));
   }
 
   @Test
+  @EnabledIf(UnicodeFileNames.CONDITION)
   void namesAndTimesAreReadFromTheSakaiTable() throws IOException {
     put("Paxos/Doe, Jane(jdoe)/Submission attachment(s)/PaxosPeer.java", PEER);
     put("Paxos/Doe, Jane(jdoe)/timestamp.txt", "2026-10-01T10:00:00Z");
@@ -127,7 +136,11 @@ class DownloadSplitterTest {
 
     assertThat(sakai.summary()).isEqualTo("Sakai download: 2 submissions");
     assertThat(sakai.students())
-        .extracting(Student::submission, Student::name, Student::login, Student::submitted)
+        .extracting(
+            DownloadEntry::submission,
+            DownloadEntry::name,
+            DownloadEntry::login,
+            DownloadEntry::submitted)
         .containsExactly(
             tuple("Doe, Jane(jdoe)", "Jane Doe", "jdoe", Instant.parse("2026-10-01T10:00:00Z")),
             tuple("M\u00fcller, J\u00f6rg(jm)", "J\u00f6rg M\u00fcller", "jm", null));
@@ -150,7 +163,11 @@ class DownloadSplitterTest {
             + "2;\"Kim Lee; Ray Roe\";;2026-10-02T10:00:00Z;Ja\n");
 
     assertThat(delivery().students())
-        .extracting(Student::submission, Student::name, Student::login, is -> "" + is.submitted())
+        .extracting(
+            DownloadEntry::submission,
+            DownloadEntry::name,
+            DownloadEntry::login,
+            is -> "" + is.submitted())
         .containsExactly(
             tuple(secondGroup, "Kim Lee", "", "2026-10-02T10:00:00Z"),
             tuple(secondGroup, "Ray Roe", "", "2026-10-02T10:00:00Z"),
@@ -197,7 +214,7 @@ class DownloadSplitterTest {
 
     assertThat(moodle.summary()).isEqualTo("Moodle download: 3 submissions");
     assertThat(moodle.students())
-        .extracting(Student::name)
+        .extracting(DownloadEntry::name)
         .containsExactly("Jane Doe", "Kim Lee", "Ray Roe");
     assertThat(sources(moodle))
         .extractingByKeys("Kim Lee_104", "Ray Roe_105")
@@ -205,6 +222,7 @@ class DownloadSplitterTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a link needs a privilege")
   void downloadIsReadThroughASymbolicLink() throws IOException {
     put("Jane Doe_102_assignsubmission_file/PaxosPeer.java", PEER);
     delivery();
@@ -244,9 +262,9 @@ class DownloadSplitterTest {
         .containsEntry("leekim_12346", List.of("PaxosPeer.java"))
         .containsEntry("anon_Xy12Z", List.of("PaxosPeer.java"));
     assertThat(canvas.students())
-        .extracting(Student::replyTo)
+        .extracting(DownloadEntry::replyTo)
         .contains("doejane_12345_678901", "leekim_12346_678903");
-    assertThat(canvas.students()).extracting(Student::submitted).containsOnlyNulls();
+    assertThat(canvas.students()).extracting(DownloadEntry::submitted).containsOnlyNulls();
     assertThat(canvas.lateNotice().orElseThrow()).endsWith("so the mark deducts nothing: doejane");
   }
 
@@ -258,18 +276,20 @@ class DownloadSplitterTest {
     put("doejane_12345_9003_PaxosPeer.java", PEER);
     put("team7_12346_9004_PaxosPeer.java", PEER);
 
-    Map<Boolean, List<Student>> students =
-        delivery().students().stream().collect(Collectors.partitioningBy(Student::isAnonymous));
+    Map<Boolean, List<DownloadEntry>> students =
+        delivery().students().stream()
+            .collect(Collectors.partitioningBy(DownloadEntry::isAnonymous));
 
     assertThat(students.get(true))
-        .extracting(Student::submission, Student::replyTo)
+        .extracting(DownloadEntry::submission, DownloadEntry::replyTo)
         .containsExactlyInAnyOrder(
             tuple("anon_aB3dE", "anon_aB3dE_9001"), tuple("anon_Xy9Zk", "anon_Xy9Zk_9002"));
     assertThat(students.get(false))
         .extracting(
             student ->
-                student
-                    .withSubmissionAndName(student.submission(), "Jane Doe")
+                Student.of(student.submission(), "Jane Doe", "")
+                    .withId(student.id())
+                    .withSubmissionDetails(null, student.replyTo())
                     .isCanvasGroupMember())
         .containsExactly(false, true);
   }
@@ -290,7 +310,7 @@ class DownloadSplitterTest {
             "Blackboard download: 2 submissions, 1 without a file (rroe);"
                 + " 1 earlier attempt left out");
     assertThat(blackboard.students())
-        .extracting(Student::submitted)
+        .extracting(DownloadEntry::submitted)
         .containsExactly(Instant.parse("2026-11-03T10:00:00Z"));
     assertThat(sources(blackboard)).isEqualTo(Map.of("jdoe", List.of("PaxosPeer.java")));
   }
@@ -310,10 +330,10 @@ class DownloadSplitterTest {
     DownloadSplitter blackboard = delivery();
 
     assertThat(blackboard.students())
-        .extracting(Student::login)
+        .extracting(DownloadEntry::login)
         .containsExactlyInAnyOrder("j_doe", "m_doe", "doe");
     assertThat(blackboard.students())
-        .extracting(Student::name)
+        .extracting(DownloadEntry::name)
         .allMatch(name -> withTexts == name.equals("Jo Doe"));
     assertThat(sources(blackboard)).containsOnlyKeys("j_doe", "m_doe", "doe");
   }
@@ -331,10 +351,10 @@ class DownloadSplitterTest {
     assertThat(brightspace.summary())
         .isEqualTo("Brightspace download: 2 submissions; 2 earlier attempts left out");
     assertThat(brightspace.students())
-        .extracting(Student::name)
+        .extracting(DownloadEntry::name)
         .containsExactly("Mary-Ann Smith", "Mary-Ann Smith");
     assertThat(brightspace.students())
-        .extracting(Student::submitted)
+        .extracting(DownloadEntry::submitted)
         .containsExactly(
             Instant.parse("2026-11-02T22:26:00Z"), Instant.parse("2026-11-03T21:26:00Z"));
     assertThat(sources(brightspace))
@@ -350,7 +370,7 @@ class DownloadSplitterTest {
     put("397064-2557369 - Ray Roe - 2. Dezember 2026 0926/PaxosPeer.java", PEER);
 
     assertThat(delivery().students())
-        .extracting(Student::submitted)
+        .extracting(DownloadEntry::submitted)
         .containsExactly(
             Instant.parse("2026-11-02T21:26:00Z"), Instant.parse("2026-12-02T09:26:00Z"));
   }
@@ -481,9 +501,9 @@ class DownloadSplitterTest {
             submitter("submission_100002", "Kim Lee", "", "", second));
   }
 
-  private static Student submitter(
+  private static DownloadEntry submitter(
       String submission, String name, String email, String sisId, Instant submitted) {
-    return new Student(submission, name, email, "", sisId, "", "", submitted, null, null, "")
+    return new DownloadEntry(submission, name, email, "", sisId, "", submitted, "", DateNotes.NONE)
         .withPlatformTime(submitted, "");
   }
 
@@ -520,8 +540,11 @@ class DownloadSplitterTest {
     put("Jane Doe_102_assignsubmission_file/PaxosPeer.java", "class PaxosPeer {}");
     DownloadSplitter later = delivery();
     assertThat(unpack(later)).containsExactly(dir.resolve("handed-in/Jane Doe_102.zip"));
-    assertThat(notes).singleElement().asString().contains("new version", ".mended");
-    assertThat(dir.resolve("handed-in/.mended/Jane Doe_102/PaxosPeer.java")).hasContent(PEER);
+    assertThat(notes).singleElement().asString().contains("Jane Doe_102", ".versions");
+    try (Stream<Path> kept = Files.walk(dir.resolve("handed-in/.versions"))) {
+      assertThat(kept.map(file -> file.getFileName().toString()))
+          .contains("PaxosPeer.java", "Jane Doe_102.zip");
+    }
   }
 
   @Test
@@ -564,8 +587,11 @@ class DownloadSplitterTest {
 
   private List<Path> unpack(DownloadSplitter download) throws IOException {
     HandedInFolder handedIn = new HandedInFolder(new ResultFolder(dir));
-    List<Path> paths = download.unpack(handedIn);
+    List<Path> paths =
+        download.unpack(handedIn).stream()
+            .map(path -> handedIn.committedPath(Submissions.fromPaths(List.of(path)).get(0)))
+            .toList();
     handedIn.commit(notes::add);
-    return paths.stream().map(handedIn::committedPath).toList();
+    return paths;
   }
 }
