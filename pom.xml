@@ -161,7 +161,8 @@
             <proc>none</proc>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-serial,-processing,-options,-path,-try</arg>
+              <!-- "classfile" would warn that Commons CSV lacks the jar of its annotations. -->
+              <arg>-Xlint:all,-serial,-processing,-options,-path,-try,-classfile</arg>
               <arg>-XDstringConcat=${lab.stringConcat}</arg>
             </compilerArgs>
           </configuration>

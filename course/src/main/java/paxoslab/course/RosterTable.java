@@ -146,7 +146,7 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
 
   private static List<Row> parseRows(String text, char separator) throws IOException {
     CSVFormat format =
-        CSVFormat.DEFAULT.builder().setDelimiter(separator).setIgnoreEmptyLines(true).build();
+        CSVFormat.DEFAULT.builder().setDelimiter(separator).setIgnoreEmptyLines(true).get();
     List<Row> rows = new ArrayList<>();
     try (CSVParser parser = CSVParser.parse(text, format)) {
       for (CSVRecord record : parser) {

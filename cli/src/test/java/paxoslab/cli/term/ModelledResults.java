@@ -153,8 +153,7 @@ final class ModelledResults {
       return List.of();
     }
     String text = Files.readString(table).replace("\uFEFF", "");
-    try (CSVParser parser =
-        CSVParser.parse(text, CSVFormat.DEFAULT.builder().setHeader().build())) {
+    try (CSVParser parser = CSVParser.parse(text, CSVFormat.DEFAULT.builder().setHeader().get())) {
       return parser.getRecords();
     }
   }
