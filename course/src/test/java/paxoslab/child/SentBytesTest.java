@@ -141,6 +141,9 @@ class SentBytesTest {
             HostCodecs.STIMULUS.read(frame);
             stimuli++;
           }
+          case Frame.WAKE_UPS ->
+              assertThat(HostCodecs.WAKE_UP_PLAN.read(frame).wakeUps())
+                  .allSatisfy(wakeUp -> assertThat(wakeUp.node()).isBetween(0, 9));
           case Frame.ASK_TASKS, Frame.ASK_SNAPSHOTS -> assertThat(frame.i32()).isBetween(0, 9);
           default -> assertThat(frame.kind).isEqualTo(Frame.CLOSE);
         }
