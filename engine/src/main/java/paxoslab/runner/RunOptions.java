@@ -28,9 +28,9 @@ public record RunOptions(
   /** Says what {@link #debugged} leaves out. */
   public static final String DEBUGGER_NOTICE =
       """
-      Under a debugger, each seed runs once. The explanation of a failure (its
-      shortest run and the search for its cause) is left out, as are the checks that
-      need further runs. Run without the debugger for these and for your grade.""";
+      Under a debugger, each seed runs once. The search for a failure's explanation
+      is left out, its run isn't shortened, and checks that need further runs are
+      skipped. Run without the debugger for these and for your grade.""";
 
   /** Copies the chosen seeds. */
   public RunOptions {
