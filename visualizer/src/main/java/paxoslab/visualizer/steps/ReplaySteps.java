@@ -166,9 +166,8 @@ final class ReplaySteps implements Steps {
   }
 
   private Step openingStep() {
-    if (run.size() == 0) {
-      return new Step(
-          0, 0, List.of(), Slide.of(new Captions(run).at(0)), Content.Run.WHOLE, /* code= */ null);
+    if (closingSteps.isEmpty()) {
+      return OverviewStep.of(run);
     }
     int instance =
         groups.stream()
