@@ -316,8 +316,29 @@ public final class Recording {
     int index =
         sending.isPresent()
             ? turn.earlierLines.size() + sending.getAsInt()
-            : lines.stream().map(RecordedLine::place).toList().lastIndexOf(place);
+            : lastExecution(lines, place, event);
     return index < 0 ? Set.of() : FieldsRead.by(turn, lines, index);
+  }
+
+  /** The simulator polls the status of many instances, so only the event's instance counts. */
+  private int lastExecution(List<RecordedLine> lines, Place place, int event) {
+    String instance =
+        run.event(event).orElse(null) instanceof TraceEvent.Result result && result.fate() != null
+            ? String.valueOf(result.seq())
+            : null;
+    int last = -1;
+    boolean pollsOtherInstance = false;
+    for (int i = 0; i < lines.size(); i++) {
+      RecordedLine line = lines.get(i);
+      if (instance != null && line.isMethodEntry() && line.method().name().endsWith("status")) {
+        pollsOtherInstance =
+            line.arguments().noneMatch(seq -> !seq.isObject() && seq.plainText().equals(instance));
+      }
+      if (line.place().equals(place) && !(line.inPoll() && pollsOtherInstance)) {
+        last = i;
+      }
+    }
+    return last;
   }
 
   /**

@@ -22,7 +22,7 @@ record Block(Explanation told) {
 
   String text() {
     boolean full = told.hints == Hints.FULL;
-    return breach() + (full ? run() + output() + question() : output()) + again();
+    return breach(full) + (full ? run() + output() + question() : output()) + again();
   }
 
   /**
@@ -30,19 +30,26 @@ record Block(Explanation told) {
    * the line; a question; the run; how to replay it. Empty ones are left out.
    */
   List<String> steps() {
-    return Stream.of(breach(), question(), run() + output(), again())
+    return Stream.of(breach(false), question(), run() + quotes() + output(), again())
         .filter(s -> !s.isEmpty())
         .toList();
   }
 
-  private String breach() {
+  /** The quotes name events of the run, so lower hint levels have none. */
+  private String breach(boolean withQuotes) {
     String broke = headline() + paragraph("What broke", told.hints.redact(told.finding));
     return told.hints == Hints.NONE
         ? broke
         : broke
             + paragraph("The rule", told.isAssertion() ? "" : told.rule())
             + paragraph(told.label().text, told.where())
+            + (withQuotes ? told.quotes().text() : "")
             + paragraph("", told.isSymptom() ? SYMPTOM : "");
+  }
+
+  private String quotes() {
+    String quotes = told.quotes().text();
+    return quotes.isEmpty() ? "" : paragraph(told.label().text, told.where()) + quotes;
   }
 
   private String run() {

@@ -5,19 +5,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
+import paxoslab.trace.LineNote;
 import paxoslab.trace.TraceEvent;
 
 /**
  * Explains why a run doesn't make the progress that a test waits for.
  *
  * @param cause the kind of problem
- * @param text a clause that describes it with the run's names and numbers
+ * @param text sentences with the run's names and numbers, without the last full stop
  * @param peer the peer at fault
  * @param evidence the ids of the events that show the problem, ascending. The report points to the
  *     last one.
  * @param where the responsible line of the student's code, or null if it is unknown
  * @param steps the explanation as steps for a diagram; empty if there is only the text
  * @param headline a short title, or null to use the standard title of the cause
+ * @param notes the reasons for quoting lines at which no event of the evidence happened
  */
 public record Diagnosis(
     Cause cause,
@@ -26,18 +28,24 @@ public record Diagnosis(
     List<Integer> evidence,
     @Nullable String where,
     List<Finding.Step> steps,
-    @Nullable String headline) {
+    @Nullable String headline,
+    List<LineNote> notes) {
   public Diagnosis(
       Cause cause, String text, int peer, List<Integer> evidence, @Nullable String where) {
-    this(cause, text, peer, evidence, where, List.of(), null);
+    this(cause, text, peer, evidence, where, List.of(), null, List.of());
   }
 
   public Diagnosis withSteps(Finding.Step... proof) {
-    return new Diagnosis(cause, text, peer, evidence, where, List.of(proof), headline);
+    return new Diagnosis(cause, text, peer, evidence, where, List.of(proof), headline, notes);
   }
 
   public Diagnosis withHeadline(String newHeadline) {
-    return new Diagnosis(cause, text, peer, evidence, where, steps, newHeadline);
+    return new Diagnosis(cause, text, peer, evidence, where, steps, newHeadline, notes);
+  }
+
+  public Diagnosis withNotes(List<LineNote> newNotes) {
+    return new Diagnosis(
+        cause, text, peer, evidence, where, steps, headline, List.copyOf(newNotes));
   }
 
   /** Creates a diagnosis from events in any order, ignoring duplicates. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 import paxoslab.check.store.StoreChecks;
@@ -34,10 +35,6 @@ public final class Explanation {
   /** A message's words have room for so many numbers. */
   private static final int TOLD_IN_WORDS = 2;
 
-  /** These say what became of a client's requests, but not why. */
-  private static final Set<String> UNEXPLAINED =
-      Set.of(Cause.SERVER_REFUSES.id(), Cause.SERVER_SILENT.id());
-
   final Heading heading;
   final Finding finding;
   final Trace trace;
@@ -56,6 +53,7 @@ public final class Explanation {
   List<String> variables = List.of();
   List<String> debug = List.of();
   Hints hints = Hints.FULL;
+  private UnaryOperator<String> code = location -> "";
 
   private Explanation(Finding finding, Trace trace, Heading heading) {
     this.finding = finding;
@@ -134,6 +132,16 @@ public final class Explanation {
     return this;
   }
 
+  /** Adds the student's code: the text at a location, or "" if it is unknown. */
+  public Explanation withCode(UnaryOperator<String> textAt) {
+    code = textAt;
+    return this;
+  }
+
+  SourceQuotes quotes() {
+    return new SourceQuotes(finding, words, code);
+  }
+
   /** Adds the lines that say how to watch the run. */
   public Explanation withWatch(String... lines) {
     watch = List.of(lines);
@@ -193,7 +201,11 @@ public final class Explanation {
     boolean seenFromOutside =
         finding.kind() == Finding.Kind.EXPECTATION
             || (finding.law() == null ? finding.kind() != Finding.Kind.OTHER : onlyAClientsReply);
-    return seenFromOutside && (finding.cause() == null || UNEXPLAINED.contains(finding.cause()));
+    // A chain of waits shows where a server is held up, but not why.
+    boolean endsAtServer =
+        Cause.SERVER_REFUSES.id().equals(finding.cause())
+            || Cause.SERVER_SILENT.id().equals(finding.cause());
+    return seenFromOutside && (finding.cause() == null || endsAtServer);
   }
 
   LineLabel label() {
@@ -207,7 +219,7 @@ public final class Explanation {
 
   /** The student's line and the event, or empty. */
   public String where() {
-    return new ViolationLocationText(finding, index).text(label());
+    return new ViolationLocationText(finding, index).text();
   }
 
   /** The whole run, or the events that prove the finding, in order; the last is where it shows. */
@@ -333,6 +345,11 @@ public final class Explanation {
 
   /** The earlier answer that an acceptor's bad answer contradicts, or empty. */
   String pointer() {
+    if (finding.facts().waited() > 0
+        || story.isEmpty()
+        || story.get(story.size() - 1).id() != finding.at()) {
+      return "";
+    }
     return evidence.stream()
         .filter(
             e -> e instanceof Reply r && !(r.msg() instanceof LabReply) && e.id() == finding.at())

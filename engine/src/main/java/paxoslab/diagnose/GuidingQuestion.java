@@ -1,5 +1,6 @@
 package paxoslab.diagnose;
 
+import java.util.Optional;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
@@ -14,7 +15,7 @@ import paxoslab.wire.Place;
 public final class GuidingQuestion {
   private GuidingQuestion() {}
 
-  /** Returns the question for a violation, or "" if its rule is not in the catalogue. */
+  /** Returns the question for a violation, or "" if none fits. */
   public static String compose(Finding finding, TraceIndex index) {
     return compose(finding, index, place(finding));
   }
@@ -24,8 +25,9 @@ public final class GuidingQuestion {
    * Paxos rule, so its question takes precedence.
    */
   private static String template(Finding finding, boolean isStoreRun) {
-    if (Cause.SERVER_SILENT.id().equals(finding.cause())) {
-      return "What does the server's handler wait for, and which code should end that wait?";
+    if (finding.law() == null && finding.facts().waited() > 0 && finding.cause() != null) {
+      // The rule's question about a missed deadline would lead away from the diagnosis.
+      return Cause.question(Optional.empty(), finding.cause());
     }
     String lawQuestion = finding.law() == null ? "" : finding.law().question();
     return lawQuestion.isEmpty()

@@ -168,7 +168,9 @@ final class KeyEventSelector {
     evidence.forEach(event -> nodes.add(event.peer()));
 
     int first =
-        concernsSingleStep(finding) || evidence.isEmpty() ? TraceEvent.NONE : evidence.get(0).id();
+        concernsSingleStep(finding) || evidence.size() <= 1
+            ? TraceEvent.NONE
+            : evidence.get(0).id();
     return trace.events().stream()
         .filter(e -> e instanceof TraceEvent.Kill || e instanceof TraceEvent.Restart)
         .filter(e -> nodes.contains(e.peer()) && e.id() > first && e.id() < finding.at())

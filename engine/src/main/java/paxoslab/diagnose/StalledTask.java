@@ -6,16 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
+import paxoslab.trace.LineNote;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Brief;
-import paxoslab.wire.Place;
 
 /**
  * One entry of the "Tasks" section in the report on a run that stopped making progress. It stands
@@ -23,7 +22,7 @@ import paxoslab.wire.Place;
  * ended there. It says what they wait for and how their latest calls ended. For example:
  *
  * <pre>
- * p0's task waits for a reply at Peer.java:27 from 20, since 4 s
+ * p0's task waits for a reply at Peer.java:27 (since 4 s).
  * → p1 p2  prepare 3: lost, timed out (5 such calls)
  * </pre>
  *
@@ -40,8 +39,7 @@ public record StalledTask(
     @Nullable TaskSnapshot task,
     int count,
     List<List<CallOutcome>> calls) {
-  private static final int MAX_FRAMES = 3;
-  private static final int MAX_MESSAGE_LENGTH = 110;
+  private static final int MAX_MESSAGE_LENGTH = 70;
 
   /** An older call is shown with its time, because the task has stopped making it. */
   private static final long STALE_MICROS = 5_000_000;
@@ -133,7 +131,13 @@ public record StalledTask(
               new CallText(request, describeOutcome(series, eventText)), key -> new ArrayList<>())
           .add(eventText.index.name(last.to()));
     }
-    StringBuilder text = new StringBuilder(sentence(eventText));
+    String name = eventText.index.name(node);
+    StringBuilder text = new StringBuilder();
+    text.append(
+        task == null
+            ? sentence(name) + ", made at " + VirtualTime.format(lastCall().t())
+            : new WaitText(name, task).sentenceWithTime());
+    text.append(count == 1 ? "." : ". %d tasks wait there.".formatted(count));
     receivers.forEach(
         (call, names) ->
             text.append(
@@ -142,52 +146,19 @@ public record StalledTask(
     return text.toString();
   }
 
-  /** Says where the task waits, since when and for what; without a full stop. */
-  public String sentence(EventText eventText) {
-    String name = eventText.index.name(node);
-    if (task == null) {
-      return "%s's task or callback ended after its call at %s, made at %s"
-          .formatted(name, lastCall().at(), VirtualTime.format(lastCall().t()));
-    }
-    String since =
-        VirtualTime.format(task.state() == State.GROUP ? task.firstWait() : task.since());
-    // The length is the duration of a sleep or timer, or a wait's time limit; 0 if it has none.
-    String limit = task.length() == 0 ? "" : " up to " + VirtualTime.format(task.length());
-    String action =
-        switch (task.state()) {
-          case SLEEP -> "sleeps for " + VirtualTime.format(task.length());
-          case TIMER -> "has a timer of " + VirtualTime.format(task.length());
-          case REPLY -> "waits" + limit + " for a reply";
-          case FUTURE -> "waits" + limit + " for a future";
-          case DISK -> "waits for the disk";
-          case GROUP -> "waits for its replica group";
-          case ENDED -> "ended at " + since + "; its last wait was";
-        };
-    String subject = task.handles() == null ? "task" : "handler of " + task.handles();
-    String text =
-        "%s's %s %s at %s".formatted(name, subject, action, formatStack(task.stack()))
-            + (task.state() == State.ENDED ? "" : ", since " + since);
-    if (task.waits() > 1 && task.state() != State.GROUP) {
-      text +=
-          String.format(
-              Locale.ROOT,
-              " (%,d waits there since %s)",
-              task.waits(),
-              VirtualTime.format(task.firstWait()));
-    }
-    return count == 1 ? text : text + "; " + count + " tasks wait there";
+  /** Says where the task waits, and for what; without a full stop. */
+  public String sentence(String nodeName) {
+    return task == null
+        ? "%s's task or callback ended after its call at %s".formatted(nodeName, lastCall().at())
+        : new WaitText(nodeName, task).sentence();
   }
 
-  /** A line with its callers, as {@code ./lab vars} writes it: {@code Peer.java:27 from 20}. */
-  private static String formatStack(List<String> stack) {
-    StringJoiner text = new StringJoiner(" from ");
-    String file = null;
-    for (Place frame :
-        stack.stream().limit(MAX_FRAMES).flatMap(line -> Place.parse(line).stream()).toList()) {
-      text.add(frame.file().equals(file) ? String.valueOf(frame.line()) : frame.toString());
-      file = frame.file();
-    }
-    return text.toString();
+  /** The lines of the {@link #sentence}. */
+  public List<LineNote> notes(String nodeName) {
+    return task == null
+        ? List.of(
+            new LineNote(String.valueOf(lastCall().at()), nodeName + " made its last such call"))
+        : new WaitText(nodeName, task).notes();
   }
 
   /**

@@ -54,7 +54,7 @@ public record Step(int id, String who, String what, String outcome, String line,
   }
 
   /** A bare value wouldn't read as a reply, so every row marks it as one. */
-  private static boolean isBareValue(String label) {
+  static boolean isBareValue(String label) {
     return !label.isEmpty() && !Character.isLetter(label.charAt(0));
   }
 

@@ -37,7 +37,7 @@ record ViolationLocationText(Finding finding, TraceIndex index) {
   private record Anchor(Link link, int event) {}
 
   /** Returns the text, which is empty if the violation has neither a line nor an event. */
-  String text(LineLabel label) {
+  String text() {
     String line = finding.line();
     // The trace of a run that hit its limits ends long before the run did.
     boolean cutOff = finding.law() == null && finding.rule().equals(HostRules.RUN_LIMITS.id());
@@ -50,11 +50,7 @@ record ViolationLocationText(Finding finding, TraceIndex index) {
       }
       return (violationEventIsEvidence() ? "event " : check + " after event ") + finding.at();
     }
-    String text =
-        line + findAnchor(line).map(this::suffixWithAnchor).orElseGet(this::suffixWithoutAnchor);
-    return label == LineLabel.CAUSE
-        ? text + ". In a replay, changing this line avoids the violation."
-        : text;
+    return line + findAnchor(line).map(this::suffixWithAnchor).orElseGet(this::suffixWithoutAnchor);
   }
 
   private Optional<Anchor> findAnchor(String line) {

@@ -84,7 +84,7 @@ final class AcceptedCondition implements WaitCondition {
 
   @Override
   public String missing() {
-    return "only %d of the %d peers needed have accepted a value for instance %d"
+    return "Only %d of the %d peers needed have accepted a value for instance %d"
         .formatted(votes(), requiredVotes, seq);
   }
 }

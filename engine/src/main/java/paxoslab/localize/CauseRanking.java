@@ -26,6 +26,7 @@ import paxoslab.localize.paxos.ServerReplay;
 import paxoslab.localize.paxos.StaleMessage;
 import paxoslab.localize.paxos.VoteOnceDecided;
 import paxoslab.localize.paxos.WrongConditionSearch;
+import paxoslab.localize.paxos.WrongDecisionSearch;
 import paxoslab.localize.paxos.WrongStoreResult;
 import paxoslab.localize.replay.FailedRun;
 import paxoslab.rules.Cause;
@@ -111,7 +112,7 @@ final class CauseRanking {
           diagnosedBy(undecided(), run -> new MissingChoose(run.instanceLog()).diagnose()),
           // A done number is missing or ignored.
           diagnosedBy(violates(Rules.MIN_PROGRESS), StoppedRun::diagnoseMissingDone),
-          // A client stopped or retries uselessly, or servers reject or ignore its requests.
+          // A client's operation is held up, by the client or by a server.
           diagnosedBy(
               violates(StoreRules.KV_PROGRESS, LabRules.PROGRESS),
               StoppedRun::diagnoseStalledOperation),
@@ -153,6 +154,7 @@ final class CauseRanking {
           candidate(hasCause(Cause.READ_TOO_SOON), MisappliedOperation::locate),
           // A server never calls done, so point to the line at which it learns decisions.
           relatedLine(
+              "learned a decision, and no done followed",
               hasCause(Cause.DONE_UNCALLED).and(finding -> finding.where() == null),
               run -> new ServerReplay(run.blamedNodeReplay()).lineOfDecision()),
           // ---- A result in another lab is wrong.
@@ -173,7 +175,10 @@ final class CauseRanking {
               violates(Rules.PROMISE_KEPT, Rules.PROMISE_RISES, Rules.CHOOSE_BELIEVED),
               run -> new WrongConditionSearch(run).lineOfWrongReply()),
           // A peer handled a start or a request for a forgotten instance.
-          relatedLine(violates(Rules.FORGOTTEN_STAYS), FailedRun::entryLine),
+          relatedLine(
+              "began the work on the forgotten instance",
+              violates(Rules.FORGOTTEN_STAYS),
+              FailedRun::entryLine),
           // A peer lost state that it reported before, perhaps because of a bug elsewhere.
           candidate(
               violates(Rules.STABLE),
@@ -189,6 +194,7 @@ final class CauseRanking {
 
           // A late vote was counted for the current round.
           relatedLine(
+              "received a vote for another request",
               hasCause(Cause.MISCOUNTED, Cause.LEFT_OVER),
               run -> new StaleMessage(run).lineOfVote()),
           // An older done number was treated as the latest.
@@ -198,27 +204,35 @@ final class CauseRanking {
           candidate(hasCause(Cause.DONE_UNUSED), run -> new StaleMessage(run).explainUnusedDone()),
           // The peer may not use the ballot, or no acceptor promised it.
           relatedLine(
+              "computed the ballot",
               violates(Rules.BALLOT_FRESH, Rules.QUORUM_BEFORE_ACCEPT)
                   .or(hasCause(Cause.SHARED_BALLOT, Cause.SAME_BALLOT, Cause.REFUSAL_UNHEEDED)),
               run -> new BallotOrigin(run).line()),
           // The peer stopped although it still had to send this type of request.
           relatedLine(
+              "sent no further prepare or accept after this line",
               hasCause(Cause.NO_PREPARE, Cause.GAVE_UP),
               run -> new MissingRequest(run, PrepareArgs.class, AcceptArgs.class).line()),
           relatedLine(
-              hasCause(Cause.CHOOSE_LOST), run -> new MissingRequest(run, ChooseArgs.class).line()),
+              "didn't resend the choose after this line",
+              hasCause(Cause.CHOOSE_LOST),
+              run -> new MissingRequest(run, ChooseArgs.class).line()),
           relatedLine(
+              "didn't resend the done number after this line",
               hasCause(Cause.DONE_LOST, Cause.DONE_TOLD_ONCE),
               run -> new MissingRequest(run, SeqArgs.class).line()),
           // A second proposer runs beside the first.
           relatedLine(
+              "inverting this condition prevents the extra proposer",
               hasCause(Cause.RIVAL_PROPOSERS),
               run -> new WrongConditionSearch(run).lineOfRivalProposer()),
           relatedLine(
+              "inverting this condition prevents the second value",
               violates(Rules.ONE_VALUE_PER_BALLOT).or(hasCause(Cause.SHARED_PROPOSAL)),
               run -> new WrongConditionSearch(run).lineOfSecondStart()),
           // The proposer misread the promise whose value it had to adopt.
           relatedLine(
+              "inverting this condition gives the right value",
               violates(Rules.VALUE_ADOPTED),
               run -> new WrongConditionSearch(run).lineOfWrongAdoption()),
           // A rejection or a timeout was counted as a vote.
@@ -228,7 +242,11 @@ final class CauseRanking {
           // A computation is always wrong, such as the size of a majority.
           candidate(
               violates(Rules.QUORUM_BEFORE_ACCEPT, Rules.CHOOSE_EARNED, Rules.STABLE),
-              run -> run.searchForRepair(run.finding)));
+              run -> run.searchForRepair(run.finding)),
+          // A peer recorded a decision that nothing justified.
+          candidate(
+              violates(Rules.CHOOSE_EARNED, Rules.VALUE_PROPOSED, Rules.AGREEMENT, Rules.STABLE),
+              WrongDecisionSearch::explain));
 
   /**
    * An entry in a ranked list of causes.
@@ -319,8 +337,9 @@ final class CauseRanking {
    * example, inverting any condition on the path to a wrong request prevents that request.
    */
   private static Candidate<FailedRun> relatedLine(
-      Predicate<Finding> mayExplain, Function<FailedRun, Optional<String>> proof) {
-    return new Candidate<>(mayExplain, run -> proof.apply(run).map(run::withRelatedLine));
+      String reason, Predicate<Finding> mayExplain, Function<FailedRun, Optional<String>> proof) {
+    return new Candidate<>(
+        mayExplain, run -> proof.apply(run).map(line -> run.withRelatedLine(line, reason)));
   }
 
   /**

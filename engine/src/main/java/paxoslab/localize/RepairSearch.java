@@ -68,10 +68,15 @@ final class RepairSearch {
     if (!isNewSearch && !passes(test, points, line)) {
       // The repair was found in another test, and doesn't fix this one. Attach its line without
       // claiming a fix, so that the report groups both failures.
-      return Optional.of(finding.shownBy(finding.evidence(), line));
+      return Optional.of(
+          finding
+              .shownBy(finding.evidence(), line)
+              .withNote(line, "changing this line makes another such test pass"));
     }
-    String repair = "With a change at %s, this test passes with this seed".formatted(line);
-    Finding found = finding.followedByAside(repair).shownBy(finding.evidence(), line);
+    Finding found =
+        finding
+            .shownBy(finding.evidence(), line)
+            .withNote(line, "with this line changed, the test passes with this seed");
     return Optional.of(lines.size() == 1 ? found.proved() : found);
   }
 

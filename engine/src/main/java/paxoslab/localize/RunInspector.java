@@ -2,7 +2,6 @@ package paxoslab.localize;
 
 import java.util.List;
 import java.util.Optional;
-import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.host.Host;
 import paxoslab.host.LostHostException;
 import paxoslab.rules.HostRules;
@@ -49,8 +48,7 @@ public final class RunInspector {
     }
     return state
         .operationOf(node)
-        .map(StalledOperation::call)
-        .map(call -> explained.shownBy(List.of(call.id()), explained.where()))
+        .map(operation -> explained.shownBy(operation.evidence(), explained.where()))
         .orElse(explained);
   }
 

@@ -56,7 +56,7 @@ record RunState(
   }
 
   private Finding describeStuckTask(int peer, WaitingTask task) {
-    String subject = (task.handler() ? "a handler of " : "a task of ") + name(peer);
+    String subject = (task.handler() ? "A handler of " : "A task of ") + name(peer);
     String where = task.at() == null ? "" : " at " + task.at();
     String text =
         world.isIdle()
@@ -67,7 +67,7 @@ record RunState(
                 + " for "
                 + VirtualTime.format(world.now() - task.sinceMicros());
     return finding(
-        task.handler() ? HostRules.HANDLER_DEADLOCK : HostRules.STUCK, text, peer, task.at());
+        task.handler() ? HostRules.HANDLER_DEADLOCK : HostRules.STUCK, text + ".", peer, task.at());
   }
 
   /** Points a busy node's violation to the request that it repeats without a pause, if any. */

@@ -2,7 +2,9 @@ package paxoslab.localize;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,14 +18,16 @@ import paxoslab.diagnose.StalledTask;
 import paxoslab.diagnose.StalledTask.Relevance;
 import paxoslab.diagnose.StalledTaskRanker;
 import paxoslab.diagnose.TraceIndex;
+import paxoslab.diagnose.WaitText;
 import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.diagnose.service.UndecidedInstance;
+import paxoslab.host.TaskSnapshot;
+import paxoslab.host.TaskSnapshot.State;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
-import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
@@ -37,8 +41,8 @@ import paxoslab.wire.Messages;
  *
  * <p>The constructor determines the node that should have acted. {@link #explain()} then lists
  * where the tasks of that node and of the waiting client are blocked. Unless the stall is already
- * explained, the most relevant task also supplies a sentence, the events to show as evidence, and
- * the source line to report.
+ * explained, the most relevant task also supplies the events to show as evidence, and the source
+ * line to report.
  *
  * <p>In a {@link Finding}, {@code peer()} is the blamed node, {@code where()} is the source line,
  * and {@code law()} is set if the violated rule is a lab's own invariant. An event's {@code at()}
@@ -110,11 +114,14 @@ final class StallReport {
     eventText = new EventText(index);
     Optional<StalledOperation> stalled = run.operationOf(awaitedNode);
     operation = stalled.map(StalledOperation::call).orElse(null);
-    node =
-        finding.peer() != TraceEvent.NONE
-            ? finding.peer()
-            : stalled.flatMap(StalledOperation::slowestServer).orElse(awaitedNode);
-    blockingInstance = isStalledServerOnPaxos() ? UndecidedInstance.find(node, index) : null;
+    node = finding.peer() == TraceEvent.NONE ? awaitedNode : finding.peer();
+    blockingInstance =
+        UndecidedInstance.awaitedBy(node, index, run.world().now())
+            .filter(
+                undecided ->
+                    operation != null
+                        || (hasCause(Cause.DONE_UNCALLED) && undecided.seq() <= awaitedInstance))
+            .orElse(null);
     instance = blockingInstance == null ? awaitedInstance : blockingInstance.seq();
   }
 
@@ -143,14 +150,23 @@ final class StallReport {
     List<StalledTask> listedTasks = new ArrayList<>(nodeTasks);
     if (operation != null && operation.peer() != node) {
       listedTasks.addAll(tasksOf(operation.peer()));
+    } else if (operation != null && finding.cause() == null) {
+      listedTasks.addAll(tasksOfAllServers());
     }
     List<String> rows =
         new ArrayList<>(listedTasks.stream().map(task -> task.text(eventText)).toList());
     if (runsStudentsCode(node) && nodeTasks.isEmpty()) {
-      rows.add(0, run.name(node) + " has no waiting task");
+      rows.add(0, run.name(node) + " has no waiting task.");
     }
     Finding withTaskList = finding.with(finding.facts().withTasks(rows));
-    return isAlreadyExplained() ? withTaskList : explainByTasks(withTaskList, nodeTasks);
+    // Unless an operation's chain of waits has ended at the client, that client isn't to blame.
+    boolean clientOnlyWaits =
+        hasCause(Cause.SERVER_SILENT)
+            || hasCause(Cause.SERVER_REFUSES)
+            || (operation != null && finding.cause() == null);
+    return isAlreadyExplained() || clientOnlyWaits
+        ? withTaskList
+        : explainByTasks(withTaskList, nodeTasks);
   }
 
   /** True if an invariant, a crash or a wrong message explains the stall, with its own evidence. */
@@ -177,24 +193,12 @@ final class StallReport {
     return candidate >= run.header().peers();
   }
 
-  /**
-   * True if the stalled node is a server in which the student's code calls a Paxos peer directly.
-   */
-  private boolean isStalledServerOnPaxos() {
-    boolean serverStalls = operation != null || Cause.DONE_UNCALLED.id().equals(finding.cause());
-    if (!serverStalls || !runsStudentsCode(node) || isClient(node)) {
-      return false;
-    }
-    return isPaxosLab()
-        || RunIndex.eventsOfType(run.events(), Call.class)
-            .anyMatch(call -> call.peer() == node && call.at() != null);
+  private boolean hasCause(Cause cause) {
+    return cause.id().equals(finding.cause());
   }
 
   /** The tasks of a node that are worth listing, the most relevant first. */
   private List<StalledTask> tasksOf(int owner) {
-    if (!runsStudentsCode(owner)) {
-      return List.of();
-    }
     // The work began with the application's last call to this node among the evidence.
     long workBeganMicros =
         finding.evidence().stream()
@@ -205,13 +209,27 @@ final class StallReport {
             .orElse(Long.MAX_VALUE);
     List<StalledTask> tasks =
         new StalledTaskRanker(owner, index, this::isAwaited, workBeganMicros)
-            .rank(run.hosts().get(owner).snapshots());
+            .rank(snapshotsOf(owner));
     // If no task does the work, one that is busy with other work may be holding it up.
     boolean hasWorker =
         tasks.stream().anyMatch(task -> task.relevance() == Relevance.DOES_AWAITED_WORK);
     return tasks.stream()
         .filter(task -> !hasWorker || task.relevance() != Relevance.UNRELATED_WORK)
         .sorted(Comparator.comparing(task -> !sleepsTooLong(task))) // Long sleepers come first.
+        .limit(MAX_TASKS_PER_NODE)
+        .toList();
+  }
+
+  /** For a stall that no single node explains, one task for each place at which servers wait. */
+  private List<StalledTask> tasksOfAllServers() {
+    Map<String, StalledTask> byWait = new LinkedHashMap<>();
+    for (int server = 0; server < run.header().peers(); server++) {
+      for (StalledTask task : tasksOf(server)) {
+        byWait.putIfAbsent(task.relevance() + " " + task.line(), task);
+      }
+    }
+    return byWait.values().stream()
+        .sorted(Comparator.comparing(StalledTask::relevance))
         .limit(MAX_TASKS_PER_NODE)
         .toList();
   }
@@ -255,7 +273,6 @@ final class StallReport {
     Set<Integer> evidence = new TreeSet<>(finding.evidence());
     tasks.stream()
         .filter(task -> task.relevance() != Relevance.UNRELATED_WORK || task == tasks.get(0))
-        .filter(task -> !isRoutine(task))
         .limit(MAX_TASKS_IN_EVIDENCE)
         .flatMap(task -> task.evidence(index).stream())
         .forEach(event -> evidence.add(event.id()));
@@ -264,62 +281,68 @@ final class StallReport {
       blockingInstance.evidence().forEach(event -> evidence.add(event.id()));
       result = result.followedBy(blockingInstance.text());
     }
-    String line = finding.where();
-    if (!tasks.isEmpty() && isInvolved(tasks.get(0)) && !alreadyHasBestLine()) {
-      result = withTaskSentence(result, tasks.get(0));
-      line = lineToReport(tasks.get(0));
+    result = result.shownBy(List.copyOf(evidence), finding.where());
+    if (hasCause(Cause.DUEL)) {
+      result = withBackoff(result);
     }
-    return result.shownBy(List.copyOf(evidence), line);
+    if (isStuck(finding)) {
+      return result.withNote(result.where(), "nothing has completed this future");
+    } else if (tasks.isEmpty() || !isInvolved(tasks.get(0))) {
+      return result;
+    }
+    StalledTask task = tasks.get(0);
+    result = result.shownBy(result.evidence(), lineToReport(task, result.where()));
+    result = result.withNotes(task.notes(run.name(node)).subList(0, 1));
+    return sleepsTooLong(task) ? blameSleep(result, task) : result;
+  }
+
+  /** Points to the sleep that began last, because dueling proposers need a better backoff. */
+  private Finding withBackoff(Finding duel) {
+    Finding result = duel;
+    long latestMicros = -1;
+    for (int peer = 0; peer < run.header().peers(); peer++) {
+      for (TaskSnapshot task : snapshotsOf(peer)) {
+        if (task.state() == State.SLEEP && !task.stack().isEmpty() && task.since() > latestMicros) {
+          latestMicros = task.since();
+          result =
+              duel.shownBy(duel.evidence(), task.stack().get(0))
+                  .withNotes(new WaitText(run.name(peer), task).notes());
+        }
+      }
+    }
+    return result;
+  }
+
+  private List<TaskSnapshot> snapshotsOf(int owner) {
+    return runsStudentsCode(owner) ? run.hosts().get(owner).snapshots() : List.of();
   }
 
   private static boolean isInvolved(StalledTask task) {
     return task.relevance() != Relevance.NO_CALLS && task.relevance() != Relevance.UNRELATED_WORK;
   }
 
-  /** Appends where the task waits. An overlong sleep also becomes the cause and the headline. */
-  private Finding withTaskSentence(Finding stall, StalledTask task) {
-    Finding extended = stall.followedBy(task.sentence(eventText));
-    if (!sleepsTooLong(task)) {
-      return extended;
-    }
-    return extended
+  private Finding blameSleep(Finding stall, StalledTask task) {
+    String headline =
+        "%s sleeps for %s".formatted(run.name(node), VirtualTime.format(task.sleepMicros()));
+    return stall
+        .saying(headline + ". " + stall.text(), stall.steps())
         .because(Cause.LONG_SLEEP.id())
-        .headed(
-            "%s sleeps for %s".formatted(run.name(node), VirtualTime.format(task.sleepMicros())));
-  }
-
-  /**
-   * True if the violation already points to a stuck task, or to the line at which a server rejects
-   * the client. A server that calls Paxos is an exception: it rejects when its wait for a decision
-   * times out, so that wait is more informative.
-   */
-  private boolean alreadyHasBestLine() {
-    return isStuck(finding)
-        || (Cause.SERVER_REFUSES.id().equals(finding.cause()) && blockingInstance == null);
+        .headed(headline);
   }
 
   /**
    * Chooses among the line at which the task waits, the violation's current line, and the line of
    * the task's last call.
    */
-  private @Nullable String lineToReport(StalledTask task) {
+  private @Nullable String lineToReport(StalledTask task, @Nullable String currentLine) {
     // A client waits where it chose the server; the request may have been built elsewhere.
     boolean waitMatters =
         isClient(node) || sleepsTooLong(task) || task.relevance() == Relevance.SERVES_CLIENT;
     if (task.line() != null && waitMatters) {
       return task.line();
-    } else if (finding.where() != null) {
-      return finding.where();
+    } else if (currentLine != null) {
+      return currentLine;
     }
     return task.calls().isEmpty() ? task.line() : task.lastCall().at();
-  }
-
-  /** True for a server's background task whose calls succeed, such as its heartbeats. */
-  private boolean isRoutine(StalledTask task) {
-    return !isPaxosLab()
-        && !isClient(node)
-        && task.relevance() == Relevance.DOES_AWAITED_WORK
-        && !task.calls().isEmpty()
-        && task.hasOnlySucceeded();
   }
 }

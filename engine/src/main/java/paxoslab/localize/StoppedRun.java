@@ -1,6 +1,5 @@
 package paxoslab.localize;
 
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,9 @@ import paxoslab.diagnose.paxos.DonePropagation;
 import paxoslab.diagnose.paxos.FailedRounds;
 import paxoslab.diagnose.paxos.FloodDetector;
 import paxoslab.diagnose.paxos.InstanceLog;
+import paxoslab.diagnose.service.StalledNodes;
 import paxoslab.diagnose.service.StalledOperation;
+import paxoslab.diagnose.service.WaitChain;
 import paxoslab.host.WaitingTask;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
@@ -104,10 +105,13 @@ final class StoppedRun {
    * which may be silent on purpose.
    */
   Optional<Diagnosis> diagnoseStalledOperation() {
-    return state
-        .operationOf(node)
-        .flatMap(StalledOperation::diagnosis)
-        .filter(diagnosis -> !state.world().isPlayed(diagnosis.peer()));
+    StalledNodes nodes =
+        new StalledNodes(
+            header(),
+            events,
+            state.world()::isPlayed,
+            owner -> state.hosts().get(owner).snapshots());
+    return state.operationOf(node).flatMap(operation -> WaitChain.follow(operation, nodes));
   }
 
   /** Points to the line at which most tasks wait. */
@@ -174,8 +178,7 @@ final class StoppedRun {
    * reported.
    */
   private Finding causedBy(Finding earlier) {
-    String text =
-        earlier.sentence().followedBy("Later, " + finding.sentence().text()).withFullStop();
+    String text = earlier.sentence().followedBy(finding.sentence().text()).withFullStop();
     return finding
         .at(earlier.at(), earlier.peer())
         .saying(text, earlier.steps())
@@ -218,33 +221,22 @@ final class StoppedRun {
 
   /** Returns the violation with the text, evidence, line and cause of a diagnosis. */
   Finding withDiagnosis(Diagnosis diagnosis) {
-    String line = diagnosis.where();
-    if (diagnosis.cause() == Cause.DUEL) {
-      // Dueling proposers need a better backoff, so point to where one of them waits.
-      line = latestWaitLine().orElse(line);
-    }
     boolean textAlreadyCountsMessages =
         diagnosis.cause() == Cause.FLOOD && finding.rule().equals(Rules.RPC_BUDGET.id());
     Finding explained =
         textAlreadyCountsMessages
             ? finding
-            : finding.saying(finding.text() + ": " + diagnosis.text(), diagnosis.steps());
+            : finding.saying(
+                diagnosis.text() + ". " + finding.sentence().withFullStop(), diagnosis.steps());
     List<Integer> evidence = diagnosis.evidence();
     int event = evidence.isEmpty() ? finding.at() : evidence.get(evidence.size() - 1);
     explained =
         explained
             .at(event, diagnosis.peer())
-            .shownBy(evidence, line)
+            .shownBy(evidence, diagnosis.where())
+            .withNotes(diagnosis.notes())
             .because(diagnosis.cause().id());
     String headline = diagnosis.headline();
     return headline == null ? explained : explained.headed(headline);
-  }
-
-  /** The line of the task that most recently began to sleep or to wait for a reply. */
-  private Optional<String> latestWaitLine() {
-    return waitingTasks()
-        .filter(task -> !task.plain()) // A plain wait is for a future of the node's own code.
-        .max(Comparator.comparingLong(WaitingTask::sinceMicros))
-        .map(WaitingTask::at);
   }
 }

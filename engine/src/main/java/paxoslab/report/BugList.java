@@ -1,5 +1,6 @@
 package paxoslab.report;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -57,15 +58,14 @@ record BugList(
    * Formats a summary sentence and the bugs.
    *
    * @param maxFull how many bugs to show in full
-   * @param maxLines the most lines for each of their descriptions; a longer one is truncated
    * @param maxOneLine how many more bugs to show in one line each; the others are only counted
    */
-  String formatSummary(Grading grading, int maxFull, int maxLines, int maxOneLine) {
+  String formatSummary(Grading grading, int maxFull, int maxOneLine) {
     List<Mistake> bugs = grading.mistakes();
     StringBuilder out = heading(grading);
     int inFull = Math.min(maxFull, bugs.size());
     for (int i = 0; i < inFull; i++) {
-      appendEntry(out, i + 1, bugs.get(i), maxLines, bugs.get(i).cost());
+      appendEntry(out, i + 1, bugs.get(i), bugs.get(i).cost());
     }
     int listed = Math.min(inFull + maxOneLine, bugs.size());
     out.append(bugs.size() > inFull ? "\n" : "");
@@ -86,7 +86,7 @@ record BugList(
     }
     StringBuilder out = heading(grading);
     for (int i = 0; i < bugs.size(); i++) {
-      appendEntry(out, i + 1, bugs.get(i), Integer.MAX_VALUE, bugs.get(i).cost());
+      appendEntry(out, i + 1, bugs.get(i), bugs.get(i).cost());
       String tests = "Fails " + String.join(" ", bugs.get(i).lessonIds());
       out.append(" ".repeat(MARGIN))
           .append(palette.faint(LineWrap.hangingIndent(MARGIN, tests)))
@@ -96,12 +96,12 @@ record BugList(
   }
 
   /** The first bugs of an incomplete grading, whose cost in points is unknown. */
-  String formatWithoutPoints(Grading grading, int maxBugs, int maxLines) {
+  String formatWithoutPoints(Grading grading, int maxBugs) {
     List<Mistake> bugs = grading.mistakes();
     StringBuilder out = new StringBuilder();
     for (int i = 0; i < Math.min(maxBugs, bugs.size()); i++) {
       String tests = "fails " + ScoredBug.formatTestIds(bugs.get(i).lessonIds());
-      appendEntry(out, i + 1, bugs.get(i), maxLines, Brief.fitWords(tests, TESTS_WIDTH));
+      appendEntry(out, i + 1, bugs.get(i), Brief.fitWords(tests, TESTS_WIDTH));
     }
     if (bugs.size() > maxBugs) {
       String more = ScoredBug.formatCount(bugs.size() - maxBugs, "more problem");
@@ -116,8 +116,18 @@ record BugList(
    */
   String formatBrief(Mistake bug, String number) {
     StringBuilder out = new StringBuilder();
-    appendDescription(out, number, bug, Screen.BRIEF_LINES);
+    appendDescription(out, number, bug);
     return out.toString();
+  }
+
+  /** The headline and the line, for the end of an explanation whose beginning has scrolled away. */
+  String formatReminder(Mistake bug) {
+    String headline =
+        palette.strong(Brief.fitWords(testPrefix(bug) + bugHeadline(bug), TEXT_WIDTH));
+    List<String> lines = new ArrayList<>(List.of(headline));
+    bug.notes(notes).forEach(note -> lines.addAll(LineWrap.wrap(note, TEXT_WIDTH)));
+    lines.addAll(sourceLocation(bug));
+    return String.join("\n", lines).indent(MARGIN);
   }
 
   private StringBuilder heading(Grading grading) {
@@ -209,37 +219,35 @@ record BugList(
         : List.of(place, Brief.fitWords("  " + code.codeAt(line), TEXT_WIDTH));
   }
 
-  /**
-   * Truncates wrapped text to {@code maxLines}. It cuts at the end of a sentence if that fills at
-   * least half of the space, and otherwise after a word, with an ellipsis.
-   */
-  private static List<String> truncate(List<String> lines, int maxLines) {
-    if (maxLines >= lines.size()) {
+  /** Wraps the leading sentences that fit an entry, or else the first words of the first. */
+  private static List<String> leadingSentences(String text) {
+    List<String> lines = LineWrap.wrap(text, TEXT_WIDTH);
+    if (lines.size() <= Screen.BRIEF_LINES) {
       return lines;
     }
-    String kept = String.join(" ", lines.subList(0, maxLines));
-    int sentenceEnd = kept.lastIndexOf(". ") + 1;
-    if (2 * sentenceEnd < kept.length()) {
-      kept = kept.substring(0, Math.min(kept.length(), maxLines * TEXT_WIDTH - ELLIPSIS.length()));
-      return LineWrap.wrap(kept.substring(0, kept.lastIndexOf(' ')) + ELLIPSIS, TEXT_WIDTH);
+    String kept = String.join(" ", lines.subList(0, Screen.BRIEF_LINES));
+    int sentenceEnd = (kept + " ").lastIndexOf(". ") + 1;
+    if (sentenceEnd > 0) {
+      return LineWrap.wrap(kept.substring(0, sentenceEnd), TEXT_WIDTH);
     }
-    return LineWrap.wrap(kept.substring(0, sentenceEnd), TEXT_WIDTH);
+    int wordEnd = kept.lastIndexOf(' ', kept.length() - ELLIPSIS.length());
+    return LineWrap.wrap(kept.substring(0, wordEnd) + ELLIPSIS, TEXT_WIDTH);
   }
 
   /** Appends a bug's number, headline, description, notes and source location. */
-  private void appendDescription(StringBuilder out, String number, Mistake bug, int maxLines) {
+  private void appendDescription(StringBuilder out, String number, Mistake bug) {
     String indent = " ".repeat(MARGIN);
     String description = hints.redact(bug.finding());
     String headline = bugHeadline(bug);
     out.append(margin(number));
     if (bug.isBrief() || description.startsWith(headline)) {
       // The description serves as its own headline.
-      List<String> lines = LineWrap.wrap(testPrefix(bug) + description, TEXT_WIDTH);
-      List<String> shown = bug.isBrief() ? lines : truncate(lines, maxLines);
+      String text = testPrefix(bug) + description;
+      List<String> shown = bug.isBrief() ? LineWrap.wrap(text, TEXT_WIDTH) : leadingSentences(text);
       out.append(shown.stream().map(palette::strong).collect(Collectors.joining("\n" + indent)));
     } else {
       out.append(palette.strong(Brief.fitWords(testPrefix(bug) + headline, TEXT_WIDTH)));
-      List<String> shown = truncate(LineWrap.wrap(description, TEXT_WIDTH), maxLines);
+      List<String> shown = leadingSentences(description);
       out.append('\n').append(indent).append(String.join("\n" + indent, shown));
     }
     out.append('\n');
@@ -253,9 +261,8 @@ record BugList(
    * Appends a full entry. Its last line has the bug's impact (its cost or its failed tests) and the
    * command for more detail.
    */
-  private void appendEntry(
-      StringBuilder out, int number, Mistake bug, int maxLines, String impact) {
-    appendDescription(out.append('\n'), String.valueOf(number), bug, maxLines);
+  private void appendEntry(StringBuilder out, int number, Mistake bug, String impact) {
+    appendDescription(out.append('\n'), String.valueOf(number), bug);
     String impactText = " ".repeat(MARGIN) + impact;
     out.append(impactText);
     if (!bug.isUnwritten()) {

@@ -17,7 +17,7 @@ public record CodeLines(Map<String, String> files) {
   public static final CodeLines NONE = new CodeLines(Map.of());
 
   /** The code at a violation's location, without indentation; empty if it is unknown. */
-  String codeAt(String where) {
+  public String codeAt(String where) {
     return SourceLine.withCondition(where, files).orElse("");
   }
 

@@ -25,7 +25,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 
 /** One failure in full: the breach, the rule, the line, the story, and how to replay it. */
-record FailureBlock(RunAgain again, Hints hints) {
+record FailureBlock(RunAgain again, Hints hints, CodeLines code) {
   /** The lines of the block, each ended by a line feed. */
   String text(Mistake mistake, Optional<Path> trace) {
     return explanation(mistake, trace).at(hints).text();
@@ -44,7 +44,9 @@ record FailureBlock(RunAgain again, Hints hints) {
     String points = lesson.points() == 0 ? "" : result.earned() + " / " + lesson.points();
     Heading heading = new Heading(lesson.id(), lesson.title(), points, seed);
     Explanation told =
-        Explanation.of(mistake.finding(), mistake.told(), heading).withRun(length(mistake));
+        Explanation.of(mistake.finding(), mistake.told(), heading)
+            .withCode(code::codeAt)
+            .withRun(length(mistake));
     if (result.shortest() != null) {
       told = told.withWholeStory();
       String faults =
@@ -118,16 +120,14 @@ record FailureBlock(RunAgain again, Hints hints) {
     int forced = DroppableMessages.countForcedDrops(shortened.events(), shortened.choices());
     List<String> changes = new ArrayList<>();
     if (forced > 0) {
-      changes.add("dropped " + ScoredBug.formatCount(forced, "message"));
+      changes.add(ScoredBug.formatCount(forced, "extra drop"));
     }
     if (shortened.choices().stream()
         .map(Choice::key)
         .anyMatch(
             key -> key.startsWith(Choices.OMIT + '/') || key.startsWith(Choices.SKIP + '/'))) {
-      changes.add("skipped part of the test");
+      changes.add("fewer test steps");
     }
-    return changes.isEmpty()
-        ? ""
-        : "; the simulator " + Names.joinWithAnd(changes) + " to shorten it";
+    return changes.isEmpty() ? "" : ", with " + Names.joinWithAnd(changes);
   }
 }

@@ -40,8 +40,6 @@ public record Report(
   /** The problems that the last screen shows in full, and the lines of a sentence there. */
   private static final int MOST_MISTAKES = 3;
 
-  private static final int MOST_LINES = 9;
-
   /** More tests than this are listed by topic. */
   private static final int MOST_ROWS = 12;
 
@@ -79,8 +77,8 @@ public record Report(
    */
   public String text(Grading grading, String remark) {
     if (!grading.isComplete()) {
-      String several = incomplete(grading, MOST_MISTAKES, MOST_LINES);
-      return Screen.fits(several) ? several : incomplete(grading, 1, MOST_LINES);
+      String several = incomplete(grading, MOST_MISTAKES);
+      return Screen.fits(several) ? several : incomplete(grading, 1);
     }
     List<Mistake> mistakes = grading.mistakes();
     GradedFile graded = new GradedFile(again, code);
@@ -111,7 +109,7 @@ public record Report(
   }
 
   /** The report on an incomplete grading. It has no points, so that nobody takes it for a grade. */
-  private String incomplete(Grading grading, int mistakes, int lines) {
+  private String incomplete(Grading grading, int mistakes) {
     if (grading.refused()) {
       return forbidden(grading);
     }
@@ -119,8 +117,7 @@ public record Report(
         "%d passed, %d failed, %d not run. There is no grade until all tests run."
             .formatted(
                 grading.passed(), grading.results().size() - grading.passed(), grading.notRun());
-    String text =
-        list().formatWithoutPoints(grading, mistakes, lines) + "\n" + palette.strong(counts);
+    String text = list().formatWithoutPoints(grading, mistakes) + "\n" + palette.strong(counts);
     return text.stripLeading() + "\n";
   }
 
@@ -166,13 +163,13 @@ public record Report(
     // One line says all there is to say about a further stub.
     int most = grading.mistakes().stream().allMatch(Mistake::isUnwritten) ? 1 : MOST_MISTAKES;
     for (int full = Math.min(most, all); full > 0; full--) {
-      String text = remark + list().formatSummary(grading, full, MOST_LINES, all) + end;
+      String text = remark + list().formatSummary(grading, full, all) + end;
       if (Screen.fits(text)) {
         return text;
       }
     }
     for (int brief = all - 1; ; brief--) {
-      String text = remark + list().formatSummary(grading, 1, Screen.BRIEF_LINES, brief) + end;
+      String text = remark + list().formatSummary(grading, 1, brief) + end;
       if (brief == 0 || Screen.fits(text)) {
         return text;
       }
@@ -218,12 +215,11 @@ public record Report(
   /** Every problem with the tests that it fails, and every warning. */
   public String everything(Grading grading) {
     if (!grading.isComplete()) {
-      return incomplete(grading, Integer.MAX_VALUE, Integer.MAX_VALUE);
+      return incomplete(grading, Integer.MAX_VALUE);
     }
-    int all = Integer.MAX_VALUE;
     String bugs =
         grading.points() == 0
-            ? list().formatWithoutPoints(grading, all, all)
+            ? list().formatWithoutPoints(grading, Integer.MAX_VALUE)
             : list().formatAll(grading);
     return grading.refused()
         ? forbidden(grading)
@@ -257,7 +253,7 @@ public record Report(
 
   private WhyFile.HintSeries steps(Mistake mistake) {
     return new WhyFile.HintSeries(
-        texts(mistake), mistake.isBrief() ? "" : list().formatBrief(mistake, ""));
+        texts(mistake), mistake.isBrief() ? "" : list().formatReminder(mistake));
   }
 
   private List<String> texts(Mistake mistake) {
@@ -267,7 +263,8 @@ public record Report(
       return List.of(refusals(List.of(mistake)) + begin);
     }
     Optional<Path> trace = traces.apply(mistake.first().lesson());
-    List<String> steps = new ArrayList<>(new FailureBlock(again, hints).steps(mistake, trace));
+    List<String> steps =
+        new ArrayList<>(new FailureBlock(again, hints, code).steps(mistake, trace));
     steps.set(0, notesOn(mistake) + steps.get(0) + partialCredit(List.of(mistake.first())));
     return steps;
   }
@@ -359,7 +356,7 @@ public record Report(
     if (mistake.isBrief()) {
       return mistake.finding().text();
     }
-    String text = new FailureBlock(again, hints).text(mistake, traces.apply(result.lesson()));
+    String text = new FailureBlock(again, hints, code).text(mistake, traces.apply(result.lesson()));
     int head = text.indexOf('\n');
     return notesOn(mistake) + palette.bad(text.substring(0, head)) + text.substring(head);
   }

@@ -11,6 +11,7 @@ import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
+import paxoslab.wire.Place;
 
 /**
  * Heuristics for deciding that two violations come from the same bug. If any of them matches, the
@@ -34,6 +35,12 @@ enum SameBug {
 
   /** One line violates several rules for one cause, or one rule in several ways. */
   SAME_LINE((a, b) -> haveSameLine(a, b) && (haveSameCause(a, b) || a.rule().equals(b.rule()))),
+
+  /** A peer that restores a wrong state from its disk goes on to violate many rules. */
+  WRONG_RESTORE(
+      (a, b) ->
+          hasCause(a, Cause.RESTORED_WRONG)
+              && (haveSameCause(a, b) || hasCause(b, Cause.WRITTEN_WRONG))),
 
   /** An endless loop at one line exceeds different limits in different tests. */
   SAME_LOOP(
@@ -110,6 +117,7 @@ enum SameBug {
       List.of(
           Cause.STATE_LOST,
           Cause.STATE_UNSTORED,
+          Cause.RESTORED_WRONG,
           Cause.APPLIED_AGAIN,
           Cause.WRITE_LEFT_OUT,
           Cause.WRITE_MISAPPLIED);
@@ -142,6 +150,14 @@ enum SameBug {
         .anyMatch(kind -> kind.heuristic.test(a, b) || kind.heuristic.test(b, a));
   }
 
+  /** A violation without a cause is grouped like one of the same rule whose cause is proved. */
+  static Finding provenCounterpart(Finding finding, List<Finding> all) {
+    return all.stream()
+        .filter(other -> PROVEN.heuristic.test(other, finding))
+        .findFirst()
+        .orElse(finding);
+  }
+
   private static boolean violatesLabInvariant(Finding finding) {
     return finding.law() != null && !finding.rule().equals(Rules.LESSON.id());
   }
@@ -156,7 +172,14 @@ enum SameBug {
 
   /** Excludes expectations, because many different ones may check the replies of one line. */
   private static boolean haveSameLine(Finding a, Finding b) {
-    return a.kind() != Finding.Kind.EXPECTATION && a.where() != null && a.where().equals(b.where());
+    return a.kind() != Finding.Kind.EXPECTATION
+        && (isSamePlace(a.where(), b.where()) || isSamePlace(a.line(), b.line()));
+  }
+
+  private static boolean isSamePlace(@Nullable String first, @Nullable String second) {
+    return first != null
+        && second != null
+        && Place.withoutMethod(first).equals(Place.withoutMethod(second));
   }
 
   private static boolean violateRelatedRules(Finding a, Finding b) {

@@ -107,10 +107,15 @@ public interface ScoredBug {
   static <M extends ScoredBug> List<M> mergeAndSort(
       List<M> bugs, Map<String, Integer> steps, BinaryOperator<M> merge) {
     List<M> merged = new ArrayList<>();
+    List<Finding> findings = bugs.stream().map(ScoredBug::finding).toList();
     for (M next : bugs) {
+      Finding proven = SameBug.provenCounterpart(next.finding(), findings);
       M same =
           merged.stream()
-              .filter(bug -> SameBug.matches(bug.finding(), next.finding()))
+              .filter(
+                  bug ->
+                      SameBug.matches(bug.finding(), next.finding())
+                          || SameBug.matches(bug.finding(), proven))
               .findFirst()
               .orElse(null);
       if (same == null) {

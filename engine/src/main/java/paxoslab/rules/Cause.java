@@ -9,9 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The diagnosed cause of a violation. The constants' names are stored in traces as {@linkplain #id
  * ids}.
  *
- * <p>A report gives the student a question as a hint. That is normally the violated rule's
- * question, because a question about the cause would assume a particular bug. Only a cause that is
- * itself a requirement has its own question, in which <code>{p}</code> stands for the node's name.
+ * <p>A report gives the student a question as a hint. It is the cause's question, in which <code>
+ * {p}</code> stands for the node's name, or else the violated rule's.
  */
 public enum Cause {
   // Why a proposer or a learner is wrong about a value; rules of the proposer and of the learner.
@@ -35,44 +34,48 @@ public enum Cause {
   STATE_UNSTORED,
   VOTE_SWAYED,
   STATE_EXPIRED,
-  WRITTEN_LATE,
-  UNWRITTEN,
+  WRITTEN_LATE("What must be synced to the disk before {p} sends that message?"),
+  UNWRITTEN("What must {p} still know after a crash, and where does it write that to its disk?"),
   WRITTEN_WRONG(
       "What did that record hold when {p} last restarted, and what does {p} restore from it?"),
   RECORD_UNREAD(
       "Which records does {p} read from its disk after a restart, and how does it find their names?"),
-  HALF_WRITTEN,
-  DELETED_EARLY,
+  RESTORED_WRONG(
+      "How does the state that {p} restores from its disk differ from its state before the crash?"),
+  HALF_WRITTEN("What does {p} find on its disk if it crashes between these writes?"),
+  DELETED_EARLY("What must be on the disk before {p} may delete this record?"),
 
   // Why no peer decides; rule decides-after-heal.
-  NO_PREPARE,
-  GAVE_UP,
-  MAJORITY_WAITS,
-  UNFINISHED_ROUND,
-  SAME_BALLOT,
-  SHARED_BALLOT,
-  DUEL,
-  TOO_FEW_ASKED,
-  MAJORITY_UNUSED,
-  REFUSAL_UNCLEAR,
-  REFUSAL_UNHEEDED,
-  REFUSES_ITSELF,
+  NO_PREPARE("What does {p}'s start check or wait for before its first prepare?"),
+  GAVE_UP("What should {p} do next when a round ends like this, and what keeps it from that?"),
+  MAJORITY_WAITS("What is {p} waiting for, now that a majority has replied?"),
+  UNFINISHED_ROUND("Which replies or timeouts end a round of {p}?"),
+  SAME_BALLOT("When does {p} give up a ballot, and how does it choose the next?"),
+  SHARED_BALLOT("How can two peers compute the same ballot?"),
+  DUEL(
+      "How long does a proposer back off after a failed round, and what keeps two from retrying at the same time?"),
+  TOO_FEW_ASKED("Which peers does {p} ask, and what if some of them don't reply?"),
+  MAJORITY_UNUSED("How many replies does {p} wait for, and for how long?"),
+  REFUSAL_UNCLEAR("Which ballot must a rejection report, so that the proposer can exceed it?"),
+  REFUSAL_UNHEEDED("What does {p} do with the ballot that a rejection reports?"),
+  REFUSES_ITSELF("Does {p}'s proposer change any state that its acceptor compares ballots with?"),
   ROUNDS_ALIKE,
-  DECISION_UNREPORTED,
-  RIVAL_PROPOSERS,
+  DECISION_UNREPORTED(
+      "What does {p} do once a majority has accepted, and what does its status read?"),
+  RIVAL_PROPOSERS("What should a second start of the same instance do at {p}?"),
   FLOOD,
 
   // Why a decision does not spread; the same rule.
-  CHOOSE_UNSENT,
-  CHOOSE_LOST,
+  CHOOSE_UNSENT("To which peers does {p} announce a decision, and when?"),
+  CHOOSE_LOST("What became of that choose, and how else can its receiver learn the decision?"),
 
   // Why min() does not rise; rule min-progress.
-  DONE_UNCALLED,
-  DONE_UNSENT,
-  DONE_LOST,
-  DONE_TOLD_ONCE,
-  DONE_OVERWRITTEN,
-  DONE_UNUSED,
+  DONE_UNCALLED("When should {p} call done, and does its code get there?"),
+  DONE_UNSENT("When does {p} send its done number, and to which peers?"),
+  DONE_LOST("When does {p} stop resending its done number?"),
+  DONE_TOLD_ONCE("What does {p} do if its done number is not acknowledged?"),
+  DONE_OVERWRITTEN("What should {p} do with a done number that is lower than one it has?"),
+  DONE_UNUSED("When and how does {p} compute min() from the done numbers?"),
 
   // Why a client's result is wrong; rule kv-linearizable.
   ANSWERED_EARLY,
@@ -90,15 +93,16 @@ public enum Cause {
   TAKEN_FOR_ANOTHER,
 
   // Why a client's operation does not complete; rules kv-progress and progress.
-  DONE_IGNORED,
+  DONE_IGNORED("How does {p} recognize a reply that completes its operation?"),
   SERVER_DONE_EARLY,
   NEEDLESS_PROPOSAL,
-  PROPOSED_IN_MANY,
+  PROPOSED_IN_MANY("When should {p} stop proposing an operation?"),
   SERVER_FORGOT,
-  CLIENT_IDLE,
-  SERVER_REFUSES,
-  SERVER_SILENT,
-  REQUESTS_LOST,
+  CLIENT_IDLE("What does {p} wait for, and what should it do when a request fails?"),
+  SERVER_REFUSES(
+      "What must happen before the server can serve this request, and which code should make it happen?"),
+  SERVER_SILENT("What does the server's handler wait for, and which code should end that wait?"),
+  REQUESTS_LOST("How does {p} choose the next server after a request fails?"),
 
   // Why a node has stopped sending; any rule with a deadline.
   LONG_SLEEP(

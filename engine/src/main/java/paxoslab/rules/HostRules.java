@@ -28,7 +28,7 @@ public final class HostRules {
                   + " null.")
           .asks("Could this value be a record of strings and numbers?");
   public static final RuleEntry EXCEPTION_ESCAPED =
-      rule(HARD, TASKS, "exception-escaped", "No exception escapes")
+      rule(HARD, PERMITTED, "exception-escaped", "No exception escapes")
           .says("No exception escapes from your code, wherever it runs.")
           .asks("Why did that line throw? If a value was wrong, where did it come from?");
   public static final RuleEntry START_RETURNS =
@@ -40,11 +40,11 @@ public final class HostRules {
           .says("status returns what this peer knows: it sends nothing and does not wait.")
           .asks("What does {p} already know, without asking anybody?");
   public static final RuleEntry HANDLER_DEADLOCK =
-      rule(HARD, TASKS, "handler-deadlock", "A handler does not wait for itself")
+      rule(HARD, PERMITTED, "handler-deadlock", "A handler does not wait for itself")
           .says("A handler never waits for something that can happen only after it has returned.")
           .asks("What is this handler waiting for, and is that in turn waiting for the handler?");
   public static final RuleEntry LOCK_HELD_WHILE_WAITING =
-      rule(HARD, TASKS, "lock-held-while-waiting", "No lock is held while waiting")
+      rule(HARD, PERMITTED, "lock-held-while-waiting", "No lock is held while waiting")
           .says("A task that waits holds no monitor and no lock.")
           .asks(
               "Who needs that lock while its owner waits? Only one task runs at a time, so what is"
@@ -56,11 +56,11 @@ public final class HostRules {
                   + " of them may wait.")
           .asks("Which task could wait instead?");
   public static final RuleEntry STUCK =
-      rule(HARD, TASKS, "stuck", "Every wait ends")
+      rule(HARD, PERMITTED, "stuck", "Every wait ends")
           .says("A task waits only for a future that will complete.")
           .asks("What should complete the future that this task waits for?");
   public static final RuleEntry BUSY_LOOP =
-      rule(HARD, TASKS, "busy-loop", "No task spins")
+      rule(HARD, PERMITTED, "busy-loop", "No task spins")
           .says("Code never keeps looping or sending while no virtual time passes.")
           .asks("What would have to change for this loop to end, and which code could change it?");
   public static final RuleEntry FAST_POLLING =
@@ -69,11 +69,11 @@ public final class HostRules {
           .asks("Which code changes what this loop checks? Could it complete a future instead?");
 
   public static final RuleEntry DEEP_RECURSION =
-      rule(HARD, TASKS, "deep-recursion", "Recursion ends")
+      rule(HARD, PERMITTED, "deep-recursion", "Recursion ends")
           .says("A method does not call itself endlessly.")
           .asks("What ends this recursion, and does each call get closer to the base case?");
   public static final RuleEntry TASK_LEAK =
-      rule(HARD, TASKS, "task-leak", "Tasks end")
+      rule(HARD, STAGES, "task-leak", "Tasks end")
           .says(
               "The number of tasks does not keep growing, for example with each instance that is"
                   + " decided or each request that waits.")

@@ -43,6 +43,16 @@ public record RuleEntry(
           Cause.NEGATIVE_BALLOT.id(),
           "The ballot of a prepare or accept request is at least 0.");
 
+  /** The sections of the handout that state some of those requirements. */
+  private static final Map<String, String> NOT_THROWN_SECTIONS =
+      Map.of(
+          Cause.NEGATIVE_BALLOT.id(),
+          "§4.1",
+          Cause.NULL_STATUS.id(),
+          "§3",
+          Cause.NULL_REPLY.id(),
+          "§3");
+
   /** Begins an entry, whose source is the lab's API unless it is {@link #from} another. */
   static RuleEntry rule(Severity severity, String handout, String id, String title) {
     return new RuleEntry(id, title, severity, "", API, handout, "");
@@ -72,7 +82,17 @@ public record RuleEntry(
 
   /** The rule as it applies to a violation with the cause that has this id. */
   public RuleEntry asBrokenBy(@Nullable String cause) {
-    return cause == null ? this : says(NOT_THROWN.getOrDefault(cause, sentence));
+    String requirement = cause == null ? null : NOT_THROWN.get(cause);
+    return requirement == null
+        ? this
+        : new RuleEntry(
+            id,
+            title,
+            severity,
+            requirement,
+            source,
+            NOT_THROWN_SECTIONS.getOrDefault(cause, ""),
+            question);
   }
 
   RuleEntry says(String text) {

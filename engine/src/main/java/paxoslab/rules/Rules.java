@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  */
 public final class Rules {
   private static final String LAWS = "§3";
+  private static final String REQUIREMENTS = "§3.1";
   private static final String BALLOTS = "§4.1";
   private static final String ACCEPTOR = "§4.2";
   private static final String PROPOSER = "§4.3";
@@ -93,7 +94,7 @@ public final class Rules {
               "Which promises did {p} have, and what had each of those acceptors accepted? Which of"
                   + " those values may have been chosen already?");
   public static final RuleEntry VALUE_PROPOSED =
-      rule(HARD, PROPOSER, "value-proposed", "Only proposed values are chosen")
+      rule(HARD, REQUIREMENTS, "value-proposed", "Only proposed values are chosen")
           .says(
               "Only a value that was passed to start for this instance may be accepted or chosen.")
           .from(PAPER + "2.1")
@@ -120,11 +121,11 @@ public final class Rules {
               "When does {p} record the value of a choose message? What had it promised and"
                   + " accepted when this one arrived?");
   public static final RuleEntry NO_TELEPATHY =
-      rule(HARD, LEARNER, "no-telepathy", "A peer knows only what messages tell it")
+      rule(HARD, "§5", "no-telepathy", "A peer knows only what messages tell it")
           .says("A peer learns about other peers only through messages.")
           .asks("Which message told {p} this? If none did, what do the peers share?");
   public static final RuleEntry AGREEMENT =
-      rule(HARD, LEARNER, "agreement", "All peers agree")
+      rule(HARD, REQUIREMENTS, "agreement", "All peers agree")
           .says("No two peers report different values as chosen for one instance.")
           .from(PAPER + "2.1")
           .asks(
@@ -136,7 +137,7 @@ public final class Rules {
           .says("A status of CHOSEN v never changes, except to FORGOTTEN.")
           .asks("What happened at {p} between the two calls of status, and what did that change?");
   public static final RuleEntry QUIET_WHEN_DONE =
-      rule(ADVICE, LEARNER, "quiet-when-done", "Peers are quiet once all is decided")
+      rule(ADVICE, LIMITS, "quiet-when-done", "Peers are quiet once all is decided")
           .says(
               "Once every peer knows every decision and every call has its reply, no peer sends"
                   + " anything.")
@@ -150,11 +151,11 @@ public final class Rules {
           .says("Stop announcing a decision to a peer that never acknowledges it.")
           .asks("When does {p} stop sending the decision to a peer?");
   public static final RuleEntry ROUNDS_AFTER_DECISION =
-      rule(ADVICE, PROPOSER, "rounds-after-decision", "Stop proposing once the decision is known")
+      rule(ADVICE, LAWS, "rounds-after-decision", "Stop proposing once the decision is known")
           .says("A peer stops beginning rounds for an instance that it reports as CHOSEN.")
           .asks("What ends {p}'s retries if another proposer wins?");
   public static final RuleEntry DECIDES_AFTER_HEAL =
-      rule(BOUND, PROPOSER, "decides-after-heal", "A connected majority decides")
+      rule(BOUND, REQUIREMENTS, "decides-after-heal", "A connected majority decides")
           .says(
               "Once a majority can communicate again, a started instance is decided, and"
                   + " reported as CHOSEN, in bounded time.")

@@ -38,15 +38,15 @@ public final class FirstUndecided implements WaitCondition {
   public String missing() {
     int decided = world.knowledge().chosenCount(firstUndecided);
     if (decided >= requiredPeers) {
-      return "instance %d is decided, but a peer still proposes in it".formatted(firstUndecided);
+      return "Instance %d is decided, but a peer still proposes in it".formatted(firstUndecided);
     }
     // A peer that has crashed, or has forgotten the instance, no longer counts.
     boolean wasEverChosen =
         RunIndex.eventsOfType(events, TraceEvent.Result.class)
             .anyMatch(status -> status.seq() == firstUndecided && status.fate() == Fate.CHOSEN);
     return !wasEverChosen
-        ? "no peer has reported instance %d as CHOSEN".formatted(firstUndecided)
-        : "instance %d is decided at only %d of the %d peers needed"
+        ? "No peer has reported instance %d as CHOSEN".formatted(firstUndecided)
+        : "Instance %d is decided at only %d of the %d peers needed"
             .formatted(firstUndecided, decided, requiredPeers);
   }
 

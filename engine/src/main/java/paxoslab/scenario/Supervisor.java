@@ -371,7 +371,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
     long since = awaited.since(); // A client may have completed other operations during the wait.
     long count = events.stream().skip(began).filter(event -> event.t() >= since).count();
     String text =
-        "%s after %s of virtual time%s%s"
+        "%s after %s of virtual time%s%s."
             .formatted(
                 awaited.missing(),
                 VirtualTime.format(micros),

@@ -145,6 +145,7 @@ public record TwinCheck(World world, Supervisor supervisor) {
                 supervisor
                     .finding(fault.rule(), fault.text(), server)
                     .shownBy(List.of(), fault.where())
+                    .withNote(fault.where(), "ran in the check of save and restore")
                     .because(fault.cause()));
   }
 

@@ -267,17 +267,33 @@ public record Finding(
 
   /** The same, where a replay has proved that its line is the cause. Another line undoes this. */
   public Finding proved() {
-    return edit(it -> it.origin = new Origin(true, origin.event(), origin.source()));
+    return edit(
+        it -> it.origin = new Origin(true, origin.event(), origin.source(), origin.notes()));
   }
 
   /** The same with the text that its line had when the test ran. */
   public Finding withSource(String code) {
-    return edit(it -> it.origin = new Origin(origin.proved(), origin.event(), code.strip()));
+    return edit(
+        it ->
+            it.origin = new Origin(origin.proved(), origin.event(), code.strip(), origin.notes()));
   }
 
   /** The same with the event at which its line ran. */
   public Finding lineRanAt(int event) {
-    return edit(it -> it.origin = new Origin(origin.proved(), event, origin.source()));
+    return edit(
+        it -> it.origin = new Origin(origin.proved(), event, origin.source(), origin.notes()));
+  }
+
+  /** Adds the reason for quoting a line. Reporting another line removes all reasons. */
+  public Finding withNote(@Nullable String line, String reason) {
+    return line == null ? this : withNotes(List.of(new LineNote(line, reason)));
+  }
+
+  public Finding withNotes(List<LineNote> more) {
+    List<LineNote> notes =
+        Stream.concat(origin.notes().stream(), more.stream()).distinct().toList();
+    Origin noted = new Origin(origin.proved(), origin.event(), origin.source(), notes);
+    return line() == null ? this : edit(draft -> draft.origin = noted);
   }
 
   private Finding edit(Consumer<Draft> change) {

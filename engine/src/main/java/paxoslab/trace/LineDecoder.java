@@ -150,10 +150,17 @@ final class LineDecoder {
   }
 
   private static Origin readOrigin(JsonValue origin) throws TraceFormatException {
+    List<LineNote> notes = new ArrayList<>();
+    if (origin.has("notes")) {
+      for (JsonValue note : origin.get("notes").items()) {
+        notes.add(new LineNote(note.requireObject().string("line"), note.string("text")));
+      }
+    }
     return new Origin(
         origin.isTrue("proved"),
         origin.intOrDefault("event", TraceEvent.NONE),
-        origin.stringOrNull("source"));
+        origin.stringOrNull("source"),
+        List.copyOf(notes));
   }
 
   /** Reads the steps of a violation's explanation, each of which describes one event. */

@@ -116,7 +116,16 @@ final class LineEncoder {
     if (!origin.equals(Origin.DETECTED)) {
       key("origin").append('{');
       flag("proved", origin.proved()).reference("event", origin.event());
-      textOrNothing("source", origin.source()).end();
+      textOrNothing("source", origin.source());
+      if (!origin.notes().isEmpty()) {
+        key("notes").append('[');
+        for (LineNote note : origin.notes()) {
+          JsonText.next(out).append('{');
+          text("line", note.line()).text("text", note.text()).end();
+        }
+        out.append(']');
+      }
+      end();
     }
   }
 

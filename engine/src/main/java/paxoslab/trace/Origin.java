@@ -1,5 +1,6 @@
 package paxoslab.trace;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,12 +13,13 @@ import org.jspecify.annotations.Nullable;
  *     derived from the violation's events
  * @param source the line's text when the test ran, without indentation; null unless the line is in
  *     the student's code
+ * @param notes the reasons for this line and related ones that no event of the trace shows
  */
-public record Origin(boolean proved, int event, @Nullable String source) {
+public record Origin(boolean proved, int event, @Nullable String source, List<LineNote> notes) {
   /** The default, for a line at which the violation was merely detected. */
-  public static final Origin DETECTED = new Origin(false, TraceEvent.NONE, null);
+  public static final Origin DETECTED = new Origin(false, TraceEvent.NONE, null, List.of());
 
   Origin withoutEvent() {
-    return new Origin(proved, TraceEvent.NONE, source);
+    return new Origin(proved, TraceEvent.NONE, source, notes);
   }
 }

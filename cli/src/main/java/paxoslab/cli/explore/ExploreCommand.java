@@ -236,7 +236,11 @@ public final class ExploreCommand extends LabCommand {
       print(
           json
               ? Json.text(text.toJsonResult(shardData(text, seedShard, compiled)))
-              : text.report(palette(), rerunCommands(solution), hintLevel(assignment)));
+              : text.report(
+                  palette(),
+                  rerunCommands(solution),
+                  hintLevel(assignment),
+                  new CodeLines(compiled.sources())));
       return text.exitStatus();
     }
   }

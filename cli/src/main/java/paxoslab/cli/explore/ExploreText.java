@@ -26,6 +26,7 @@ import paxoslab.explore.RequiredCoverage;
 import paxoslab.explore.RunResult;
 import paxoslab.explore.Scope;
 import paxoslab.explore.ShrinkResult;
+import paxoslab.report.CodeLines;
 import paxoslab.report.Palette;
 import paxoslab.report.RunAgain;
 import paxoslab.trace.Finding;
@@ -86,14 +87,14 @@ record ExploreText(
         + " of the acceptors";
   }
 
-  String report(Palette palette, RunAgain rerunCommands, Hints hints) {
+  String report(Palette palette, RunAgain rerunCommands, Hints hints, CodeLines code) {
     StringBuilder out = new StringBuilder();
     String summary = describe(scope) + ": " + describeExtent() + "; ";
     if (failure == null) {
       out.append(summary).append(palette.good("no rule was violated")).append('\n');
       out.append(caveats());
     } else {
-      String explanation = explainFailure(failure, rerunCommands, hints);
+      String explanation = explainFailure(failure, rerunCommands, hints, code);
       int headlineEnd = explanation.indexOf('\n');
       out.append('\n').append(palette.bad(explanation.substring(0, headlineEnd)));
       out.append(explanation.substring(headlineEnd)).append('\n');
@@ -199,7 +200,7 @@ record ExploreText(
    * Explains the shrunk version of a failing run: the violation, all events if they fit on a page,
    * and the commands that view and debug it. The hint level limits how much is revealed.
    */
-  String explainFailure(FailingRun run, RunAgain rerunCommands, Hints hints) {
+  String explainFailure(FailingRun run, RunAgain rerunCommands, Hints hints, CodeLines code) {
     Trace original = run.original().trace();
     Trace shrunk = run.shrunk().trace();
     Finding finding = run.finding();
@@ -214,6 +215,7 @@ record ExploreText(
         Explanation.length(
             shrunk, original.length(), String.format(Locale.ROOT, "found in run %,d", runNumber));
     return Explanation.of(finding, shrunk, heading)
+        .withCode(code::codeAt)
         .withRun(length)
         .withWholeStory()
         .withWatch(rerunCommands.watch(run.file(), finding.at()))

@@ -16,6 +16,7 @@ import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
 import paxoslab.host.CarrierPool;
 import paxoslab.lab.InstalledLab;
+import paxoslab.report.CodeLines;
 import paxoslab.report.Palette;
 import paxoslab.report.Report;
 import paxoslab.report.RunAgain;
@@ -122,7 +123,7 @@ public record ExtraSearch(
     FailingRun failure = FailingRun.write(failing, shortest, output, name);
     return describeViolation(
         ExploreText.ofRandomSearch(scope, search.coverage(), failure)
-            .explainFailure(failure, rerunCommands, hints),
+            .explainFailure(failure, rerunCommands, hints, new CodeLines(solution.sources())),
         shortest.trace());
   }
 

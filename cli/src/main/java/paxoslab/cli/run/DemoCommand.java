@@ -12,10 +12,12 @@ import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.UserError;
+import paxoslab.diagnose.Hints;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
+import paxoslab.report.CodeLines;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
 import paxoslab.report.Report;
@@ -84,11 +86,14 @@ public final class DemoCommand extends LabCommand {
     FaultFile fault = FaultFile.read(catalogue.resolve(name + ".fault"));
     heading("2", "A peer with a bug: " + lowerCase(fault.title()) + ".");
     print(change(fault));
-    Path folder = FaultsCommand.write(directory.resolve("broken"), fault.apply(trial.sources()));
+    CodeLines code = new CodeLines(fault.apply(trial.sources()));
+    Path folder = FaultsCommand.write(directory.resolve("broken"), code.files());
     String broken = rerunCommands("").name(folder);
     LessonResult failed = firstFailure(SolutionFinder.find(broken, root));
     TraceWriter.write(wrong(), failed.told().orElseThrow());
-    Report why = new Report(palette(), rerunCommands(broken), lesson -> Optional.of(wrong()));
+    Report why =
+        new Report(
+            palette(), rerunCommands(broken), lesson -> Optional.of(wrong()), Hints.FULL, code);
     print("\nThe tests find it, and the report explains it:\n\n" + why.failure(failed));
     return failed;
   }

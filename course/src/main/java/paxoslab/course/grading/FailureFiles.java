@@ -182,7 +182,8 @@ final class FailureFiles {
     for (Hints level : Hints.values()) {
       Function<LessonMethod, Optional<Path>> traces =
           lesson -> Optional.ofNullable(trace).map(folder::resolve);
-      Report report = new Report(Palette.PLAIN, rerunCommands, traces, level, CodeLines.NONE);
+      Report report =
+          new Report(Palette.PLAIN, rerunCommands, traces, level, new CodeLines(sources));
       blocks.put(level.toString(), report.failure(result).strip() + "\n");
     }
     return blocks;

@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.api.ChooseArgs;
 import paxoslab.api.SeqArgs;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.TraceIndex;
@@ -124,13 +125,13 @@ public final class DonePropagation {
             .flatMap(arrival -> run.request(arrival).stream())
             .allMatch(send -> Messages.seq(send.msg()) == seq);
     String text =
-        "by event %d, %s had received a done number of %s%d from every other peer"
+        "By event %d, %s had received a done number of %s%d from every other peer"
             .formatted(last.id(), name, allEqualSeq ? "" : "at least ", seq);
     if (ownDone.id() < last.id()) {
       return Diagnosis.of(Cause.DONE_UNUSED, text, peer, handlerLine(last), arrivals.stream());
     }
     // Until its own done, a peer is right not to raise min().
-    text += ", and its own done(%d) followed at event %d".formatted(ownDone.seq(), ownDone.id());
+    text += ". Its own done(%d) followed at event %d".formatted(ownDone.seq(), ownDone.id());
     return Diagnosis.of(
         Cause.DONE_UNUSED,
         text,
@@ -234,7 +235,7 @@ public final class DonePropagation {
     long silenceMicros = nowMicros - last.send().t();
     boolean once = sent.size() == 1;
     String text =
-        "%s never heard of %s's done(%d), which %s sent to it %s event %d%s"
+        "%s never heard of %s's done(%d). %s sent it %s event %d%s"
             .formatted(
                 names.get(peer),
                 names.get(sender),
@@ -275,14 +276,25 @@ public final class DonePropagation {
             .orElse(
                 hasClientRequests(server)
                     ? "never called done, although it received client requests"
-                    : "never called done: no client's request reached it, but a server must"
+                    : "never called done. No client's request reached it, but a server must"
                         + " still learn and apply every decision");
     return Diagnosis.of(
         Cause.DONE_UNCALLED,
         names.get(server) + " " + text,
         server,
         last.map(Call::at).orElse(null),
-        last.stream());
+        Stream.concat(last.stream(), firstChoose(server, seq).stream()));
+  }
+
+  private Optional<Deliver> firstChoose(int server, int seq) {
+    return TraceIndex.eventsOfType(events, Deliver.class)
+        .filter(arrival -> arrival.to() == server)
+        .filter(
+            arrival ->
+                run.request(arrival)
+                    .filter(send -> send.msg() instanceof ChooseArgs choose && choose.seq() == seq)
+                    .isPresent())
+        .findFirst();
   }
 
   /** True if a client's request has reached this server. */

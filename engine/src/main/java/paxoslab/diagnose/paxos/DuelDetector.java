@@ -115,10 +115,10 @@ public final class DuelDetector {
       return Optional.empty();
     }
     String text =
-        ("%s keep preempting each other (a livelock): %s%,d of their ballots were rejected after another proposer had prepared a higher ballot")
+        ("%s keep preempting each other (a livelock). %s%,d of their ballots were rejected because of another proposer's higher one")
             .formatted(
                 Names.joinWithAnd(losers),
-                sinceMicros == 0 ? "" : "since " + VirtualTime.format(sinceMicros) + ", ",
+                sinceMicros == 0 ? "" : "Since " + VirtualTime.format(sinceMicros) + ", ",
                 ballots.size());
     Stream<TraceEvent> evidence = Stream.of(lastPreemptingPrepare, lastRejection);
     return Optional.of(

@@ -80,7 +80,7 @@ public final class FailedRounds {
       return Optional.empty();
     }
     String text =
-        "%s, but sent prepare to %s in the last %d of them; a majority is %d of %d"
+        "%s, but sent prepare to %s in the last %d of them. A majority is %d of %d"
             .formatted(
                 describeRoundCount(),
                 askedPeers.isEmpty()
@@ -143,9 +143,9 @@ public final class FailedRounds {
       BallotAttempt round, String reaction, BallotAttempt next) {
     Phase phase = round.latestPhase();
     long phaseStartMicros = phase.exchanges.get(0).send().t();
-    return "%s: %s %d had a majority after %s (%s), but it %s and began ballot %d after %s"
+    return "%s abandons rounds that get a majority. Its %s %d had one after %s (%s). It %s, and began ballot %d after %s"
         .formatted(
-            describeRoundCount(),
+            log.name(round.proposer),
             phase,
             round.ballot,
             VirtualTime.format(phase.decidingVote(log.majority()).t() - phaseStartMicros),
@@ -218,7 +218,7 @@ public final class FailedRounds {
   private Diagnosis describeIgnoredRejection(Exchange rejection) {
     BallotAttempt round = lastFinishedRound();
     String template =
-        "%1$s repeatedly chose a ballot that was too low: %2$s rejected ballot %3$d with n ="
+        "%1$s repeatedly chose a ballot that was too low. %2$s rejected ballot %3$d with n ="
             + " %4$d, but %1$s's next ballot was %5$d (handout §4.1)";
     String text =
         template.formatted(

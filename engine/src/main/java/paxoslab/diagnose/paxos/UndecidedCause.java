@@ -88,13 +88,13 @@ public record UndecidedCause(InstanceLog log) {
   }
 
   private Diagnosis diagnoseUnreportedDecision(BallotAttempt last) {
-    String text = "%s sent %s but does not report CHOSEN";
+    String text = "%s does not report CHOSEN, although a majority accepted. It sent %s";
     text = text.formatted(log.name(last.proposer), describeLastRequest(last));
     return last.diagnoseUnusedMajority(Cause.DECISION_UNREPORTED, text, log.majority());
   }
 
   private Diagnosis diagnoseGaveUp(BallotAttempt last) {
-    String text = "%s sent %s and has sent no prepare or accept for instance %d since";
+    String text = "%1$s has stopped proposing in instance %3$d. It last sent %2$s";
     text = text.formatted(log.name(last.proposer), describeLastRequest(last), log.seq);
     Phase phase = last.latestPhase();
     return log.hasMajority(phase)
@@ -130,7 +130,7 @@ public record UndecidedCause(InstanceLog log) {
                         && send.msg().equals(phase.lastRequest().msg()))
             .count();
     if (timesSent >= FailedRounds.MIN_SIMILAR_ROUNDS) {
-      String text = "%s has sent %s the same request %d times%s, most recently %s";
+      String text = "%s has sent %s the same request %d times%s. It last sent %s";
       text =
           text.formatted(
               proposerName,
@@ -141,7 +141,7 @@ public record UndecidedCause(InstanceLog log) {
       return current.diagnosis(Cause.SAME_BALLOT, text, phase.lastRequest());
     }
     String text =
-        "%s is in round %d%s, and last sent %s"
+        "%s is in round %d%s. It last sent %s"
             .formatted(
                 proposerName,
                 rounds.size(),

@@ -4,14 +4,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import paxoslab.api.ChooseArgs;
-import paxoslab.diagnose.Names;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.VirtualTime;
+import paxoslab.wire.Messages;
 
 /**
  * The Paxos instance that blocks a store's server. It is the first instance above the server's
@@ -19,12 +20,14 @@ import paxoslab.trace.VirtualTime;
  * any later instance either.
  *
  * @param text a description for the report, without a final full stop
- * @param evidence the calls that the text names, and the event at which the server learned the next
- *     higher instance
+ * @param evidence the start of the instance, and the first later instance that the server knows
  */
 public record UndecidedInstance(int seq, String text, List<TraceEvent> evidence) {
-  /** Finds and describes the instance that blocks this server at the end of a run. */
-  public static UndecidedInstance find(int server, TraceIndex run) {
+  /**
+   * Finds the instance that a server has long been waiting for: it started that instance, or knows
+   * later decisions. Empty for a server whose own code doesn't call a Paxos peer.
+   */
+  public static Optional<UndecidedInstance> awaitedBy(int server, TraceIndex run, long nowMicros) {
     // All four maps are keyed by instance.
     TreeMap<Integer, TraceEvent> learned = new TreeMap<>();
     TreeMap<Integer, TraceEvent> dones = new TreeMap<>();
@@ -36,7 +39,10 @@ public record UndecidedInstance(int seq, String text, List<TraceEvent> evidence)
         learned.putIfAbsent(decided, event);
       } else if (decided != TraceEvent.NONE) {
         otherPeerThatKnows.putIfAbsent(decided, event.peer());
-      } else if (event instanceof Call call && call.peer() == server && call.seq() >= 0) {
+      } else if (event instanceof Call call
+          && call.peer() == server
+          && call.seq() >= 0
+          && call.at() != null) {
         (call.op().equals("done") ? dones : starts).putIfAbsent(call.seq(), call);
       }
     }
@@ -44,32 +50,37 @@ public record UndecidedInstance(int seq, String text, List<TraceEvent> evidence)
     while (learned.containsKey(seq)) {
       seq++;
     }
-    List<TraceEvent> evidence = new ArrayList<>();
-    String text = "%s's first undecided instance is %d, which it ".formatted(run.name(server), seq);
     TraceEvent start = starts.get(seq);
-    if (start == null) {
-      text += "has not started";
-    } else {
-      text += "started at " + VirtualTime.format(start.t());
+    Map.Entry<Integer, TraceEvent> later = learned.higherEntry(seq);
+    List<TraceEvent> evidence = new ArrayList<>();
+    String name = run.name(server);
+    String text;
+    if (start != null) {
       evidence.add(start);
+      text =
+          "%s started instance %d at %s, and still lacks its decision"
+              .formatted(name, seq, VirtualTime.format(start.t()));
+    } else {
+      text = "%s lacks the decision of instance %d, and has not started it".formatted(name, seq);
+    }
+    if (later != null) {
+      evidence.add(later.getValue());
+      text += ". That is a hole, because it knows instance " + later.getKey();
     }
     if (otherPeerThatKnows.containsKey(seq)) {
-      text += " and %s knows as chosen".formatted(run.name(otherPeerThatKnows.get(seq)));
+      text += ". %s knows the missing decision".formatted(run.name(otherPeerThatKnows.get(seq)));
     }
-    if (learned.higherKey(seq) != null) {
-      text += "; that is a hole, because it knows later ones up to " + learned.lastKey();
-      evidence.add(learned.higherEntry(seq).getValue());
-    }
-    List<String> highestCalls = new ArrayList<>();
-    for (TreeMap<Integer, TraceEvent> calls : List.of(starts, dones)) {
-      if (!calls.isEmpty() && calls.lastEntry().getValue() instanceof Call call) {
-        highestCalls.add(
-            "%s(%d) at %s".formatted(call.op(), call.seq(), VirtualTime.format(call.t())));
-        evidence.add(call);
-      }
-    }
-    text += highestCalls.isEmpty() ? "" : ". It got as far as " + Names.joinWithAnd(highestCalls);
-    return new UndecidedInstance(seq, text, evidence);
+    boolean callsPaxos = !starts.isEmpty() || !dones.isEmpty();
+    boolean isAwaited =
+        evidence.stream().anyMatch(event -> VirtualTime.isLongAgo(event.t(), nowMicros));
+    return callsPaxos && isAwaited
+        ? Optional.of(new UndecidedInstance(seq, text, evidence))
+        : Optional.empty();
+  }
+
+  /** True for a prepare or accept for this instance from the student's code. */
+  public boolean isProposal(TraceEvent.Send send) {
+    return send.at() != null && Messages.ballot(send.msg()) >= 0 && Messages.seq(send.msg()) == seq;
   }
 
   /** The instance whose decision a node receives or reports at this event, or NONE. */

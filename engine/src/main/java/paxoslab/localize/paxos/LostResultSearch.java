@@ -1,6 +1,7 @@
 package paxoslab.localize.paxos;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -44,13 +45,18 @@ final class LostResultSearch {
 
   /** Returns the loss behind a wrong result; empty if lost state doesn't explain it. */
   Optional<Loss> find(Result result) {
-    if (!contradictsEarlierResult(result)) {
+    int noticedTurn = peer.turnStartedBy(result.cause());
+    Result earlier = contradictedResult(result).orElse(null);
+    if (earlier == null || noticedTurn < 0 || result.isStores() || isForgotten(result)) {
       return Optional.empty();
     }
-    int turn = peer.turnStartedBy(result.cause());
-    if (turn < 0 || result.isStores() || isForgotten(result)) {
-      return Optional.empty();
-    }
+    int turn =
+        result.fate() == null
+            ? noticedTurn
+            : PeerReplay.firstWrong(
+                peer.turnBefore(earlier.id()),
+                noticedTurn,
+                last -> endsWithResult(peer.turnsUpTo(last), result));
     int doneTurn = earlierDoneCovering(turn, result);
     if (doneTurn >= 0) {
       IntPredicate removedAfter =
@@ -75,7 +81,19 @@ final class LostResultSearch {
   }
 
   private boolean endsWithResult(List<IsolatedPeer.Turn> turns, Result result) {
-    return peer.lastTurnEffects(turns).stream().anyMatch(effect -> isSame(effect, result));
+    if (result.fate() != null) {
+      return peer.statusAfter(turns, result.seq())
+          .filter(
+              status ->
+                  status.fate() == result.fate() && Objects.equals(status.value(), result.value()))
+          .isPresent();
+    }
+    return peer.lastTurnEffects(turns).stream()
+        .anyMatch(
+            effect ->
+                effect instanceof Effect.NumberIs number
+                    && number.op().equals(result.op())
+                    && number.number() == result.number());
   }
 
   private boolean changesMin(int turn) {
@@ -130,25 +148,12 @@ final class LostResultSearch {
                         && min.number() > result.seq());
   }
 
-  /** True if the result contradicts an earlier result of the same method. */
-  private boolean contradictsEarlierResult(Result result) {
-    return finding.marks().stream()
-        .flatMap(id -> index.event(id).stream())
-        .anyMatch(
-            event ->
-                event instanceof Result earlier
-                    && earlier.id() < result.id()
-                    && earlier.op().equals(result.op()));
-  }
-
-  private static boolean isSame(Effect effect, Result result) {
-    if (effect instanceof Effect.StatusIs status) {
-      return result.op().equals("status")
-          && status.seq() == result.seq()
-          && status.fate() == result.fate();
-    }
-    return effect instanceof Effect.NumberIs number
-        && number.op().equals(result.op())
-        && number.number() == result.number();
+  /** The earlier result of the same method that this one contradicts. */
+  private Optional<Result> contradictedResult(Result result) {
+    return index
+        .eventsBefore(result.id(), Result.class)
+        .filter(
+            earlier -> finding.marks().contains(earlier.id()) && earlier.op().equals(result.op()))
+        .findFirst();
   }
 }

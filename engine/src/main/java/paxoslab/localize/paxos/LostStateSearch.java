@@ -296,7 +296,16 @@ public final class LostStateSearch {
       explained = hasLine ? explained.lineRanAt(event) : explained;
       explained = explained.withAside(eventReference(event));
     }
+    explained = explained.withNote(loss.line(), lineReason(loss));
     return loss.proved() ? explained.proved() : explained;
+  }
+
+  private static String lineReason(Loss loss) {
+    return switch (loss.cause()) {
+      case STATE_UNSTORED -> "the state was not stored here";
+      case STATE_EXPIRED -> "the result of this line changes as time passes";
+      default -> "the state is lost after this line";
+    };
   }
 
   private LossText describe(Loss loss, int trigger, int event) {

@@ -327,7 +327,7 @@ public record MisappliedOperation(
             .withSteps(step.blamed(true))
             .because(cause.id());
     return step.event() == TraceEvent.NONE
-        ? explained.shownBy(finding.evidence(), line)
+        ? explained.shownBy(finding.evidence(), line).withNote(line, step.text())
         : explained
             .shownBy(FailedRun.mergeEventIds(finding.evidence(), step.event()), line)
             .blaming(line);

@@ -119,7 +119,10 @@ public final class StaleMessage {
     return turn < 0 || staysLow.test(0)
         ? Optional.empty()
         : Optional.ofNullable(peer.lineThatChanges(turn, staysLow))
-            .map(line -> run.withRelatedLine(line).lineRanAt(finding.at()));
+            .map(
+                line ->
+                    run.withRelatedLine(line, "stored the lower done number")
+                        .lineRanAt(finding.at()));
   }
 
   /** Blames the line that last raised min, or else the one that received the last done number. */
@@ -139,7 +142,10 @@ public final class StaleMessage {
         lines -> lastOf(minAfterEachTurn(peer.replay(peer.turnsUpTo(riseTurn, lines)))) >= min;
     String line = riseTurn < 0 ? peer.firstLine(turn) : peer.lineThatChanges(turn, hasRisen);
     return Optional.ofNullable(line)
-        .map(run::withRelatedLine)
+        .map(
+            place ->
+                run.withRelatedLine(
+                    place, riseTurn < 0 ? "received the last done number" : "last raised min()"))
         .map(found -> turn == arrivalTurn ? found.lineRanAt(finding.at()) : found);
   }
 

@@ -95,6 +95,7 @@ public final class VoteOnceDecided {
         .withSteps(new Finding.Step(decision.at(), caption))
         .followedBy(sentence)
         .shownBy(FailedRun.mergeEventIds(finding.evidence(), decision.at()), line)
+        .withNote(line, "votes differently once the decision is known")
         .marking(FailedRun.mergeEventIds(finding.marks(), decision.at()))
         .withAside(" (event %d)".formatted(decision.at()))
         .because(Cause.VOTE_SWAYED.id());

@@ -24,6 +24,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
+import paxoslab.wire.Place;
 
 /**
  * Finds the wrong condition in a Paxos peer's code. The line that sends a violating message is
@@ -119,8 +120,25 @@ public final class WrongConditionSearch {
   public Optional<String> lineOfWrongAdoption() {
     return responseTurns(highestAcceptedFirst())
         .limit(MAX_TURNS)
-        .flatMap(turn -> searchResponseHandler(turn, this::proposesRequiredValue).stream())
+        .flatMap(turn -> lineThatSelectsValue(turn).stream())
         .findFirst();
+  }
+
+  /**
+   * A condition that changes the accept's value, but not its time. Sending it earlier, with fewer
+   * promises, would give the right value only by chance.
+   */
+  private Optional<String> lineThatSelectsValue(int turn) {
+    List<String> lines =
+        peer.inversions()
+            .invertEachCondition(turn, violationTurn)
+            .filter(trial -> proposesRequiredValue(trial.effects()))
+            .filter(trial -> proposesRequiredValue(peer.lastTurnEffects(trial.turns())))
+            .flatMap(trial -> Stream.ofNullable(trial.location().at()))
+            .toList();
+    return lines.stream()
+        .filter(line -> Place.methodOf(line).equals(Place.methodOf(lines.get(0))))
+        .reduce((earlier, later) -> later);
   }
 
   /** Blames the condition that let the proposer count a rejection or a timeout as a vote. */

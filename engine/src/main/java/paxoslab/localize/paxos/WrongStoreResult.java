@@ -71,7 +71,7 @@ public final class WrongStoreResult {
         .or(
             () ->
                 Optional.ofNullable(client.lineThatChanges(turn, returnsWithin))
-                    .map(run::withRelatedLine));
+                    .map(line -> run.withRelatedLine(line, "returned without a DONE")));
   }
 
   private static boolean completesOrFails(Effect effect) {
@@ -88,7 +88,7 @@ public final class WrongStoreResult {
         .filter(Reply.class::isInstance)
         .findFirst()
         .flatMap(reply -> conditionThatAllowsDone((Reply) reply))
-        .map(run::withRelatedLine);
+        .map(line -> run.withRelatedLine(line, "inverting this condition prevents the DONE"));
   }
 
   /**

@@ -90,13 +90,14 @@ public final class FailedRun {
     return Stream.concat(events.stream(), Stream.of(more)).sorted().distinct().toList();
   }
 
-  /** Returns the violation with the line that led to it. */
-  public Finding withRelatedLine(String line) {
-    return finding.shownBy(finding.evidence(), Place.withoutMethod(line));
+  /** Returns the violation with a line, and the reason for naming that line. */
+  public Finding withRelatedLine(String line, String reason) {
+    String place = Place.withoutMethod(line);
+    return finding.shownBy(finding.evidence(), place).withNote(place, reason);
   }
 
   /** Like {@link #withRelatedLine}, for a line whose change gave the correct result in a replay. */
   public Finding withProvedLine(String line) {
-    return withRelatedLine(line).proved();
+    return finding.shownBy(finding.evidence(), Place.withoutMethod(line)).proved();
   }
 }

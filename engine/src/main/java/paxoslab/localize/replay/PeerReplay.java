@@ -269,6 +269,25 @@ public final class PeerReplay {
     return effects.isEmpty() ? List.of() : effects.get(effects.size() - 1);
   }
 
+  /**
+   * An instance's status after these turns. With many instances, a run polls only some after each
+   * turn, so it may notice a change late.
+   */
+  public Optional<Effect.StatusIs> statusAfter(List<IsolatedPeer.Turn> before, int seq) {
+    List<IsolatedPeer.Turn> turns = new ArrayList<>(before);
+    long nowMicros = before.get(before.size() - 1).nowMicros();
+    turns.add(new IsolatedPeer.Turn(nowMicros, new Stimulus.Ask(Stimulus.Scope.EVERYTHING)));
+    Effect.StatusIs latest = null;
+    for (List<Effect> effects : replayUntilFault(turns)) {
+      for (Effect effect : effects) {
+        if (effect instanceof Effect.StatusIs status && status.seq() == seq) {
+          latest = status;
+        }
+      }
+    }
+    return Optional.ofNullable(latest);
+  }
+
   /** True if the peer sends a request of one of these types. */
   public static boolean sendsAnyOf(List<Class<?>> types, List<Effect> effects) {
     return effects.stream()

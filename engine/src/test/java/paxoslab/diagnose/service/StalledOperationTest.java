@@ -3,9 +3,12 @@ package paxoslab.diagnose.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +19,8 @@ import paxoslab.api.Fate;
 import paxoslab.api.KvResult;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.TraceIndex;
+import paxoslab.host.TaskSnapshot;
+import paxoslab.host.TaskSnapshot.State;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Header;
 import paxoslab.trace.Header.Node;
@@ -33,6 +38,8 @@ class StalledOperationTest {
   private static final Header HEADER = header("", "s0", "s1", "s2", "c0", "c1");
 
   private final List<TraceEvent> events = new ArrayList<>();
+  private final Map<Integer, List<TaskSnapshot>> tasks = new HashMap<>();
+  private final Set<Integer> scripted = new HashSet<>();
   private long now;
   private Header header = HEADER;
 
@@ -94,21 +101,23 @@ class StalledOperationTest {
           """
     # lab, fault, earlier calls, repeated calls, cause, node
     '', kill, U0, L1, REQUESTS_LOST, 3
-    '', kill, U0, L1 L2, ,
+    '', kill, U0, L1 L2, REQUESTS_LOST, 3
+    '', kill, L0, L0 L1 L2, ,
     '', 0 3 | 1 2, L1, U0, REQUESTS_LOST, 3
     '', 0 3 | 1 2, L1, R0, REQUESTS_LOST, 3
-    '', 0 | 1 2, L1, U0 L1, ,
+    '', 0 | 1 2, L1, U0 L1 L2, ,
     '', , D0, R0, DONE_IGNORED, 3
     '', , R0, R0, SERVER_REFUSES, 0
     '', , R0, U2, SERVER_SILENT, 2
     any, , R1, R1, REQUESTS_LOST, 3
-    any, 0 | 1 2, L1, R0, SERVER_REFUSES, 0
-    any, , R0, R0 R1 R2, SERVER_REFUSES, 2
+    any, 0 | 1 2, L1, R0, REQUESTS_LOST, 3
+    any, , R0, S1, SERVER_REFUSES, 1
+    any, , R0, R0 R1 R2, SERVER_REFUSES, 0
     any, , R0, R0 S1 R2, SERVER_REFUSES, 1
     any, , R0, R0 P1 P2, SERVER_REFUSES, 0
     any, , R0, R0 U1 R2, SERVER_SILENT, 1
     any, , R0, R0 T1 R2, SERVER_SILENT, 1
-          any, , R0 R0, L0, ,
+    any, , R0 R0, L0 L1 L2, ,
     """)
   void blamesTheNodeThatHoldsTheOperationUp(
       String lab, String fault, String earlier, String repeated, Cause cause, Integer node) {
@@ -126,6 +135,51 @@ class StalledOperationTest {
     assertThat(diagnosis().map(Diagnosis::peer).orElse(null)).isEqualTo(node);
   }
 
+  @ParameterizedTest
+  @CsvSource({"R0, 3000, 0", "U0, 3000, 0", "U0, 20000, 0", "R0, 20000, 3"})
+  void backoffIsBlamedOnlyIfItIsTooLongAndNoHandlerHangs(String call, long millis, int node) {
+    calls();
+    finishes(call);
+    finishes(call);
+    waits(C0, State.SLEEP, millis, "Client.java:29");
+    after(2_500);
+
+    assertThat(diagnosis().map(Diagnosis::peer)).contains(node);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1 2, 2", "1 0, 1"})
+  void chainOfForwardedRequestsEndsAtItsLastNewServer(String route, int lastServer) {
+    calls();
+    int caller = C0;
+    List<TraceEvent.Send> requests = new ArrayList<>();
+    for (String receiver : ("0 " + route).split(" ", -1)) {
+      int server = Integer.parseInt(receiver);
+      var request =
+          new TraceEvent.Send(
+              id(),
+              now,
+              id(),
+              caller,
+              server,
+              new AppendArgs("k", "a", "c0", 1),
+              NONE,
+              "Node.java:9");
+      requests.add(request);
+      add(request);
+      add(new TraceEvent.Deliver(id(), now, request.id(), caller, server, request.id()));
+      waits(server, State.FUTURE, 0, "Node.java:1" + server, 0);
+      after(1);
+      caller = server;
+    }
+    after(500);
+    requests.forEach(
+        send -> add(new TraceEvent.Timeout(id(), now, send.id(), send.from(), send.id())));
+
+    assertThat(diagnosis().map(Diagnosis::peer)).contains(lastServer);
+    assertThat(diagnosis().map(Diagnosis::where)).contains("Node.java:1" + lastServer);
+  }
+
   @Test
   void clientThatFellSilentIsNamed() {
     calls();
@@ -141,23 +195,24 @@ class StalledOperationTest {
     finishes("R0");
     finishes("R0");
     calls();
-    finishes("R0");
+    finishes("L0");
 
     assertThat(diagnosis()).isEmpty();
   }
 
   @Test
   void firstUndecidedInstanceFollowsThoseThatAreDoneOrKnownAtThatServer() {
-    add(new TraceEvent.Call(id(), now, 0, "done", 5, null));
+    add(new TraceEvent.Call(id(), now, 0, "done", 5, null, null, NONE, "KvServer.java:59"));
     chosen(0, 6, "a");
     chosen(1, 7, "b");
     chosen(0, 8, "c");
 
     TraceIndex run = new TraceIndex(new Trace(HEADER, List.of(), events, List.of()));
-    UndecidedInstance hole = UndecidedInstance.find(0, run);
+    UndecidedInstance hole = UndecidedInstance.awaitedBy(0, run, 5_000_000).orElseThrow();
 
     assertThat(hole.seq()).isEqualTo(7);
-    assertThat(hole.evidence()).extracting(TraceEvent::id).containsOnly(0, 3);
+    assertThat(hole.evidence()).extracting(TraceEvent::id).containsOnly(3);
+    assertThat(UndecidedInstance.awaitedBy(2, run, 5_000_000)).isEmpty();
   }
 
   private void finishes(String call) {
@@ -165,7 +220,11 @@ class StalledOperationTest {
     int server = call.charAt(1) - '0';
     int send = id();
     asks(server);
-    if (outcome == 'L') {
+    if (outcome == 'U') {
+      waits(server, State.FUTURE, 0, "KvServer.java:70");
+    } else if (outcome == 'P') {
+      scripted.add(server);
+    } else if (outcome == 'L') {
       events.set(send + 1, new TraceEvent.Drop(send + 1, now, send, TraceEvent.Why.LOSS));
     }
     if (outcome == 'L' || outcome == 'U' || outcome == 'T') {
@@ -187,7 +246,21 @@ class StalledOperationTest {
   }
 
   private Optional<Diagnosis> diagnosis() {
-    return StalledOperation.find(events, C0, header, now).flatMap(StalledOperation::diagnosis);
+    StalledNodes nodes =
+        new StalledNodes(
+            header, events, scripted::contains, node -> tasks.getOrDefault(node, List.of()));
+    return StalledOperation.find(events, C0, header, now)
+        .flatMap(stall -> WaitChain.follow(stall, nodes));
+  }
+
+  /** Adds a task that begins to wait now, in a handler unless it is the client's. */
+  private void waits(int node, State state, long millis, String line, Integer... calls) {
+    String handles = node == C0 ? null : "AppendArgs";
+    tasks
+        .computeIfAbsent(node, unused -> new ArrayList<>())
+        .add(
+            new TaskSnapshot(
+                handles, state, List.of(line), now, 1, now, now, 1_000 * millis, List.of(calls)));
   }
 
   private int id() {

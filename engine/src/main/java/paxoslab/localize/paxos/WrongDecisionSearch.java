@@ -1,0 +1,120 @@
+package paxoslab.localize.paxos;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import paxoslab.host.IsolatedPeer.Turn;
+import paxoslab.host.Stimulus;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
+import paxoslab.rules.Cause;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Result;
+import paxoslab.wire.Messages;
+import paxoslab.wire.Place;
+
+/**
+ * Finds the line that recorded a wrong decision. The trace has only the line of {@code status} that
+ * returned it.
+ */
+public final class WrongDecisionSearch {
+  private final FailedRun run;
+  private final Result status;
+  private final PeerReplay peer;
+  private final int turn;
+
+  private WrongDecisionSearch(FailedRun run, Result status) {
+    this.run = run;
+    this.status = status;
+    peer = run.blamedNodeReplay();
+    turn = peer.turnStartedBy(status.cause());
+  }
+
+  /** Empty unless the violation is a status of CHOSEN that one line brings about. */
+  public static Optional<Finding> explain(FailedRun run) {
+    return run.violatingEvent instanceof Result status && status.isChosen()
+        ? new WrongDecisionSearch(run, status).search()
+        : Optional.empty();
+  }
+
+  private Optional<Finding> search() {
+    IntPredicate isWrongAfter = lines -> endsWrong(peer.turnsUpTo(turn, lines));
+    if (turn < 0 || isWrongAfter.test(0) || !isWrongAfter.test(PeerReplay.ALL_LINES)) {
+      return Optional.empty();
+    }
+    String line = peer.lineThatChanges(turn, isWrongAfter);
+    if (line == null) {
+      return Optional.empty();
+    }
+    String reason = "made status(%d) return that value".formatted(status.seq());
+    if (followsReplyForSameInstance()) {
+      return Optional.of(run.withRelatedLine(line, reason).lineRanAt(status.id()));
+    }
+    // A handler, or the work on another instance, may be correct, so status remains the first line
+    // to read.
+    Finding withRequest =
+        withEvidence(run.finding, status.cause()).withNote(Place.withoutMethod(line), reason);
+    return Optional.of(blameRestart(withRequest));
+  }
+
+  private boolean followsReplyForSameInstance() {
+    return run.index
+        .event(status.cause())
+        .filter(DeliverReply.class::isInstance)
+        .flatMap(run.index::request)
+        .filter(request -> Messages.seq(request.msg()) == status.seq())
+        .isPresent();
+  }
+
+  /** Replays the peer's requests with and without its crashes, to see whether those matter. */
+  private Finding blameRestart(Finding finding) {
+    List<Turn> withCrashes = new ArrayList<>();
+    int restartTurn = -1;
+    List<Turn> turns = peer.turnsUpTo(turn);
+    for (int i = 0; i < turns.size(); i++) {
+      Stimulus stimulus = turns.get(i).stimulus();
+      if (stimulus instanceof Stimulus.Restart) {
+        restartTurn = i;
+      }
+      // A restart renumbers calls and timers, so their ends wouldn't fit both replays.
+      if (restartTurn < 0 || !endsWait(stimulus)) {
+        withCrashes.add(turns.get(i));
+      }
+    }
+    List<Turn> withoutCrashes = new ArrayList<>(withCrashes);
+    withoutCrashes.removeIf(
+        input ->
+            input.stimulus() instanceof Stimulus.Crash
+                || input.stimulus() instanceof Stimulus.Restart);
+    if (restartTurn < 0
+        || !endsWrong(withCrashes)
+        || endsWrong(withoutCrashes)
+        || peer.replayUntilFault(withoutCrashes).size() < withoutCrashes.size()) {
+      return finding;
+    }
+    return withEvidence(finding, peer.inputOf(restartTurn).event())
+        .followedBy(
+            "In a replay without %s's restart, that doesn't happen"
+                .formatted(run.index.name(status.peer())))
+        .because(Cause.RESTORED_WRONG.id());
+  }
+
+  private static boolean endsWait(Stimulus stimulus) {
+    return stimulus instanceof Stimulus.ReplyArrived
+        || stimulus instanceof Stimulus.NoReply
+        || stimulus instanceof Stimulus.TimerFired;
+  }
+
+  private static Finding withEvidence(Finding finding, int event) {
+    return finding.shownBy(FailedRun.mergeEventIds(finding.evidence(), event), finding.where());
+  }
+
+  private boolean endsWrong(List<Turn> turns) {
+    return peer.statusAfter(turns, status.seq())
+        .filter(reported -> Objects.equals(reported.value(), status.value()))
+        .isPresent();
+  }
+}
