@@ -57,6 +57,7 @@ record Block(Explanation told) {
         + paragraph("In detail", told.numbers())
         + lines("Requests", told.requests().stream().flatMap(Block::wrap))
         + lines("Quorums", told.quorums().stream().flatMap(Block::wrap))
+        + lines("Budget", new BudgetTable(told.finding.facts().budget()).lines().stream())
         + told.histories()
         + lines(
             "Tasks",

@@ -406,6 +406,11 @@ public final class Guard implements GuardControl {
   }
 
   @Override
+  public @Nullable String peekLine() {
+    return line;
+  }
+
+  @Override
   public @Nullable String takeLine() {
     String taken = line;
     line = null;

@@ -35,6 +35,9 @@ public interface GuardControl {
   /** The line of the latest call of Env ({@code PaxosPeer.java:88}), or null; forgets it. */
   @Nullable String takeLine();
 
+  /** As {@link #takeLine}, but keeps the line. */
+  @Nullable String peekLine();
+
   /**
    * The same for a call with this request; if the student's code passed it on to a method that only
    * sends, the line that made it.

@@ -22,6 +22,17 @@ public final class BugKey {
           .map(Cause::id)
           .collect(Collectors.toUnmodifiableSet());
 
+  private static final Set<String> LOW_MIN_CAUSES =
+      Stream.of(
+              Cause.DONE_UNCALLED,
+              Cause.DONE_UNSENT,
+              Cause.DONE_LOST,
+              Cause.DONE_TOLD_ONCE,
+              Cause.DONE_OVERWRITTEN,
+              Cause.DONE_UNUSED)
+          .map(Cause::id)
+          .collect(Collectors.toUnmodifiableSet());
+
   private BugKey() {}
 
   /**
@@ -37,6 +48,10 @@ public final class BugKey {
         || Cause.NUMBER_REUSED.id().equals(finding.cause())
         || Cause.ANSWERED_EARLY.id().equals(finding.cause())) {
       return List.of(finding.rule(), finding.cause());
+    }
+    if (LOW_MIN_CAUSES.contains(String.valueOf(finding.cause()))) {
+      // A low min() misses a deadline in one test, and keeps values in memory in another.
+      return List.of(finding.cause());
     }
     if (SERVER_STALL_CAUSES.contains(String.valueOf(finding.cause()))) {
       // The same bug misses a deadline in one test, and leaks tasks in another.

@@ -144,7 +144,15 @@ public enum Cause {
   MEMORY_FILLED(
       "Does a node keep data that it no longer needs, or send so many messages that their record"
           + " fills the memory?"),
-  JDK_LOCK("Could this task wait before that call, or after it?");
+  JDK_LOCK("Could this task wait before that call, or after it?"),
+
+  // Why a task or a value outlives its purpose.
+  TASK_STILL_LOOPS(
+      "What ends this task's loop, and does that happen once its work is unnecessary?"),
+  TASK_STILL_WAITS("What does this task wait for, and can that still happen?"),
+  STORED_LATE("What should {p} do with a message about an instance below its min()?"),
+  RECORD_KEPT(
+      "Which code should delete this record from the disk, and how does it find the record's name?");
 
   private final String question;
 

@@ -46,14 +46,26 @@ public final class DiskRecords {
 
   /** The current value of each name on a node's disk. */
   public List<Value> values(int node) {
-    List<Value> values = new ArrayList<>();
+    return currentWrites(node).stream().map(Disk::value).toList();
+  }
+
+  /** The write of each value that is on a node's disk, in the order of their names. */
+  public List<Disk> currentWrites(int node) {
+    List<Disk> current = new ArrayList<>();
     for (Deque<Disk> history : writesByName(node).values()) {
       Disk latest = history.peek();
       if (latest != null && latest.value() != null) {
-        values.add(latest.value());
+        current.add(latest);
       }
     }
-    return values;
+    return current;
+  }
+
+  /** The records of a type in a written value, including nested ones. */
+  public static List<Value.Struct> recordsIn(Disk write, Class<?> type) {
+    List<Value.Struct> found = new ArrayList<>();
+    collect(write.value(), type, found);
+    return found;
   }
 
   /**

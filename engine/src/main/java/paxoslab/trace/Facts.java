@@ -22,6 +22,7 @@ import java.util.List;
  * @param anomaly the kind of wrong result that a client received
  * @param tasks for a run that made no progress, one description for each waiting task. Its first
  *     line says what the task waits for, and any further lines list its calls.
+ * @param budget for an exceeded budget, what it was spent on
  */
 public record Facts(
     String key,
@@ -34,7 +35,8 @@ public record Facts(
     boolean countsVotes,
     boolean duplicate,
     Anomaly anomaly,
-    List<String> tasks) {
+    List<String> tasks,
+    Budget budget) {
   public static final Facts NONE =
       new Facts("", List.of(), List.of(), List.of(), List.of(), 0, 0, false, false);
 
@@ -68,7 +70,8 @@ public record Facts(
         countsVotes,
         duplicate,
         Anomaly.NONE,
-        List.of());
+        List.of(),
+        Budget.NONE);
   }
 
   public Facts withKey(String newKey) {
@@ -83,7 +86,8 @@ public record Facts(
         countsVotes,
         duplicate,
         anomaly,
-        tasks);
+        tasks,
+        budget);
   }
 
   public Facts withValues(List<String> newValues, List<String> newExpected) {
@@ -98,7 +102,8 @@ public record Facts(
         countsVotes,
         duplicate,
         anomaly,
-        tasks);
+        tasks,
+        budget);
   }
 
   public Facts withFields(List<String> newFields) {
@@ -113,7 +118,8 @@ public record Facts(
         countsVotes,
         duplicate,
         anomaly,
-        tasks);
+        tasks,
+        budget);
   }
 
   public Facts withWaited(long micros) {
@@ -128,7 +134,8 @@ public record Facts(
         countsVotes,
         duplicate,
         anomaly,
-        tasks);
+        tasks,
+        budget);
   }
 
   public Facts withAnomaly(Anomaly newAnomaly) {
@@ -143,7 +150,8 @@ public record Facts(
         countsVotes,
         duplicate,
         newAnomaly,
-        tasks);
+        tasks,
+        budget);
   }
 
   public Facts withTasks(List<String> newTasks) {
@@ -158,6 +166,23 @@ public record Facts(
         countsVotes,
         duplicate,
         anomaly,
-        newTasks);
+        newTasks,
+        budget);
+  }
+
+  public Facts withBudget(Budget newBudget) {
+    return new Facts(
+        key,
+        nodes,
+        values,
+        expected,
+        fields,
+        logIndex,
+        waited,
+        countsVotes,
+        duplicate,
+        anomaly,
+        tasks,
+        newBudget);
   }
 }

@@ -337,9 +337,13 @@ public record Finding(
 
   /** The same for readers who may not know which code ran. */
   public Finding withoutLines() {
-    return (blamed().isPresent() ? blaming(null) : this)
+    List<Step> hidden =
+        steps.stream()
+            .map(step -> new Step(step.event, step.text, step.label, step.blamed, Clue.NONE, null))
+            .toList();
+    return saying(text, hidden)
         .shownBy(evidence, null)
-        .with(facts.withTasks(List.of()));
+        .with(facts.withTasks(List.of()).withBudget(facts.budget().withoutLines()));
   }
 
   /** The rule in words; empty if this version doesn't know it. */

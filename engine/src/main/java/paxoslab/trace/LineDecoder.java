@@ -137,7 +137,28 @@ final class LineDecoder {
         facts.isTrue("countsVotes"),
         facts.isTrue("duplicate"),
         Anomaly.fromId(facts.stringOrEmpty("anomaly")),
-        facts.strings("tasks"));
+        facts.strings("tasks"),
+        facts.has("budget") ? readBudget(facts.get("budget").requireObject()) : Budget.NONE);
+  }
+
+  private static Budget readBudget(JsonValue budget) throws TraceFormatException {
+    List<Budget.Row> rows = new ArrayList<>();
+    for (JsonValue item : budget.get("rows").items()) {
+      JsonValue row = item.requireObject();
+      rows.add(
+          new Budget.Row(
+              row.string("type"),
+              row.stringOrNull("line"),
+              row.longValue("amount"),
+              row.longValue("repeats")));
+    }
+    return new Budget(
+        budget.string("resource"),
+        budget.string("unit"),
+        budget.intOrDefault("units", 0),
+        budget.longValue("limit"),
+        budget.intOrDefault("limitUnits", 0),
+        rows);
   }
 
   private static Summary readSummary(JsonValue summary) throws TraceFormatException {

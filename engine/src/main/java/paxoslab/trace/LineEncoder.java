@@ -100,7 +100,25 @@ final class LineEncoder {
     texts("expected", facts.expected()).texts("fields", facts.fields());
     numberUnlessZero("logIndex", facts.logIndex()).numberUnlessZero("waited", facts.waited());
     flag("countsVotes", facts.countsVotes()).flag("duplicate", facts.duplicate());
-    textUnlessEmpty("anomaly", facts.anomaly().id()).texts("tasks", facts.tasks()).end();
+    textUnlessEmpty("anomaly", facts.anomaly().id()).texts("tasks", facts.tasks());
+    if (!facts.budget().equals(Budget.NONE)) {
+      budget(facts.budget());
+    }
+    end();
+  }
+
+  private void budget(Budget budget) {
+    key("budget").append('{');
+    text("resource", budget.resource()).text("unit", budget.unit()).number("units", budget.units());
+    number("limit", budget.limit()).number("limitUnits", budget.limitUnits());
+    key("rows").append('[');
+    for (Budget.Row row : budget.rows()) {
+      JsonText.next(out).append('{');
+      text("type", row.type()).textOrNothing("line", row.line());
+      number("amount", row.amount()).number("repeats", row.repeats()).end();
+    }
+    out.append(']');
+    end();
   }
 
   private void summary(Summary summary) {

@@ -1,0 +1,60 @@
+package paxoslab.diagnose;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import paxoslab.trace.Budget;
+import paxoslab.wire.Place;
+
+/** Lays out what an exceeded budget was spent on, above its limit. */
+record BudgetTable(Budget budget) {
+  /** The table's lines; none if the violation has no budget. */
+  List<String> lines() {
+    if (budget.rows().isEmpty()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add(line(budget.resource(), perUnitHeading(), ""));
+    for (Budget.Row row : budget.rows()) {
+      String place = row.line() == null ? "" : ", " + Place.withoutMethod(row.line());
+      lines.add(amountLine(row.amount(), budget.units(), row.type() + place));
+      if (row.repeats() > 0) {
+        lines.add(line("", "", "  (" + number(row.repeats()) + " of them sent before)"));
+      }
+    }
+    lines.add(amountLine(budget.total(), budget.units(), "total" + forUnits(budget.units())));
+    String scope = budget.limitUnits() == budget.units() ? "" : forUnits(budget.limitUnits());
+    lines.add(amountLine(budget.limit(), budget.limitUnits(), "limit" + scope));
+    return lines;
+  }
+
+  private String perUnitHeading() {
+    return "per " + budget.unit();
+  }
+
+  private String forUnits(int units) {
+    if (units == 0) {
+      return "";
+    }
+    return " for " + number(units) + " " + budget.unit() + (units == 1 ? "" : "s");
+  }
+
+  private String amountLine(long amount, int units, String description) {
+    String perUnit = units == 0 ? "" : String.format(Locale.ROOT, "%,.1f", (double) amount / units);
+    return line(number(amount), perUnit, description);
+  }
+
+  private String line(String amount, String perUnit, String description) {
+    int width = Math.max(budget.resource().length(), number(budget.total()).length());
+    String second = budget.units() == 0 ? "" : alignRight(perUnit, perUnitHeading().length());
+    return alignRight(amount, width) + second + description;
+  }
+
+  private static String alignRight(String cell, int width) {
+    return " ".repeat(Math.max(0, width - cell.length())) + cell + "  ";
+  }
+
+  private static String number(long number) {
+    return String.format(Locale.ROOT, "%,d", number);
+  }
+}
