@@ -143,6 +143,7 @@ class CounterLessons {
   @Lesson(id = "Z08", points = 2, title = "One request per operation if nothing is lost")
   void oneRequestEach(@Servers(value = 1, clients = 3) Service<Adder> counter) {
     addAll(counter);
+    counter.limits().expectRequests(0, 15);
     long requests = counter.requests();
     counter.expect(
         requests == 15,

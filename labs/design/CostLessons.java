@@ -38,10 +38,9 @@ class CostLessons {
     long sizeBefore = store.networkSize();
     putAndGet(store);
     double messages = (double) (store.networkMessages() - messagesBefore) / OPERATIONS;
-    double size = (double) (store.networkSize() - sizeBefore) / OPERATIONS;
     store.measure("Messages per operation", messages, REFERENCE_MESSAGES);
-    expectAtMost(store, messages, 30, "messages per operation");
-    expectAtMost(store, size, 3_000, "characters of messages per operation");
+    store.limits().expectNetworkMessages(messagesBefore, 30 * OPERATIONS);
+    store.limits().expectNetworkSize(sizeBefore, 3_000 * OPERATIONS);
   }
 
   @Lesson(id = "I10", points = 5, seeds = 1, title = "An operation takes few message delays")
@@ -80,8 +79,7 @@ class CostLessons {
     overwrite(store, /* keys= */ 2, /* times= */ 200);
     store.run(seconds(2));
     for (int server = 0; server < store.servers(); server++) {
-      expectAtMost(
-          store, store.diskSize(server), 10_000, "characters on the disk of " + store.name(server));
+      store.limits().expectDiskSize(server, 10_000);
     }
     store.expectValuesReleased();
   }

@@ -51,12 +51,7 @@ final class CompactionSteps {
         "%s's disk has %s, although the latest commit index is %d; a snapshot may lag by at most %d entries"
             .formatted(name, snapshot, commitIndex, Snapshot.MOST_ENTRIES),
         "When does a server create or install a snapshot, as a leader and as a follower, and where does it store it?");
-    int entries = raft.onDisk(server, Entry.class).size();
-    raft.expect(
-        entries <= Snapshot.MOST_ENTRIES,
-        "%s's disk has %d entries and %s; the limit is %d entries"
-            .formatted(name, entries, snapshot, Snapshot.MOST_ENTRIES),
-        "When does a server create a snapshot, and what does it then delete from its disk?");
+    raft.limits().expectOnDisk(server, Entry.class, Snapshot.MOST_ENTRIES);
   }
 
   /** The last index that a snapshot on the server's disk covers; 0 if there is none. */

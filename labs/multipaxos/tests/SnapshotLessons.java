@@ -75,12 +75,7 @@ class SnapshotLessons {
                 covered == 0 ? "no Snapshot" : "a snapshot up to slot " + covered,
                 Snapshot.MOST_SLOTS),
         "When does this server create a snapshot, when does the leader send it one, and where does it store them?");
-    long commandsOnDisk = paxos.onDisk(server, Command.class).stream().distinct().count();
-    paxos.expect(
-        commandsOnDisk <= Snapshot.MOST_SLOTS,
-        "%s still has %d commands on its disk, although no more commands arrive; the limit is %d"
-            .formatted(paxos.name(server), commandsOnDisk, Snapshot.MOST_SLOTS),
-        "When does a server delete commands from its disk, and which ones?");
+    paxos.limits().expectDistinctOnDisk(server, Command.class, Snapshot.MOST_SLOTS);
   }
 
   @Attested

@@ -13,7 +13,6 @@ import paxoslab.host.NodeList;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
-import paxoslab.rules.Rules;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
@@ -38,7 +37,6 @@ final class EffectValidator {
           HostRules.STATUS_LOCAL.id(),
           HostRules.TASK_LEAK.id(),
           HostRules.UNSENDABLE_VALUE.id(),
-          Rules.VALUES_RELEASED.id(),
           LabRules.SAVE_RESTORE.id(),
           HostRules.WAIT_REFUSED.id());
 

@@ -187,6 +187,15 @@ public final class HostCodecs {
             return lines;
           });
 
+  private static final Codec<Effect.Holder> HOLDER =
+      record(
+          Effect.Holder.class,
+          boundedText(MAX_LOCATION_LENGTH),
+          boundedText(MAX_MESSAGE_LENGTH),
+          BOOL,
+          LOCATION,
+          BOOL);
+
   private static final Codec<Effect> EFFECT =
       anyOf(
           "effect",
@@ -207,7 +216,7 @@ public final class HostCodecs {
           record(Effect.Stopped.class, LOCATION),
           record(Effect.Located.class, STACK),
           record(Effect.Passed.class, INT, LOCATION),
-          record(Effect.Holds.class, boundedText(MAX_MESSAGE_LENGTH), LOCATION),
+          record(Effect.Holds.class, INT, TEXT, INT, INT, INT, optional(HOLDER)),
           record(Effect.LogLine.class, TEXT, optional(TEXT), optional(VALUE), LOCATION),
           record(
               Effect.Fault.class,
@@ -223,7 +232,14 @@ public final class HostCodecs {
       record(WakeUpPlan.class, list(record(WakeUpPlan.WakeUp.class, INT, INT, LONG)), LONG, INT);
 
   static final Codec<List<WaitingTask>> TASKS =
-      list(record(WaitingTask.class, BOOL, BOOL, LOCATION, LONG));
+      list(
+          record(
+              WaitingTask.class,
+              BOOL,
+              BOOL,
+              LOCATION,
+              LONG,
+              record(WaitingTask.Life.class, INT, LOCATION, INT, INT, INT)));
 
   static final Codec<List<TaskSnapshot>> SNAPSHOTS =
       list(

@@ -132,6 +132,17 @@ final class TokenHost implements Host {
       return new Effect.DiskWrite(tokens.toParent(w.name()), value, w.at());
     } else if (effect instanceof Effect.LogLine l) {
       return new Effect.LogLine(tokens.detokenizeOutput(l.text()), l.at());
+    } else if (effect instanceof Effect.Holds h && h.holder() != null) {
+      Effect.Holder holder = h.holder();
+      String path = tokens.detokenizeOutput(holder.path()); // A value may be the key of a map.
+      return new Effect.Holds(
+          h.seq(),
+          h.text(),
+          h.input(),
+          h.lateInput(),
+          h.others(),
+          new Effect.Holder(
+              holder.field(), path, holder.inPeer(), holder.line(), holder.removes()));
     } else if (effect instanceof Effect.Fault f) {
       return new Effect.Fault(
           f.rule(), tokens.detokenizeOutput(f.text()), f.where(), f.stack(), f.cause());

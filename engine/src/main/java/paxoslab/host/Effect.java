@@ -99,12 +99,30 @@ public sealed interface Effect {
   record Passed(int step, @Nullable String at) implements Effect {}
 
   /**
-   * A server still holds a string, as {@link Stimulus.AuditTexts} asks.
+   * A node still holds a value, as {@link Stimulus.AuditValues} or {@link Stimulus.AuditTexts}
+   * asks.
    *
-   * @param what the string and its place, in words
-   * @param at the student's line that should have released it
+   * @param seq the value's instance at a Paxos peer; -1 at a server
+   * @param text the string that a server holds; empty at a Paxos peer
+   * @param input the number of the {@linkplain Stimulus#isInput input} that brought it
+   * @param lateInput that of a message after which a field held it although none had before, or -1
+   * @param others how many other values it is known to hold
+   * @param holder null if no field leads to the value
    */
-  record Holds(String what, @Nullable String at) implements Effect {}
+  record Holds(int seq, String text, int input, int lateInput, int others, @Nullable Holder holder)
+      implements Effect {}
+
+  /**
+   * The field that keeps a value in memory.
+   *
+   * @param field such as {@code Server.log}; empty if it isn't in the student's code
+   * @param path the references that lead to the value; empty in the same case
+   * @param inPeer true if the path begins at a Paxos peer
+   * @param line a line that changes the field, or null
+   * @param removes true if that line removes elements, false if it stores something
+   */
+  record Holder(
+      String field, String path, boolean inPeer, @Nullable String line, boolean removes) {}
 
   /**
    * The peer logs or prints a line, or makes a claim.

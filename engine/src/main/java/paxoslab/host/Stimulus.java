@@ -199,4 +199,18 @@ public sealed interface Stimulus {
 
   /** Stops the peer for good. */
   record Kill() implements Stimulus {}
+
+  /**
+   * True for a message, timeout, timer or call of the application. Each has one event in the trace,
+   * so a host can refer to an event by counting its inputs from 1. Number 0 is its construction.
+   */
+  default boolean isInput() {
+    return this instanceof TimerFired
+        || this instanceof Deliver
+        || this instanceof ReplyArrived
+        || this instanceof NoReply
+        || this instanceof Start
+        || this instanceof Done
+        || this instanceof Invoke;
+  }
 }

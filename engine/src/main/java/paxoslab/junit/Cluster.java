@@ -2,9 +2,9 @@ package paxoslab.junit;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import paxoslab.api.Fate;
 import paxoslab.explore.Adversary;
 import paxoslab.host.Stimulus;
-import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 import paxoslab.scenario.FirstUndecided;
 import paxoslab.scenario.ScriptPlayer;
@@ -33,11 +32,13 @@ public final class Cluster extends LessonNetwork {
 
   private final List<String> names;
   private final ScriptedServers played;
+  private final ResourceChecks resources;
 
   Cluster(World world, Supervisor supervisor, ScriptPlayer player) {
     super(world, supervisor, player);
     this.names = IntStream.range(0, world.peers()).mapToObj(supervisor::name).toList();
     this.played = ScriptedServers.ofPaxos(world, names::get);
+    this.resources = new ResourceChecks(world, supervisor, player);
   }
 
   // ---- what the application and the network do ----
@@ -262,24 +263,20 @@ public final class Cluster extends LessonNetwork {
 
   /** Expects at most this many requests to other peers since an earlier count. */
   public void expectRemoteCalls(long since, long atMost) {
-    long used = world().remoteCalls() - since;
-    String besides = since == 0 ? "" : String.format(Locale.ROOT, " after the first %,d", since);
-    expect(
-        used <= atMost,
-        Rules.RPC_BUDGET.id(),
-        String.format(
-            Locale.ROOT,
-            "%,d calls to other peers were made%s; the limit is %,d",
-            used,
-            besides,
-            atMost));
+    expectRemoteCalls(since, atMost, "");
+  }
+
+  /** The same, with a sentence for the report on where the limit comes from. */
+  public void expectRemoteCalls(long since, long atMost, String reason) {
+    resources().expectPeerCalls(since, atMost, /* units= */ 0, Set.of(), reason);
   }
 
   /**
    * Expects no more requests to other peers so far than the lesson allows for this many instances.
    */
   public void expectCallsFor(int instances) {
-    expectRemoteCalls(0, (long) instances * player.bounds().calls());
+    long atMost = (long) instances * player.bounds().calls();
+    resources().expectPeerCalls(0, atMost, instances, Set.of(), "");
   }
 
   /**
@@ -293,7 +290,7 @@ public final class Cluster extends LessonNetwork {
 
   /** The number of tasks that the live peers have: running, ready or waiting. */
   public int tasksAlive() {
-    return supervisor().tasksAlive();
+    return resources().countTasks();
   }
 
   /** Expects that the number of tasks has not grown with the instances since an earlier count. */
@@ -302,20 +299,20 @@ public final class Cluster extends LessonNetwork {
   }
 
   void expectNoTaskLeak(int before, int count, String unit) {
-    int more = tasksAlive() - before;
-    expect(
-        2 * more < count,
-        HostRules.TASK_LEAK.id(),
-        "after %d more %s, %d more tasks are alive".formatted(count, unit, more));
+    int more = supervisor().tasksAlive() - before;
+    if (2 * more >= count) {
+      resources.reportTaskLeak(
+          before, "After %d more %s, %d more tasks are alive".formatted(count, unit, more));
+    }
   }
 
   /** Expects no more live tasks than in an earlier count, give or take one a peer. */
   void expectNobodyWaits(int before) {
-    int more = tasksAlive() - before;
-    expect(
-        more < names.size(),
-        HostRules.TASK_LEAK.id(),
-        more + " more tasks are alive than before the clients' operations");
+    int more = supervisor().tasksAlive() - before;
+    if (more >= names.size()) {
+      resources.reportTaskLeak(
+          before, more + " more tasks are alive than before the clients' operations");
+    }
   }
 
   /** From now on follows the values given to peers, for {@link #expectValuesReleased}. */
@@ -325,7 +322,7 @@ public final class Cluster extends LessonNetwork {
 
   /** Expects that no live peer still holds a value of an instance below its min. */
   public void expectValuesReleased() {
-    player.runUnconditionally(() -> world.tellAll(new Stimulus.AuditValues(false)));
+    resources().expectForgottenReleased();
   }
 
   /**
@@ -357,6 +354,11 @@ public final class Cluster extends LessonNetwork {
   /** Makes the calls of {@code start} that still wait. */
   void catchUp() {
     player.runDeferredStarts();
+  }
+
+  ResourceChecks resources() {
+    catchUp();
+    return resources;
   }
 
   private World world() {

@@ -1,18 +1,15 @@
 package paxoslab.junit;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import paxoslab.rules.RuleEntry;
+import paxoslab.diagnose.resources.DiskLeak;
+import paxoslab.diagnose.resources.Spending;
+import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 import paxoslab.scenario.ScriptPlayer;
 import paxoslab.scenario.Supervisor;
 import paxoslab.sim.World;
-import paxoslab.trace.RunIndex;
-import paxoslab.trace.TraceEvent;
+import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.wire.Value;
@@ -46,59 +43,37 @@ public final class PeerDisks {
   /** Expects at most this many syncs since an earlier count. */
   public void expectSyncs(int since, int atMost) {
     List<Disk> newSyncs = syncsAfter(since);
-    if (newSyncs.size() > atMost) {
-      String commonestLine = RunIndex.mostCommonLine(newSyncs);
-      String text =
-          "peers waited %,d times for their disks; the limit is %,d"
-              .formatted(newSyncs.size(), atMost);
-      String where = commonestLine == null ? "" : "; the most frequent line is " + commonestLine;
-      fail(Rules.SYNC_BUDGET, text + where, newSyncs.get(newSyncs.size() - 1), commonestLine);
+    if (newSyncs.size() > atMost && !player.isPartial()) {
+      Finding violation = supervisor.finding(Rules.SYNC_BUDGET.id(), "");
+      supervisor.fail(
+          new Spending(supervisor.header(), supervisor.events(), Spending.Resource.SYNCS, newSyncs)
+              .explain(violation, newSyncs.size(), atMost, /* limitUnits= */ 0));
     }
   }
 
   /** Expects that no disk holds more than this many characters in its values. */
   public void expectBelow(long maxCharacters) {
-    for (int peer = 0; peer < world.peers(); peer++) {
-      long characters = world.disk(peer).values().stream().mapToLong(Value::letters).sum();
-      if (characters > maxCharacters) {
-        Disk write = largestWrite(peer);
-        String text =
-            String.format(
-                Locale.ROOT,
-                "%s's disk still holds values of about %,d characters, although their instances are"
-                    + " forgotten, for example under the name \"%s\"",
-                supervisor.name(peer),
-                // Numbers and records count as one each, so the last digits mean nothing.
-                BigDecimal.valueOf(characters).round(new MathContext(2)).longValue(),
-                write.name());
-        fail(Rules.VALUES_RELEASED, text, write, write.at());
-      }
-    }
-  }
-
-  /** The write of the largest value that a disk holds. */
-  private Disk largestWrite(int peer) {
-    String name =
-        world.disk(peer).entrySet().stream()
-            .max(Map.Entry.comparingByValue((a, b) -> Long.compare(a.letters(), b.letters())))
-            .orElseThrow()
-            .getKey();
-    return supervisor.events().stream()
-        .filter(event -> event instanceof Disk disk && disk.op() == DiskOp.WRITE)
-        .map(Disk.class::cast)
-        .filter(disk -> disk.peer() == peer && name.equals(disk.name()))
-        .reduce((earlier, later) -> later)
-        .orElseThrow();
-  }
-
-  private void fail(RuleEntry rule, String text, TraceEvent evidence, @Nullable String sourceLine) {
     if (player.isPartial()) {
       return; // Without some of its steps, such as a call of done, the test expects nothing.
     }
-    supervisor.fail(
-        supervisor
-            .finding(rule.id(), text)
-            .at(evidence.id(), evidence.peer())
-            .shownBy(List.of(evidence.id()), sourceLine));
+    for (int peer = 0; peer < world.peers(); peer++) {
+      long characters = world.disk(peer).values().stream().mapToLong(Value::letters).sum();
+      if (characters > maxCharacters) {
+        String text =
+            String.format(
+                Locale.ROOT,
+                "%s's disk still has %,d characters after its instances were forgotten, but the limit is %,d",
+                supervisor.name(peer),
+                characters,
+                maxCharacters);
+        Finding violation =
+            supervisor
+                .finding(Rules.VALUES_RELEASED.id(), text, peer)
+                .because(Cause.RECORD_KEPT.id());
+        supervisor.fail(
+            new DiskLeak(supervisor.header(), supervisor.events())
+                .explain(violation, DiskLeak::characters));
+      }
+    }
   }
 }

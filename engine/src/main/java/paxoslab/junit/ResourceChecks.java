@@ -1,17 +1,22 @@
 package paxoslab.junit;
 
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.Set;
 import java.util.stream.Stream;
+import paxoslab.diagnose.resources.Spending;
+import paxoslab.diagnose.resources.TaskLeak;
+import paxoslab.diagnose.resources.ValueLeak;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
+import paxoslab.host.WaitingTask;
+import paxoslab.rules.Cause;
+import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
+import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.scenario.ScriptPlayer;
 import paxoslab.scenario.Supervisor;
@@ -21,13 +26,8 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
-import paxoslab.trace.VirtualTime;
-import paxoslab.wire.Messages;
 
-/**
- * Checks how many messages a {@link Service}'s servers send, and whether they release old values.
- * Each check has a variant that fails the test and one that only warns.
- */
+/** Checks the calls, tasks and memory that the nodes of any lab use, and explains an excess. */
 final class ResourceChecks {
   private static final RuleEntry MANY_MESSAGES =
       warning(LabRules.MESSAGE_BUDGET, "Servers should send no more requests than they need.");
@@ -42,6 +42,11 @@ final class ResourceChecks {
   private final ScriptPlayer player;
   private boolean isTrackingValues;
 
+  /**
+   * The nodes' tasks when the test last got each count, to tell leaked tasks from permanent ones.
+   */
+  private final Map<Integer, List<List<WaitingTask>>> tasksByCount = new HashMap<>();
+
   ResourceChecks(World world, Supervisor supervisor, ScriptPlayer player) {
     this.world = world;
     this.supervisor = supervisor;
@@ -54,23 +59,60 @@ final class ResourceChecks {
   }
 
   /** The requests and replies so far from one node to another. */
-  Stream<Object> networkMessages() {
-    List<TraceEvent> events = supervisor.events();
-    return Stream.concat(
-        RunIndex.eventsOfType(events, Send.class)
-            .filter(send -> send.from() != send.to())
-            .map(Send::msg),
-        RunIndex.eventsOfType(events, Reply.class)
-            .filter(reply -> reply.from() != reply.to())
-            .map(Reply::msg));
+  Stream<TraceEvent> networkMessages() {
+    return supervisor.events().stream()
+        .filter(
+            event ->
+                (event instanceof Send send && send.from() != send.to())
+                    || (event instanceof Reply reply && reply.from() != reply.to()));
+  }
+
+  /**
+   * Expects at most this many calls between Paxos peers since an earlier count.
+   *
+   * @param units the instances or operations that the limit is for; 0 if the test doesn't say
+   * @param free the ids of calls that repeat a done number and don't count
+   * @param reason a sentence on where the limit comes from, or empty
+   */
+  void expectPeerCalls(long since, long atMost, int units, Set<Integer> free, String reason) {
+    long used = world.remoteCalls() - since - free.size();
+    if (used > atMost && !player.isPartial()) {
+      Finding violation =
+          supervisor.finding(Rules.RPC_BUDGET.id(), reason).because(Cause.FLOOD.id());
+      supervisor.expectationFailed(
+          callsSince(since).withFreeDoneNumbers(free).explain(violation, used, atMost, units));
+    }
+  }
+
+  int countTasks() {
+    int count = supervisor.tasksAlive();
+    tasksByCount.put(count, supervisor.waitingTasks());
+    return count;
+  }
+
+  /** Fails the test because there are too many more tasks than in an earlier count. */
+  void reportTaskLeak(int before, String sentence) {
+    if (!player.isPartial()) {
+      supervisor.expectationFailed(
+          new TaskLeak(supervisor.header(), supervisor.events())
+              .explain(
+                  supervisor.finding(HostRules.TASK_LEAK.id(), sentence),
+                  tasksByCount.getOrDefault(before, List.of()),
+                  supervisor.waitingTasks()));
+    }
+  }
+
+  void expectForgottenReleased() {
+    findRetained(Rules.VALUES_RELEASED, new Stimulus.AuditValues(/* first= */ false))
+        .ifPresent(supervisor::fail);
   }
 
   void expectCalls(long since, long atMost) {
-    excessCalls(since, atMost).ifPresent(supervisor::fail);
+    excessServerCalls(since, atMost).ifPresent(supervisor::fail);
   }
 
   void warnOfCalls(long since, long atMost) {
-    excessCalls(since, atMost).ifPresent(finding -> warn(finding, MANY_MESSAGES));
+    excessServerCalls(since, atMost).ifPresent(finding -> warn(finding, MANY_MESSAGES));
   }
 
   void trackValues(List<String> values) {
@@ -82,11 +124,11 @@ final class ResourceChecks {
   }
 
   void expectReleased() {
-    findRetainedValue(new Stimulus.AuditTexts(/* inTasks= */ true)).ifPresent(supervisor::fail);
+    findRetainedText(new Stimulus.AuditTexts(/* inTasks= */ true)).ifPresent(supervisor::fail);
   }
 
   void warnUnlessReleased() {
-    findRetainedValue(new Stimulus.AuditTexts(/* inTasks= */ false))
+    findRetainedText(new Stimulus.AuditTexts(/* inTasks= */ false))
         .ifPresent(finding -> warn(finding, MEMORY_KEPT));
   }
 
@@ -95,68 +137,50 @@ final class ResourceChecks {
   }
 
   /** Returns a violation if the count of remote calls has grown from {@code since} by too much. */
-  private Optional<Finding> excessCalls(long since, long atMost) {
+  private Optional<Finding> excessServerCalls(long since, long atMost) {
     long used = world.remoteCalls() - since;
     if (used <= atMost || player.isPartial()) {
       return Optional.empty();
     }
-    List<Send> serverRequests =
-        supervisor.events().stream()
-            .filter(Send.class::isInstance)
-            .map(Send.class::cast)
-            .filter(send -> send.from() != send.to() && send.from() < world.peers())
-            .toList();
-    // In a busy loop the simulator skips calls, and estimates their number.
-    boolean exact = world.loops.skippedEvents() == 0;
-    List<Send> sent =
-        serverRequests.subList(
-            (int) Math.max(0, serverRequests.size() - used), serverRequests.size());
-    Map<String, List<Send>> byType =
-        sent.stream()
-            .collect(
-                Collectors.groupingBy(
-                    send -> Messages.name(send.msg()), TreeMap::new, Collectors.toList()));
-    List<Send> commonest = List.of();
-    for (List<Send> ofType : byType.values()) {
-      if (ofType.size() > commonest.size()) {
-        commonest = ofType;
-      }
-    }
-    Send last = commonest.get(commonest.size() - 1);
-    String text =
-        String.format(
-            Locale.ROOT,
-            "Servers sent each other %s%,d requests%s; the limit is %,d. %s %s.",
-            exact ? "" : "about ",
-            used,
-            exact ? " in " + VirtualTime.format(world.now() - sent.get(0).t()) : "",
-            atMost,
-            byType.size() == 1 ? "All are" : "The most frequent type is",
-            Messages.name(last.msg()));
-    return Optional.of(
-        supervisor
-            .finding(LabRules.MESSAGE_BUDGET.id(), text)
-            .at(last.id(), last.from())
-            .shownBy(List.of(last.id()), RunIndex.mostCommonLine(commonest)));
+    Finding violation = supervisor.finding(LabRules.MESSAGE_BUDGET.id(), "");
+    return Optional.of(callsSince(since).explain(violation, used, atMost, /* limitUnits= */ 0));
   }
 
-  private Optional<Finding> findRetainedValue(Stimulus.AuditTexts audit) {
+  private Spending callsSince(long since) {
+    List<Send> calls =
+        RunIndex.eventsOfType(supervisor.events(), Send.class).filter(world::isRemoteCall).toList();
+    // Both counts may include calls of a busy loop that the simulator skipped, and that have no
+    // event.
+    long first = since < calls.size() ? since : calls.size() - (world.remoteCalls() - since);
+    return new Spending(
+        supervisor.header(),
+        supervisor.events(),
+        Spending.Resource.CALLS,
+        calls.stream().skip(Math.max(0, first)).toList());
+  }
+
+  private Optional<Finding> findRetainedText(Stimulus.AuditTexts audit) {
     if (!isTrackingValues) {
       throw new IllegalStateException("call followValues before you check that they are released");
     } else if (player.isPartial()) {
       return Optional.empty(); // Without some of the steps, a server may still need the values.
     }
-    player.runUnconditionally(() -> world.tellAll(audit));
-    SortedMap<Integer, Effect.Holds> retainedByServer = world.knowledge().takeHeld();
-    return retainedByServer.entrySet().stream()
-        .findFirst()
-        .map(entry -> retentionViolation(entry.getKey(), entry.getValue()));
+    return findRetained(LabRules.MEMORY_RELEASED, audit);
   }
 
-  private Finding retentionViolation(int server, Effect.Holds retained) {
-    String text = supervisor.name(server) + " still holds " + retained.what();
-    return supervisor
-        .finding(LabRules.MEMORY_RELEASED.id(), text, server)
-        .shownBy(List.of(), retained.at());
+  /** Stops at the first server that holds a value, because each costs a full collection. */
+  private Optional<Finding> findRetained(RuleEntry rule, Stimulus audit) {
+    player.runDeferredStarts();
+    for (int server = 0; server < world.peers(); server++) {
+      Optional<Effect.Holds> held = world.audit(server, audit);
+      supervisor.check();
+      if (held.isPresent()) {
+        Finding violation = supervisor.finding(rule.id(), "", server);
+        return Optional.of(
+            new ValueLeak(supervisor.header(), supervisor.events(), violation, held.get())
+                .explain(supervisor.waitingTasks().get(server), world.now()));
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.diagnose.resources.Spending;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
@@ -28,7 +29,6 @@ import paxoslab.wire.Decoder;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
-import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
@@ -86,7 +86,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     this.progressRuleId = progressRuleId;
     this.searchSpace = searchSpace;
     this.disks = new DiskRecords(supervisor.events());
-    this.resources = new ResourceChecks(world, supervisor, player);
+    this.resources = cluster.resources();
     for (int node = world.peers(); node < world.nodes(); node++) {
       clients.add(clientFactory.apply(node));
     }
@@ -94,7 +94,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   }
 
   private void onCompletion(Completion completion) {
-    eventsAtLastSuccess = supervisor.events().size();
+    recordSuccess();
     clients.get(completion.client() - world.peers()).onCompletion(completion);
   }
 
@@ -242,12 +242,17 @@ public sealed class Service<C> extends LessonNetwork permits Store {
    * part counts 1.
    */
   public long networkSize() {
-    return resources.networkMessages().mapToLong(Messages::letters).sum();
+    return resources.networkMessages().mapToLong(Spending.Resource.CHARACTERS::amount).sum();
   }
 
   /** The size of the values on a server's disk, in the units of {@link #networkSize}. */
   public long diskSize(int server) {
     return disks.values(server).stream().mapToLong(Value::letters).sum();
+  }
+
+  /** Limits on the counts above, whose reports show where the excess comes from. */
+  public ServiceLimits limits() {
+    return new ServiceLimits(this);
   }
 
   /**
@@ -330,7 +335,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   /** The number of tasks that the live servers and clients have. */
   public int tasksAlive() {
-    return supervisor.tasksAlive();
+    return resources.countTasks();
   }
 
   /** Expects that the number of tasks has not grown with the operations since an earlier count. */
@@ -368,7 +373,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   /** Fails the test with this message unless the condition holds. */
   public void expect(boolean condition, String failureMessage) {
     if (condition) {
-      eventsAtLastSuccess = supervisor.events().size();
+      recordSuccess();
     }
     if (requests() > 0) {
       // LESSON is the rule for a test's own expectations.
@@ -393,11 +398,18 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     if (condition || requests() == 0) {
       expect(condition, failureMessage);
     } else if (!player.isPartial()) {
-      Finding failure = supervisor.finding(Rules.LESSON.id(), failureMessage);
-      // Attach the question. It is also the key by which the report groups failures into bugs.
-      supervisor.expectationFailed(
-          failure.by(Rules.LESSON.asks(question)).with(failure.facts().withKey(question)));
+      supervisor.expectationFailed(failure(failureMessage, question));
     }
+  }
+
+  /** A failed expectation. Its question is also the key by which the report groups it. */
+  Finding failure(String message, String question) {
+    Finding failure = supervisor.finding(Rules.LESSON.id(), message);
+    return failure.by(Rules.LESSON.asks(question)).with(failure.facts().withKey(question));
+  }
+
+  void recordSuccess() {
+    eventsAtLastSuccess = supervisor.events().size();
   }
 
   /**

@@ -47,14 +47,14 @@ public final class Store extends Service<KvClient> {
    */
   public void expectCallsFor(long since, int operations) {
     long budget = (long) operations * player.bounds().calls();
-    cluster.expectRemoteCalls(since, budget + repeatedDoneNumbers(since));
+    cluster.resources().expectPeerCalls(since, budget, operations, repeatedDoneNumbers(since), "");
   }
 
-  private int repeatedDoneNumbers(long since) {
+  private Set<Integer> repeatedDoneNumbers(long since) {
     record Report(int from, int to, int done) {}
     Set<Report> sent = new HashSet<>();
     long calls = 0;
-    int repeats = 0;
+    Set<Integer> repeats = new HashSet<>();
     for (TraceEvent event : supervisor.events()) {
       if (event instanceof TraceEvent.Send send && world.isRemoteCall(send)) {
         calls++;
@@ -62,7 +62,7 @@ public final class Store extends Service<KvClient> {
             send.msg() instanceof SeqArgs args
                 && !sent.add(new Report(send.from(), send.to(), args.seq()));
         if (isRepeat && calls > since) {
-          repeats++;
+          repeats.add(send.id());
         }
       }
     }

@@ -5,8 +5,9 @@
  * seeds. It takes a {@link paxoslab.junit.Cluster}, a {@link paxoslab.junit.Store} or a {@link
  * paxoslab.junit.Service}.
  *
- * <p>Imports {@code explore}, {@code host}, {@code junit.swarm}, {@code lab}, {@code rules}, {@code
- * scenario}, {@code sim}, {@code solution}, {@code trace}, {@code wire}.
+ * <p>Imports {@code diagnose.resources}, {@code explore}, {@code host}, {@code junit.swarm}, {@code
+ * lab}, {@code rules}, {@code scenario}, {@code sim}, {@code solution}, {@code trace}, {@code
+ * wire}.
  *
  * <pre>{@code
  * @Lesson(id = "A04", points = 5, title = "A minority decides nothing")

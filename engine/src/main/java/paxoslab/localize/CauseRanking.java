@@ -117,8 +117,6 @@ final class CauseRanking {
               StoppedRun::diagnoseStalledOperation),
           // ---- Nothing is proved, so fall back on the best available clue.
 
-          // The line at which most tasks wait.
-          candidate(violates(HostRules.TASK_LEAK), StoppedRun::blameCommonestWait),
           // A ballot was reused.
           candidate(undecided(), run -> run.blameEarlierWarning(Rules.BALLOT_FRESH)));
 

@@ -1,9 +1,7 @@
 package paxoslab.localize;
 
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -14,11 +12,13 @@ import paxoslab.diagnose.paxos.DonePropagation;
 import paxoslab.diagnose.paxos.FailedRounds;
 import paxoslab.diagnose.paxos.FloodDetector;
 import paxoslab.diagnose.paxos.InstanceLog;
+import paxoslab.diagnose.resources.Spending;
 import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.host.WaitingTask;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
+import paxoslab.trace.Budget;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
@@ -108,21 +108,6 @@ final class StoppedRun {
         .operationOf(node)
         .flatMap(StalledOperation::diagnosis)
         .filter(diagnosis -> !state.world().isPlayed(diagnosis.peer()));
-  }
-
-  /** Points to the line at which most tasks wait. */
-  Optional<Finding> blameCommonestWait() {
-    Map<String, Integer> taskCountByLine = new LinkedHashMap<>();
-    waitingTasks().forEach(task -> taskCountByLine.merge(task.at(), 1, Integer::sum));
-    return taskCountByLine.entrySet().stream()
-        .max(Map.Entry.comparingByValue())
-        .map(
-            commonest ->
-                finding
-                    .saying(
-                        "%s; the waiting tasks include %d at %s"
-                            .formatted(finding.text(), commonest.getValue(), commonest.getKey()))
-                    .shownBy(List.of(), commonest.getKey()));
   }
 
   /** The tasks of all nodes that wait in the student's code. */
@@ -218,17 +203,18 @@ final class StoppedRun {
 
   /** Returns the violation with the text, evidence, line and cause of a diagnosis. */
   Finding withDiagnosis(Diagnosis diagnosis) {
+    if (!finding.facts().budget().equals(Budget.NONE)) {
+      // The table says more than a flood does, and the budget's own cause is about its period only.
+      boolean addsNothing =
+          diagnosis.cause() == Cause.FLOOD || !Cause.FLOOD.id().equals(finding.cause());
+      return addsNothing ? finding : Spending.withCause(finding, diagnosis);
+    }
     String line = diagnosis.where();
     if (diagnosis.cause() == Cause.DUEL) {
       // Dueling proposers need a better backoff, so point to where one of them waits.
       line = latestWaitLine().orElse(line);
     }
-    boolean textAlreadyCountsMessages =
-        diagnosis.cause() == Cause.FLOOD && finding.rule().equals(Rules.RPC_BUDGET.id());
-    Finding explained =
-        textAlreadyCountsMessages
-            ? finding
-            : finding.saying(finding.text() + ": " + diagnosis.text(), diagnosis.steps());
+    Finding explained = finding.saying(finding.text() + ": " + diagnosis.text(), diagnosis.steps());
     List<Integer> evidence = diagnosis.evidence();
     int event = evidence.isEmpty() ? finding.at() : evidence.get(evidence.size() - 1);
     explained =

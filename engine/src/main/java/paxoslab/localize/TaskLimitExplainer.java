@@ -1,6 +1,5 @@
 package paxoslab.localize;
 
-import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
@@ -9,11 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import paxoslab.diagnose.resources.TaskLeak;
 import paxoslab.host.Host;
 import paxoslab.host.WaitingTask;
 import paxoslab.trace.Finding;
@@ -30,12 +28,11 @@ import paxoslab.wire.Messages;
  * it need not be the one that used it up.
  */
 final class TaskLimitExplainer {
-  private static final String TEXT_PREFIX =
-      "too many tasks wait at the same time for the simulator; ";
+  private static final String LIMIT = "Too many tasks wait at the same time for the simulator";
 
   private TaskLimitExplainer() {}
 
-  /** Blames the node that floods others with requests, or else the one with the most tasks. */
+  /** Blames the node that floods others with requests, or else shows one of the tasks. */
   static Finding explain(Finding violation, RunState run) {
     List<List<WaitingTask>> tasks = run.hosts().stream().map(Host::waiting).toList();
     int taskCount = tasks.stream().mapToInt(List::size).sum();
@@ -46,7 +43,9 @@ final class TaskLimitExplainer {
         .filter(sent -> 2 * sent.size() > taskCount && sent.size() <= handlers + 1)
         .map(sent -> blameSender(violation, sent, run))
         .orElseGet(
-            () -> taskCount == 0 ? violation : blameNodeWithMostTasks(violation, tasks, run));
+            () ->
+                new TaskLeak(run.header(), run.events())
+                    .explain(violation.saying(LIMIT), List.of(), tasks));
   }
 
   /**
@@ -94,47 +93,17 @@ final class TaskLimitExplainer {
             .map(TraceEvent::id)
             .toList();
     String name = run.name(last.from());
-    String text = "%,d %s requests of %s arrived in the last %d ms and are still being handled";
+    String text =
+        "%,d %s requests of %s arrived in the last %d ms and are still being handled. %s.";
     long millis = Header.RPC_TIMEOUT_MICROS / 1_000;
     return violation
         .saying(
-            TEXT_PREFIX
-                + String.format(
-                    Locale.ROOT, text, sent.size(), Messages.name(last.msg()), name, millis))
+            String.format(
+                Locale.ROOT, text, sent.size(), Messages.name(last.msg()), name, millis, LIMIT),
+            List.of(new Finding.Step(last.id(), name + " sends one more request", "sent one more")))
         .at(violation.at(), last.from())
         .shownBy(evidence, last.at())
         .with(Summary.NONE)
         .headed(name + "'s requests pile up");
-  }
-
-  private static Finding blameNodeWithMostTasks(
-      Finding violation, List<List<WaitingTask>> tasks, RunState run) {
-    int node =
-        IntStream.range(0, tasks.size())
-            .boxed()
-            .max(Comparator.comparingInt(candidate -> tasks.get(candidate).size()))
-            .orElseThrow();
-    Optional<Map.Entry<String, Long>> commonestLine =
-        tasks.get(node).stream()
-            .map(WaitingTask::at)
-            .filter(Objects::nonNull)
-            .collect(groupingBy(line -> line, TreeMap::new, counting()))
-            .entrySet()
-            .stream()
-            .max(Map.Entry.comparingByValue());
-    String countClause =
-        String.format(Locale.ROOT, "%s has %,d", run.name(node), tasks.get(node).size());
-    String lineClause =
-        commonestLine
-            .map(
-                line ->
-                    String.format(
-                        Locale.ROOT, ", of which %,d wait at %s", line.getValue(), line.getKey()))
-            .orElse("");
-    return violation
-        .saying(TEXT_PREFIX + countClause + lineClause)
-        .with(Summary.NONE)
-        .at(violation.at(), node)
-        .shownBy(List.of(), commonestLine.map(Map.Entry::getKey).orElse(null));
   }
 }

@@ -7,9 +7,9 @@
  * wait.
  *
  * <p>Imports {@code check.restart}, {@code diagnose}, {@code diagnose.paxos}, {@code
- * diagnose.service}, {@code history}, {@code host}, {@code localize}, {@code localize.paxos},
- * {@code localize.replay}, {@code rules}, {@code sim}, {@code solution}, {@code trace}, {@code
- * wire}.
+ * diagnose.resources}, {@code diagnose.service}, {@code history}, {@code host}, {@code localize},
+ * {@code localize.paxos}, {@code localize.replay}, {@code rules}, {@code sim}, {@code solution},
+ * {@code trace}, {@code wire}.
  *
  * <pre>{@code
  * Finding explained = new FaultLocalizer(solution).explain(test, trace, finding);

@@ -2,9 +2,7 @@ package paxoslab.scenario;
 
 import java.util.List;
 import java.util.Optional;
-import paxoslab.rules.Rules;
 import paxoslab.sim.PeerFault;
-import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
@@ -12,24 +10,8 @@ import paxoslab.trace.TraceEvent;
 final class FaultEvidence {
   private FaultEvidence() {}
 
-  static List<Integer> select(PeerFault fault, Header header, List<TraceEvent> events) {
-    Optional<? extends TraceEvent> shown =
-        fault.fault().rule().equals(Rules.VALUES_RELEASED.id())
-            ? lastMinResult(fault.peer(), header, events)
-            : eventOfFault(fault, new RunIndex(events));
-    return shown.stream().map(TraceEvent::id).toList();
-  }
-
-  /**
-   * The peer's last result of {@code min()}, which obliged it to release old values. The run's
-   * latest event would be unrelated to a leak. Empty for a store's server, which has no such event.
-   */
-  private static Optional<TraceEvent.Result> lastMinResult(
-      int peer, Header header, List<TraceEvent> events) {
-    return RunIndex.eventsOfType(events, TraceEvent.Result.class)
-        .filter(min -> min.peer() == peer && min.op().equals("min"))
-        .reduce((earlier, later) -> later)
-        .filter(min -> header.nodes().get(peer).role().equals(Header.Node.PEER));
+  static List<Integer> select(PeerFault fault, List<TraceEvent> events) {
+    return eventOfFault(fault, new RunIndex(events)).stream().map(TraceEvent::id).toList();
   }
 
   /**

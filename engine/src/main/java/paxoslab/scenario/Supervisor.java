@@ -230,7 +230,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
       Finding failed =
           finding(fault.fault().rule(), fault.fault().text())
               .at(fault.at(), fault.peer())
-              .shownBy(FaultEvidence.select(fault, header, events), where(fault))
+              .shownBy(FaultEvidence.select(fault, events), where(fault))
               .because(fault.fault().cause());
       boolean full = Cause.TOO_MANY_WAIT.id().equals(failed.cause());
       findings.add(full ? inspector().explainTaskLimit(failed) : failed);
@@ -424,5 +424,14 @@ public final class Supervisor implements Consumer<TraceEvent> {
       alive += world().isDead(peer) ? 0 : hosts.get(peer).tasksAlive();
     }
     return alive;
+  }
+
+  /** Each node's waiting tasks; none for a dead node. */
+  public List<List<WaitingTask>> waitingTasks() {
+    List<List<WaitingTask>> tasks = new ArrayList<>();
+    for (int node = 0; node < hosts.size(); node++) {
+      tasks.add(world().isDead(node) ? List.of() : hosts.get(node).waiting());
+    }
+    return tasks;
   }
 }

@@ -7,8 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.host.Effect;
@@ -29,7 +27,7 @@ public final class Knowledge {
   /** The watched instances in blocks, because their numbers may be far apart. */
   private final Map<Integer, BitSet> watched = new HashMap<>();
 
-  private final SortedMap<Integer, Effect.Holds> held = new TreeMap<>();
+  private final Map<Integer, Effect.Holds> held = new HashMap<>();
 
   private final int[] min;
   private final int[] max;
@@ -84,11 +82,9 @@ public final class Knowledge {
     }
   }
 
-  /** By server: what the audits since the last call have found in its memory. */
-  public SortedMap<Integer, Effect.Holds> takeHeld() {
-    SortedMap<Integer, Effect.Holds> found = new TreeMap<>(held);
-    held.clear();
-    return found;
+  /** What an audit since the last call has found in a peer's memory. */
+  Optional<Effect.Holds> takeHeld(int peer) {
+    return Optional.ofNullable(held.remove(peer));
   }
 
   private void status(int peer, int seq, Fate fate, @Nullable Value value) {

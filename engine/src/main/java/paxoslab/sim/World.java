@@ -3,6 +3,7 @@ package paxoslab.sim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -183,6 +184,14 @@ public final class World implements AutoCloseable {
     if (knowledge.watch(seq)) {
       tellAll(new Stimulus.Watch(seq));
     }
+  }
+
+  /** Asks a live peer to search its memory, and returns what it should have released. */
+  public Optional<Effect.Holds> audit(int peer, Stimulus audit) {
+    if (!dead[peer]) {
+      loop.deliver(peer, audit, TraceEvent.NONE);
+    }
+    return knowledge.takeHeld(peer);
   }
 
   public void tellAll(Stimulus stimulus) {

@@ -12,7 +12,6 @@ import paxoslab.api.SeqArgs;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
-import paxoslab.rules.Rules;
 
 /** Only one peer proposes, and the network loses nothing. */
 class OneProposerLessons {
@@ -120,15 +119,12 @@ class OneProposerLessons {
       cluster.peer(0).start(2, "alone");
       cluster.run(millis(100));
     }
-    long often = cluster.remoteCalls() - before - once;
     long allowed = 4 * once;
-    cluster.expect(
-        often <= allowed,
-        Rules.RPC_BUDGET.id(),
-        ("the peers made %d calls to each other in the 5 s after p0 had started instance 2, and %d"
-                + " (at most %d are allowed) in the next 5 s, in which start was called for that"
-                + " instance 50 more times")
-            .formatted(once, often, allowed));
+    cluster.expectRemoteCalls(
+        before + once,
+        allowed,
+        "One start of instance 2 caused %d calls in 5 s. The test then repeated that start 50 times in the next 5 s"
+            .formatted(once));
     cluster.heal();
     cluster.awaitDecided(2, 3);
     cluster.added("one-step", () -> repeatStartInOneStep(cluster, allowed));

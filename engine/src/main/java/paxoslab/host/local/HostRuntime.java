@@ -35,7 +35,7 @@ final class HostRuntime implements GuardRuntime {
   private static final long LONG_TIMER_MICROS = 3_000_000;
 
   private final NodeExecutor node;
-  private final Executor tasks = this::spawn;
+  private final Executor tasks = body -> spawn(body, null);
 
   private boolean asking;
   private int sendersOfStatus;
@@ -46,12 +46,14 @@ final class HostRuntime implements GuardRuntime {
     this.node = node;
   }
 
-  void spawn(Runnable body) {
+  void spawn(Runnable body, @Nullable String at) {
     if (node.muted) {
       return;
     }
     LocalTask parent = node.currentTask;
-    node.schedule(null, body).spawnedByStatus =
+    LocalTask task = node.schedule(null, body);
+    task.history.spawnLine = at;
+    task.spawnedByStatus =
         node.watches.isAskingStatus() || (parent != null && parent.spawnedByStatus);
   }
 

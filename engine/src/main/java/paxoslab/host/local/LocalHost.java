@@ -20,7 +20,6 @@ import paxoslab.host.node.MachineHistory;
 import paxoslab.host.node.StudentObjects;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
-import paxoslab.rules.Rules;
 import paxoslab.solution.Solution;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
@@ -69,8 +68,8 @@ public final class LocalHost implements Host, Host.InThisJvm {
     this.node =
         new NodeExecutor(stage, loaded, StudentCode.of(solution, cast), cast, me, history, tracer);
     this.runtime = new HostRuntime(node);
-    this.audit = new ValueAudit(stage::collectGarbage, loaded::keeper);
-    this.texts = new RetainedStringAudit(stage::collectGarbage, loaded::keeper);
+    this.audit = new ValueAudit(node, loaded::keeper);
+    this.texts = new RetainedStringAudit(node, loaded::keeper);
     this.messenger = new Messenger(node, runtime, loaded, audit, texts, this::resident);
     this.disk = new PeerDisk(node, runtime);
     node.guard.connect(runtime);
@@ -85,6 +84,9 @@ public final class LocalHost implements Host, Host.InThisJvm {
     }
     node.guard.refuel(node.stage.memoryExcess() != null ? 0 : NodeLimits.MAX_STEPS_PER_TURN);
     node.guard.depth(0);
+    if (stimulus.isInput()) {
+      node.input++;
+    }
     node.probes.beginTurn();
     TurnBreakpoint breakpoint = node.stage.breakpoint();
     if (breakpoint != null && breakpoint.isDue()) {
@@ -132,10 +134,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
     } else if (stimulus instanceof Stimulus.AuditTexts a) {
       node.runInline(
           "a collection",
-          () ->
-              texts
-                  .findRetained(resident().roots(), a.inTasks() ? node.tasks : null)
-                  .ifPresent(node.effects::add));
+          () -> texts.findRetained(resident().roots(), a.inTasks()).ifPresent(node.effects::add));
     } else if (stimulus instanceof Stimulus.CompareTwins c) {
       node.runInline("a twin", () -> new SaveRestoreAudit(node, loaded).run(env(), c.ifRestored()));
     } else if (stimulus instanceof Stimulus.Kill) {
@@ -188,11 +187,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
       String text = "too many tasks wait at the same time: the simulator has run out of threads";
       node.effects.fault(
           new Effect.Fault(
-              HostRules.TASK_LEAK.id(),
-              text + node.tasks.waitingLines(),
-              null,
-              List.of(),
-              Cause.TOO_MANY_WAIT.id()));
+              HostRules.TASK_LEAK.id(), text, null, List.of(), Cause.TOO_MANY_WAIT.id()));
     }
     return node.tasks.next(node.isHalted());
   }
@@ -233,16 +228,8 @@ public final class LocalHost implements Host, Host.InThisJvm {
     } else {
       node.runInline(
           "min",
-          () ->
-              audit
-                  .held(node.name(), resident().peer(), resident().server(), node.tasks.waitingAt())
-                  .ifPresent(this::stillHolds));
+          () -> audit.held(resident().peer(), resident().server()).ifPresent(node.effects::add));
     }
-  }
-
-  private void stillHolds(ValueAudit.Held value) {
-    node.effects.fault(
-        Rules.VALUES_RELEASED, value.text() + node.tasks.waitingLines(), value.where());
   }
 
   @Override

@@ -1,7 +1,6 @@
 package paxoslab.host.local;
 
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -37,13 +36,8 @@ final class Messenger {
   private final Map<Integer, OpenCall> openCalls = new HashMap<>();
   private int nextCall;
 
-  /**
-   * A call of this peer that has neither got a reply nor failed.
-   *
-   * @param at the student's line that made it
-   */
-  private record OpenCall(
-      TaskFuture<Object> future, int to, Request<?> request, @Nullable String at) {}
+  /** A call of this peer that has neither got a reply nor failed. */
+  private record OpenCall(TaskFuture<Object> future, int to, Request<?> request) {}
 
   Messenger(
       NodeExecutor node,
@@ -70,7 +64,7 @@ final class Messenger {
     if (node.currentTask != null) {
       node.currentTask.history.recordCall(call);
     }
-    openCalls.put(call, new OpenCall(future, to, request, at));
+    openCalls.put(call, new OpenCall(future, to, request));
     node.effects.add(new Effect.SendRequest(call, to, request, at));
     return future;
   }
@@ -83,8 +77,7 @@ final class Messenger {
   void replyArrived(Stimulus.ReplyArrived arrived) {
     OpenCall call = closeCall(arrived.call());
     if (hasReleased(call.request)) {
-      String description = "reply to " + requestName(call.request);
-      valueAudit.late(Messages.seq(call.request), description, call.at);
+      valueAudit.late(Messages.seq(call.request), node.input);
     }
     node.runCallback(
         call.request, () -> call.future.deliver(decodeReply(arrived.reply(), call.request)));
@@ -124,6 +117,7 @@ final class Messenger {
 
   private void handle(Stimulus.Deliver delivery) {
     Object request = node.marshal.decode(delivery.request());
+    int input = node.input;
     boolean wasReleased = hasReleased(delivery.request());
     valueAudit.handed(request);
     textAudit.received(request);
@@ -135,7 +129,7 @@ final class Messenger {
     node.watches.touch(Messages.seq(delivery.request()));
     String at = node.guard.takeReturnLine();
     if (wasReleased) {
-      valueAudit.late(Messages.seq(delivery.request()), requestName(delivery.request()), at);
+      valueAudit.late(Messages.seq(delivery.request()), input);
     }
     if (reply == null) {
       String text =
@@ -155,10 +149,5 @@ final class Messenger {
   /** True if the peer has forgotten the message's instance, and released its value. */
   private boolean hasReleased(Request<?> request) {
     return valueAudit.hasLetGo(request, () -> studentObjects.get().peer(), node.watches.min());
-  }
-
-  /** Names a request as reports do: "accept". */
-  private static String requestName(Request<?> request) {
-    return Messages.name(request).replace("Args", "").toLowerCase(Locale.ROOT);
   }
 }

@@ -92,6 +92,9 @@ final class NodeExecutor {
   /** The virtual time in microseconds. */
   long now;
 
+  /** The number of the latest {@linkplain paxoslab.host.Stimulus#isInput input}. */
+  int input;
+
   /** The running task; null while inline code or no code runs. */
   @Nullable LocalTask currentTask;
 
@@ -259,6 +262,7 @@ final class NodeExecutor {
   /** Queues a new task; {@code request} is null unless it is a handler. */
   LocalTask schedule(@Nullable Request<?> request, Runnable body) {
     LocalTask task = new LocalTask(taskRunner, request, body, now);
+    task.history.startInput = input;
     task.belongsToBase = request != null ? code.isOfBase(request) : code.isOfBase(body);
     effects.countSpawn();
     tasks.add(task);
@@ -295,6 +299,7 @@ final class NodeExecutor {
       task.history.requestType = Messages.name(task.request);
     }
     task.history.recordWait(sourceLine, now, micros);
+    task.history.waitInput = input;
     task.waitNumber = ++waitCount;
     // If Paxos.status() spawned the task, only its actions until now count as part of that call.
     task.spawnedByStatus = false;

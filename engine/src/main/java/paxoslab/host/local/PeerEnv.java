@@ -174,7 +174,9 @@ final class PeerEnv implements NodeEnv {
   public void spawn(Runnable task) {
     node.checkRunning();
     Objects.requireNonNull(task, "the task to spawn");
-    runtime.spawn(task);
+    // Other code announces no lines, so the guard would still have that of an earlier call.
+    runtime.spawn(
+        task, node.code.isStudents(task.getClass().getName()) ? node.guard.peekLine() : null);
   }
 
   @Override

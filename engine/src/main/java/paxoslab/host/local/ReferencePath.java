@@ -4,6 +4,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -14,8 +15,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import paxoslab.host.Effect;
 import paxoslab.host.node.NodeEnv;
 import paxoslab.solution.Solution;
+import paxoslab.wire.FieldLine;
 
 /**
  * A chain of references from one of a node's own objects to an object that it keeps in memory.
@@ -41,7 +44,7 @@ record ReferencePath(
      * @param preferAdding true to prefer a line that adds to it, false to prefer one that removes
      *     from it
      */
-    Optional<String> line(Class<?> owner, String field, boolean preferAdding);
+    Optional<FieldLine> line(Class<?> owner, String field, boolean preferAdding);
   }
 
   /** The shortest path from one of the roots to a wanted object. */
@@ -53,7 +56,7 @@ record ReferencePath(
    * Formats the path. If it passes through the simulator's replication code, only the rest is
    * shown.
    */
-  String describe() {
+  private String describe() {
     ArrayDeque<String> edges = new ArrayDeque<>();
     for (ReferencePath step = this;
         step.from() != null && !step.isReplicationField();
@@ -70,29 +73,52 @@ record ReferencePath(
   }
 
   /**
-   * The student's line for the last collection, map or array field on the path, or else for the
-   * path's first field; null if none is known.
+   * Describes the last collection, map or array field on the path, or else the path's first field.
    *
    * @param preferAdding as in {@link FieldLineFinder#line}
    */
-  @Nullable String line(FieldLineFinder lineFinder, boolean preferAdding) {
-    Field holder = null;
+  Effect.Holder holder(
+      StudentCode code, FieldLineFinder lineFinder, boolean preferAdding, boolean inPeer) {
+    List<Field> fields = new ArrayList<>();
     for (ReferencePath step = this;
         step != null && !step.isReplicationField();
         step = step.from()) {
       Field link = step.field();
       if (link != null && !belongsToJdk(link.getDeclaringClass())) {
-        holder = link;
-        if (Map.class.isAssignableFrom(link.getType())
-            || Iterable.class.isAssignableFrom(link.getType())
-            || link.getType().isArray()) {
-          break;
-        }
+        fields.add(link);
       }
     }
-    return holder == null
-        ? null
-        : lineFinder.line(holder.getDeclaringClass(), holder.getName(), preferAdding).orElse(null);
+    if (fields.isEmpty()
+        || fields.stream().anyMatch(link -> code.isHidden(link.getDeclaringClass().getName()))) {
+      return new Effect.Holder("", "", inPeer, null, false);
+    }
+    Field holder =
+        fields.stream()
+            .filter(ReferencePath::isContainer)
+            .findFirst()
+            .orElse(fields.get(fields.size() - 1));
+    Optional<FieldLine> change =
+        lineFinder.line(holder.getDeclaringClass(), holder.getName(), preferAdding);
+    return new Effect.Holder(
+        simpleName(holder.getDeclaringClass()) + "." + holder.getName(),
+        describe(),
+        inPeer,
+        change.map(FieldLine::line).orElse(null),
+        change.filter(FieldLine::removes).isPresent());
+  }
+
+  private static boolean isContainer(Field field) {
+    return Map.class.isAssignableFrom(field.getType())
+        || Iterable.class.isAssignableFrom(field.getType())
+        || field.getType().isArray();
+  }
+
+  Object root() {
+    ReferencePath first = this;
+    while (first.from() != null) {
+      first = first.from();
+    }
+    return first.object();
   }
 
   /** Searches breadth first from the roots, because the shortest path is the easiest to read. */
@@ -102,7 +128,9 @@ record ReferencePath(
 
     Optional<ReferencePath> find(List<Object> roots, Predicate<Object> wanted) {
       for (Object root : roots) {
-        queue.add(new ReferencePath(root, /* from= */ null, simpleName(root), /* field= */ null));
+        queue.add(
+            new ReferencePath(
+                root, /* from= */ null, simpleName(root.getClass()), /* field= */ null));
         seen.add(root);
       }
       while (!queue.isEmpty() && seen.size() < MAX_VISITED) {
@@ -134,7 +162,11 @@ record ReferencePath(
       for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
         for (Field field : type.getDeclaredFields()) {
           if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
-            visit(read(field, object), step, simpleName(object) + "." + field.getName(), field);
+            visit(
+                read(field, object),
+                step,
+                simpleName(object.getClass()) + "." + field.getName(),
+                field);
           }
         }
       }
@@ -142,7 +174,7 @@ record ReferencePath(
 
     /** Visits a JDK container's contents through its API; returns false if it is no container. */
     private boolean visitContents(ReferencePath step) {
-      String name = simpleName(step.object);
+      String name = simpleName(step.object.getClass());
       if (step.object instanceof Map<?, ?> map) {
         for (Map.Entry<?, ?> entry : map.entrySet()) {
           visit(entry.getKey(), step, name + ".keySet()");
@@ -209,9 +241,9 @@ record ReferencePath(
     }
   }
 
-  private static String simpleName(Object object) {
+  private static String simpleName(Class<?> type) {
     // The simulator replaces HashMap and HashSet by linked ones, so show the student's name.
-    String name = object.getClass().getName().replace("java.util.LinkedHash", "java.util.Hash");
+    String name = type.getName().replace("java.util.LinkedHash", "java.util.Hash");
     // A lambda's name ends in a number and an address, which differ from run to run.
     name = name.replaceFirst("\\$\\$Lambda.*", "\\$lambda");
     return name.substring(name.lastIndexOf('.') + 1).replace('$', '.');

@@ -2,13 +2,11 @@ package paxoslab.host.local;
 
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
-import paxoslab.wire.Brief;
 
 /**
  * Finds strings that a server of any lab should have discarded. A search of its fields finds every
@@ -16,21 +14,23 @@ import paxoslab.wire.Brief;
  * show whether the strings that messages brought are still alive.
  */
 final class RetainedStringAudit {
-  private static final int MAX_QUOTE_LENGTH = 40;
+  /** A string in a message. {@code text} is the test's copy, which doesn't keep it alive. */
+  private record Received(String text, int input, WeakReference<Object> value) {}
 
-  private final Runnable garbageCollector;
+  private final NodeExecutor node;
   private final ReferencePath.FieldLineFinder lineFinder;
-  private final List<WeakReference<Object>> received = new ArrayList<>();
-  private Set<String> followed = Set.of();
+  private final List<Received> received = new ArrayList<>();
+  private final Map<String, String> followed = new HashMap<>();
 
-  RetainedStringAudit(Runnable garbageCollector, ReferencePath.FieldLineFinder lineFinder) {
-    this.garbageCollector = garbageCollector;
+  RetainedStringAudit(NodeExecutor node, ReferencePath.FieldLineFinder lineFinder) {
+    this.node = node;
     this.lineFinder = lineFinder;
   }
 
   /** Sets the strings to look for. */
   void follow(List<String> texts) {
-    followed = Set.copyOf(texts);
+    followed.clear();
+    texts.forEach(text -> followed.put(text, text));
     received.clear();
   }
 
@@ -42,8 +42,9 @@ final class RetainedStringAudit {
           ReferencePath.find(
               List.of(message),
               part -> {
-                if (isFollowed(part)) {
-                  received.add(new WeakReference<>(part));
+                String text = part instanceof String ? followed.get(part) : null;
+                if (text != null) {
+                  received.add(new Received(text, node.input, new WeakReference<>(part)));
                 }
                 return false;
               });
@@ -51,38 +52,42 @@ final class RetainedStringAudit {
   }
 
   private boolean isFollowed(Object object) {
-    return object instanceof String && followed.contains(object);
+    return object instanceof String && followed.containsKey(object);
   }
 
   /**
    * A followed string that the server still holds; empty if there is none.
    *
    * @param roots the student's objects on this server
-   * @param tasks null to search only the fields
+   * @param inTasks false to search only the fields
    */
-  Optional<Effect.Holds> findRetained(List<Object> roots, @Nullable TaskQueue tasks) {
-    Optional<ReferencePath> path = ReferencePath.find(roots, this::isFollowed);
-    if (path.isPresent()) {
-      String text = quoted(path.get().object()) + " in memory: " + path.get().describe();
+  Optional<Effect.Holds> findRetained(List<Object> roots, boolean inTasks) {
+    ReferencePath path = ReferencePath.find(roots, this::isFollowed).orElse(null);
+    if (path != null) {
+      Effect.Holder holder =
+          path.holder(node.code, lineFinder, /* preferAdding= */ false, /* inPeer= */ false);
       return Optional.of(
-          new Effect.Holds(text, path.get().line(lineFinder, /* preferAdding= */ false)));
-    } else if (tasks == null) {
+          new Effect.Holds(-1, path.object().toString(), inputOf(path.object()), -1, 0, holder));
+    } else if (!inTasks) {
       return Optional.empty();
     } else if (firstUncollected().isPresent()) {
-      garbageCollector.run();
+      node.stage.collectGarbage();
     }
-    List<String> waiting = tasks.waitingAt();
     return firstUncollected()
-        .map(text -> quoted(text) + " in a waiting task, a callback or a timer")
-        .map(text -> text + tasks.waitingLines())
-        .map(text -> new Effect.Holds(text, waiting.size() == 1 ? waiting.get(0) : null));
+        .map(held -> new Effect.Holds(-1, held.text(), held.input(), -1, 0, null));
   }
 
-  private Optional<Object> firstUncollected() {
-    return received.stream().map(WeakReference::get).filter(Objects::nonNull).findFirst();
+  /** The input that brought this very string, or else the first with an equal one, or else -1. */
+  private int inputOf(Object text) {
+    return received.stream()
+        .filter(candidate -> candidate.value().refersTo(text))
+        .findFirst()
+        .or(() -> received.stream().filter(candidate -> candidate.text().equals(text)).findFirst())
+        .map(Received::input)
+        .orElse(-1);
   }
 
-  private static String quoted(Object text) {
-    return '"' + Brief.fit(Brief.escaped(text.toString()), MAX_QUOTE_LENGTH) + '"';
+  private Optional<Received> firstUncollected() {
+    return received.stream().filter(candidate -> !candidate.value().refersTo(null)).findFirst();
   }
 }

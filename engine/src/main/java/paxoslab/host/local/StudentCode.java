@@ -94,8 +94,16 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
   }
 
   private boolean isStudents(StackTraceElement frame) {
-    String type = frame.getClassName();
+    return isStudents(frame.getClassName());
+  }
+
+  boolean isStudents(String type) {
     return type.startsWith(own) || type.startsWith(below);
+  }
+
+  /** True for a class of somebody else's Paxos or Raft, whose fields a report must not show. */
+  boolean isHidden(String type) {
+    return base != null && type.startsWith(base) && !isStudents(type);
   }
 
   /** The student's innermost line on the current thread, or null. */

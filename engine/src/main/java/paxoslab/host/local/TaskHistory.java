@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.TaskSnapshot;
+import paxoslab.host.WaitingTask;
 
 /**
  * A task's calls and latest waits. It may outlive the task, so it holds none of the student's
@@ -37,6 +38,11 @@ final class TaskHistory {
   /** When that wait began, or the task ended. */
   long since;
 
+  // As in WaitingTask.Life.
+  int startInput;
+  int waitInput;
+  @Nullable String spawnLine;
+
   TaskHistory(long began) {
     this.began = began;
   }
@@ -65,5 +71,10 @@ final class TaskHistory {
         calls == null ? List.of() : calls.stream().mapToObj(bit -> firstCall + bit).toList();
     return new TaskSnapshot(
         requestType, state, stack, began, waits, firstWait, since, waitMicros, numbers);
+  }
+
+  WaitingTask.Life life() {
+    int lastCall = calls == null ? -1 : firstCall + calls.length() - 1;
+    return new WaitingTask.Life(startInput, spawnLine, waitInput, waits, lastCall);
   }
 }

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.TaskSnapshot;
@@ -82,7 +81,8 @@ final class TaskQueue {
                     task.isHandler(),
                     task.waitsFor == TaskTracer.Wait.FUTURE,
                     task.history.line,
-                    task.history.since))
+                    task.history.since,
+                    task.history.life()))
         .toList();
   }
 
@@ -94,16 +94,5 @@ final class TaskQueue {
         .forEach(task -> all.add(task.snapshot(code)));
     ended.forEach((line, task) -> all.add(task.snapshot(State.ENDED, List.of(line))));
     return all;
-  }
-
-  /** The lines at which they wait, as an addition to a sentence; or "". */
-  String waitingLines() {
-    List<String> lines = waitingAt();
-    return lines.isEmpty() ? "" : "; tasks wait at " + String.join(", ", lines);
-  }
-
-  /** The lines at which tasks wait. */
-  List<String> waitingAt() {
-    return waiting().stream().map(WaitingTask::at).filter(Objects::nonNull).distinct().toList();
   }
 }

@@ -8,13 +8,12 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.AppendArgs;
@@ -25,6 +24,7 @@ import paxoslab.api.PrepareReply;
 import paxoslab.api.PutArgs;
 import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
+import paxoslab.host.Effect;
 import paxoslab.wire.Messages;
 
 /**
@@ -35,34 +35,24 @@ final class ValueAudit {
   /** Shorter texts of a store are not followed: they may be anywhere, for good reasons. */
   private static final int LONG_TEXT = 10_000;
 
-  private record Handed(int seq, WeakReference<Object> value) {}
-
-  /**
-   * A value that a peer still holds without need.
-   *
-   * @param where the student's line that took it again, or that should have let go of it; or null
-   */
-  record Held(String text, @Nullable String where) {}
-
-  /** A message about a forgotten instance, and the line that sent or answered it. */
-  private record Late(String message, @Nullable String at) {}
+  private record Handed(int seq, int input, WeakReference<Object> value) {}
 
   private final List<Handed> handed = new ArrayList<>();
-  private final List<WeakReference<String>> texts = new ArrayList<>();
+  private final List<Handed> texts = new ArrayList<>();
 
   /** The keys of a store that clients have written. */
   private final Set<String> keys = new HashSet<>();
 
-  /** For each forgotten instance the latest message before which no field held its value. */
-  private final Map<Integer, Late> returned = new HashMap<>();
+  /** For each forgotten instance the latest input before which no field held its value. */
+  private final Map<Integer, Integer> returned = new HashMap<>();
 
-  private final Runnable collector;
+  private final NodeExecutor node;
   private final ReferencePath.FieldLineFinder keepers;
   private boolean watching;
 
   /** An audit of one peer. */
-  ValueAudit(Runnable collector, ReferencePath.FieldLineFinder keepers) {
-    this.collector = collector;
+  ValueAudit(NodeExecutor node, ReferencePath.FieldLineFinder keepers) {
+    this.node = node;
     this.keepers = keepers;
   }
 
@@ -72,7 +62,7 @@ final class ValueAudit {
 
   void handed(int seq, @Nullable Object value) {
     if (watching && (value instanceof String || value instanceof Record || value instanceof List)) {
-      handed.add(new Handed(seq, new WeakReference<>(value)));
+      handed.add(new Handed(seq, node.input, new WeakReference<>(value)));
       followTexts(value);
     }
   }
@@ -111,8 +101,8 @@ final class ValueAudit {
    * Records that a peer which had let go of an instance's value got a message about it: if the peer
    * holds the value later, this message brought it back.
    */
-  void late(int seq, String message, @Nullable String at) {
-    returned.put(seq, new Late(message, at));
+  void late(int seq, int input) {
+    returned.put(seq, input);
   }
 
   private boolean isHeldByFields(int seq, Object peer) {
@@ -128,7 +118,7 @@ final class ValueAudit {
 
   private void followTexts(@Nullable Object value) {
     if (value instanceof String text && text.length() >= LONG_TEXT) {
-      texts.add(new WeakReference<>(text));
+      texts.add(new Handed(-1, node.input, new WeakReference<>(text)));
     } else if (value instanceof List<?> items) {
       items.forEach(this::followTexts);
     } else if (value instanceof Record record) {
@@ -140,100 +130,71 @@ final class ValueAudit {
     }
   }
 
-  /**
-   * Names a value that a node still holds without need, with the path to it; empty if there is
-   * none.
-   *
-   * @param waiting the lines at which tasks wait: one of these may hold what no field leads to
-   */
-  Optional<Held> held(String name, Paxos peer, @Nullable Object server, List<String> waiting) {
-    return server != null
-        ? heldText(name, List.of(server, peer))
-        : heldValue(name, peer, peer.min(), waiting);
+  /** Finds a value that a node still holds without need. */
+  Optional<Effect.Holds> held(Paxos peer, @Nullable Object server) {
+    return server != null ? heldText(server, peer) : heldValue(peer, peer.min());
   }
 
   /** A server may keep data that it derives from its operations, but none of their long texts. */
-  private Optional<Held> heldText(String name, List<Object> roots) {
-    collectUnlessGone(texts.stream());
-    for (WeakReference<String> reference : texts) {
-      String text = reference.get();
-      if (text != null) {
-        ReferencePath path = path(roots, text);
-        String held =
-            String.format(
-                Locale.ROOT,
-                "%s still holds a value of %,d characters, although a later put to its key has"
-                    + " completed, and its client has had later replies: %s",
-                name,
-                text.length(),
-                words(path));
-        return Optional.of(new Held(held, isKeptByServer(path) ? keeper(path, null) : null));
-      }
+  private Optional<Effect.Holds> heldText(Object server, Paxos peer) {
+    Map<Handed, Object> held = uncollected(texts);
+    if (held.isEmpty()) {
+      texts.clear();
+      return Optional.empty();
     }
-    texts.clear();
-    return Optional.empty();
+    Handed first = held.keySet().iterator().next();
+    Object text = held.values().iterator().next();
+    Effect.Holder holder =
+        ReferencePath.find(List.of(server, peer), object -> object == text)
+            .map(this::holderOfText)
+            .orElse(null);
+    int others = Set.copyOf(held.values()).size() - 1;
+    return Optional.of(new Effect.Holds(-1, text.toString(), first.input(), -1, others, holder));
   }
 
-  /**
-   * True if code of the server's own keeps a text for too long. One that its store holds under a
-   * key may only lack the next put, and its peer's instances wait for a call of done.
-   */
-  private boolean isKeptByServer(@Nullable ReferencePath path) {
-    if (path == null
-        || keys.stream().anyMatch(key -> path.edge().endsWith(ReferencePath.describeLookup(key)))) {
-      return false;
-    }
-    ReferencePath first = path;
-    while (first.from() != null) {
-      first = first.from();
-    }
-    return first.object() instanceof KvService;
+  /** A text that the store holds under a key may only lack the next put, so it gets no line. */
+  private Effect.Holder holderOfText(ReferencePath path) {
+    boolean isUnderKey =
+        keys.stream().anyMatch(key -> path.edge().endsWith(ReferencePath.describeLookup(key)));
+    ReferencePath.FieldLineFinder lines =
+        isUnderKey ? (owner, field, adding) -> Optional.empty() : keepers;
+    return path.holder(
+        node.code, lines, /* preferAdding= */ false, !(path.root() instanceof KvService));
   }
 
-  private Optional<Held> heldValue(String name, Object peer, int min, List<String> waiting) {
-    collectUnlessGone(handed.stream().filter(h -> h.seq() < min).map(Handed::value));
-    for (Handed h : handed) {
-      Object value = h.seq() < min ? h.value().get() : null;
+  private Optional<Effect.Holds> heldValue(Paxos peer, int min) {
+    Map<Handed, Object> held = uncollected(handed.stream().filter(h -> h.seq() < min).toList());
+    if (held.isEmpty()) {
+      handed.removeIf(h -> h.seq() < min);
+      return Optional.empty();
+    }
+    Handed first = held.keySet().iterator().next();
+    Object value = held.values().iterator().next();
+    int lateInput = returned.getOrDefault(first.seq(), -1);
+    Effect.Holder holder =
+        ReferencePath.find(List.of(peer), object -> object == value)
+            .map(path -> path.holder(node.code, keepers, lateInput >= 0, /* inPeer= */ true))
+            .orElse(null);
+    int others = (int) held.keySet().stream().mapToInt(Handed::seq).distinct().count() - 1;
+    // Only fields were searched before the late message: a task may have held the value all along.
+    return Optional.of(
+        new Effect.Holds(
+            first.seq(), "", first.input(), holder == null ? -1 : lateInput, others, holder));
+  }
+
+  /** The values that survive a collection, oldest first. */
+  private Map<Handed, Object> uncollected(List<Handed> candidates) {
+    // A full collection is slow, and the one for another peer has usually cleared these too.
+    if (candidates.stream().anyMatch(candidate -> !candidate.value().refersTo(null))) {
+      node.stage.collectGarbage();
+    }
+    Map<Handed, Object> alive = new LinkedHashMap<>();
+    for (Handed candidate : candidates) {
+      Object value = candidate.value().get();
       if (value != null) {
-        ReferencePath path = path(List.of(peer), value);
-        Late late = returned.get(h.seq());
-        // The late message may be the first that brought the value to this peer. Only fields were
-        // searched before it: a task may have held the value all along.
-        String holds =
-            late == null || path == null
-                ? name + " holds the value of instance " + h.seq()
-                : "since a late %s, %s holds the value of instance %d"
-                    .formatted(late.message(), name, h.seq());
-        String text = "%s, though its min() is %d: %s".formatted(holds, min, words(path));
-        String line = path == null && waiting.size() == 1 ? waiting.get(0) : keeper(path, late);
-        return Optional.of(new Held(text, line != null || late == null ? line : late.at()));
+        alive.put(candidate, value);
       }
     }
-    handed.removeIf(h -> h.seq() < min);
-    return Optional.empty();
-  }
-
-  /** A full collection is slow, and the one for another peer has usually cleared these too. */
-  private void collectUnlessGone(Stream<? extends WeakReference<?>> references) {
-    if (references.anyMatch(reference -> !reference.refersTo(null))) {
-      collector.run();
-    }
-  }
-
-  /** The shortest path to a value; null if there is none. */
-  private static @Nullable ReferencePath path(List<Object> roots, Object value) {
-    return ReferencePath.find(roots, object -> object == value).orElse(null);
-  }
-
-  /** The line that should have let go, or that took the value again after a late message. */
-  private @Nullable String keeper(@Nullable ReferencePath path, @Nullable Late late) {
-    return path == null ? null : path.line(keepers, late != null);
-  }
-
-  private static String words(@Nullable ReferencePath path) {
-    return path == null
-        ? "by a waiting task, a callback or a timer, because it is not reachable from the peer's"
-            + " fields"
-        : path.describe();
+    return alive;
   }
 }

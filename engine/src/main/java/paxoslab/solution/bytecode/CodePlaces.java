@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -13,6 +12,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import paxoslab.wire.FieldLine;
 
 /**
  * Finds the lines of a student's code that use a field or declare a method.
@@ -39,13 +39,16 @@ public record CodePlaces(Map<String, byte[]> classes) {
    * @param prefersAdding true to look for an adding line first, because the data was removed once
    *     and then came back
    */
-  public Optional<String> retainingLine(String owner, String field, boolean prefersAdding) {
-    return (prefersAdding
-            ? Stream.of(ADDING_METHODS, REMOVING_METHODS)
-            : Stream.of(REMOVING_METHODS, ADDING_METHODS))
-        .flatMap(methods -> findCallOnField(owner, field, methods).stream())
-        .findFirst()
-        .or(() -> findAssignment(owner, field));
+  public Optional<FieldLine> retainingLine(String owner, String field, boolean prefersAdding) {
+    Optional<FieldLine> removing =
+        findCallOnField(owner, field, REMOVING_METHODS).map(line -> new FieldLine(line, true));
+    if (removing.isPresent() && !prefersAdding) {
+      return removing;
+    }
+    return findCallOnField(owner, field, ADDING_METHODS)
+        .map(line -> new FieldLine(line, false))
+        .or(() -> removing)
+        .or(() -> findAssignment(owner, field).map(line -> new FieldLine(line, false)));
   }
 
   /**

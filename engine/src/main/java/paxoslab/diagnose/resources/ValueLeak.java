@@ -1,0 +1,216 @@
+package paxoslab.diagnose.resources;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.diagnose.Diagnosis;
+import paxoslab.diagnose.Names;
+import paxoslab.diagnose.paxos.DonePropagation;
+import paxoslab.host.Effect;
+import paxoslab.host.WaitingTask;
+import paxoslab.rules.Cause;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Result;
+import paxoslab.wire.Brief;
+import paxoslab.wire.Value;
+
+/**
+ * Explains a value that a node should have released: the message that brought it, the event after
+ * which nobody needed it, and the field or task that still holds it.
+ */
+public final class ValueLeak {
+  private static final int MAX_QUOTE_LENGTH = 24;
+
+  private final Header header;
+  private final List<TraceEvent> events;
+  private final Finding violation;
+  private final Effect.Holds held;
+  private final NodeHistory node;
+  private final Account account = new Account();
+
+  /** The instance for which the node's Paxos peer holds the value, or NONE. */
+  private final int seq;
+
+  /** Prepares to explain a violation of the node that holds the value. */
+  public ValueLeak(Header header, List<TraceEvent> events, Finding violation, Effect.Holds held) {
+    this.header = header;
+    this.events = events;
+    this.violation = violation;
+    this.held = held;
+    this.node = new NodeHistory(header, events, violation.peer());
+    boolean inPeerOfStore = held.seq() < 0 && held.holder() != null && held.holder().inPeer();
+    this.seq = inPeerOfStore ? lastInstanceWithText() : Math.max(held.seq(), TraceEvent.NONE);
+  }
+
+  /** Returns the explained violation, given the node's tasks and the virtual time. */
+  public Finding explain(List<WaitingTask> tasks, long now) {
+    if (seq != TraceEvent.NONE && node.forgetting(seq).isEmpty()) {
+      return blameLowMin(now);
+    }
+    Effect.Holder holder = held.holder();
+    String value = seq == TraceEvent.NONE ? quotedText() : "the value of instance " + seq;
+    String headline = node.name + " still holds " + value;
+    account.say("%s in %s", headline, describeHolder());
+    TraceEvent late = node.input(held.lateInput()).orElse(null);
+    boolean lineStores = holder != null && !holder.removes();
+    showArrival(lineStores && (late == null || held.lateInput() == held.input()));
+    showEndOfPurpose(holder != null && holder.removes());
+    if (late != null && held.lateInput() != held.input()) {
+      String text =
+          "%s stored the value after %s came late".formatted(node.name, node.describe(late));
+      account.say("%s", text);
+      show(late, text, "came late", lineStores);
+    }
+    String line = holder == null ? showTask(tasks) : holder.line();
+    if (held.others() > 0) {
+      account.say("%s holds %s like it", node.name, Account.count(held.others(), "more value"));
+    }
+    Finding leak =
+        account
+            .applyTo(violation, violation.peer(), line)
+            .because(late == null ? null : Cause.STORED_LATE.id())
+            .headed(headline);
+    boolean hasLongerPath = holder != null && !holder.path().equals(holder.field());
+    return hasLongerPath ? leak.followedByAside("The references are " + holder.path()) : leak;
+  }
+
+  private String quotedText() {
+    return '"' + Brief.fit(Brief.escaped(held.text()), MAX_QUOTE_LENGTH) + '"';
+  }
+
+  private String describeHolder() {
+    Effect.Holder holder = held.holder();
+    if (holder == null) {
+      return "a waiting task, a callback or a timer";
+    }
+    return holder.field().isEmpty() ? "the replicated log" : holder.field();
+  }
+
+  /** Adds a step, at the line that changes the field if that is wanted and known. */
+  private void show(TraceEvent event, String text, String label, boolean atField) {
+    Effect.Holder holder = held.holder();
+    if (atField && holder != null && holder.line() != null) {
+      String action = holder.removes() ? "left the value in " : "stores into ";
+      account.show(event, text, action + holder.field(), holder.line());
+    } else {
+      account.show(event, text, label, null);
+    }
+  }
+
+  private void showArrival(boolean atField) {
+    TraceEvent arrival = node.input(held.input()).orElse(null);
+    if (arrival != null) {
+      String late = held.lateInput() == held.input() ? " late," : "";
+      account.say("The value came%s with %s", late, node.describe(arrival));
+      String text = "%s brings the value to %s".formatted(node.describe(arrival), node.name);
+      show(arrival, text, "brought the value", atField);
+    }
+  }
+
+  private void showEndOfPurpose(boolean atField) {
+    Result end = (seq == TraceEvent.NONE ? endOfText() : node.forgetting(seq)).orElse(null);
+    if (end == null) {
+      return;
+    }
+    String label;
+    if (seq != TraceEvent.NONE) {
+      label = "min() rose to " + end.number();
+    } else {
+      label = header.lab().isEmpty() ? "later put replaced it" : end.op() + " completed";
+    }
+    String clause = node.index.name(end.peer()) + "'s " + label;
+    account.say("%s at event %d", clause, end.id());
+    show(end, "%s, but the value stays in %s".formatted(clause, describeHolder()), label, atField);
+  }
+
+  /**
+   * In part B, the result of the put that overwrote the text. The simulator doesn't know what
+   * another lab's operations mean, so there it is the result of the operation with the text.
+   */
+  private Optional<Result> endOfText() {
+    List<Call> operations =
+        RunIndex.eventsOfType(events, Call.class).filter(Call::isStores).toList();
+    Call write =
+        operations.stream()
+            .filter(call -> call.arguments().stream().anyMatch(this::hasText))
+            .findFirst()
+            .orElse(null);
+    Result written = write == null ? null : node.completion(write).orElse(null);
+    if (write == null || written == null || !header.lab().isEmpty()) {
+      return Optional.ofNullable(written);
+    }
+    return operations.stream()
+        .filter(call -> call.id() > written.id() && call.op().equals("put"))
+        .filter(call -> Objects.equals(call.key(), write.key()))
+        .findFirst()
+        .flatMap(node::completion);
+  }
+
+  private boolean hasText(@Nullable Value value) {
+    return value != null && value.contains(new Value.Text(held.text()));
+  }
+
+  private int lastInstanceWithText() {
+    return RunIndex.eventsOfType(events, Call.class)
+        .filter(call -> !call.isStores() && hasText(call.value()))
+        .mapToInt(Call::seq)
+        .max()
+        .orElse(TraceEvent.NONE);
+  }
+
+  /**
+   * Shows a task that began with the value's message or works on its instance; returns its line.
+   */
+  private @Nullable String showTask(List<WaitingTask> tasks) {
+    for (WaitingTask task : tasks) {
+      boolean beganWithValue = task.life().startInput() == held.input();
+      if (task.at() != null
+          && (beganWithValue || (seq != TraceEvent.NONE && node.instanceOf(task) == seq))) {
+        String text =
+            "A task %s still waits"
+                .formatted(beganWithValue ? "that began when the value came" : "for that instance");
+        account.say("%s", text);
+        node.input(task.life().waitInput())
+            .ifPresent(input -> account.show(input, text, "still waits", task.at()));
+        return task.at();
+      }
+    }
+    List<String> lines =
+        tasks.stream().map(WaitingTask::at).filter(Objects::nonNull).distinct().toList();
+    if (!lines.isEmpty()) {
+      account.say("Tasks of %s wait at %s", node.name, Names.joinWithAnd(lines));
+    }
+    return null;
+  }
+
+  /**
+   * A peer must keep an instance until min() passes it, so the bug is whatever holds min() down.
+   */
+  private Finding blameLowMin(long now) {
+    List<String> names = IntStream.range(0, header.peers()).mapToObj(node.index::name).toList();
+    Diagnosis diagnosis = new DonePropagation(events, names, now).diagnose(violation.peer(), seq);
+    account.say("%s", diagnosis.text());
+    account.say(
+        "%s's min() has not passed instance %d, so its Paxos peer still holds %s",
+        node.name, seq, quotedText());
+    showArrival(/* atField= */ false);
+    endOfText()
+        .ifPresent(
+            put ->
+                show(
+                    put,
+                    "A later put replaces the value, but min() never passes its instance",
+                    "replaced the value",
+                    /* atField= */ false));
+    Finding leak =
+        account.applyTo(violation, violation.peer(), null).at(violation.at(), violation.peer());
+    return Account.withCause(leak, diagnosis)
+        .headed(node.name + " keeps old values, because min() doesn't rise");
+  }
+}
