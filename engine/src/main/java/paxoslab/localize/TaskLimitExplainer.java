@@ -100,7 +100,14 @@ final class TaskLimitExplainer {
         .saying(
             String.format(
                 Locale.ROOT, text, sent.size(), Messages.name(last.msg()), name, millis, LIMIT),
-            List.of(new Finding.Step(last.id(), name + " sends one more request", "sent one more")))
+            List.of(
+                new Finding.Step(
+                    last.id(),
+                    name + " sends one more request",
+                    "sent one more",
+                    false,
+                    Finding.Clue.NONE,
+                    last.at())))
         .at(violation.at(), last.from())
         .shownBy(evidence, last.at())
         .with(Summary.NONE)

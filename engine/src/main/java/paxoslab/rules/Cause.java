@@ -146,6 +146,9 @@ public enum Cause {
           + " fills the memory?"),
   JDK_LOCK("Could this task wait before that call, or after it?"),
 
+  // Why a store exceeds its budget of calls.
+  ASKED_IN_PARALLEL("What does each server that gets this operation do, and how many must get it?"),
+
   // Why a task or a value outlives its purpose.
   TASK_STILL_LOOPS(
       "What ends this task's loop, and does that happen once its work is unnecessary?"),

@@ -126,7 +126,13 @@ class FramesTest {
         new Effect.LogLine("tries\n", null),
         new Effect.Stopped("PaxosPeer.start, PaxosPeer.java:7"),
         new Effect.Located(List.of("Proposer.run, Proposer.java:8")),
-        new Effect.Holds("old in memory", "Log.java:8"),
+        new Effect.Holds(
+            -1,
+            "old",
+            3,
+            -1,
+            2,
+            new Effect.Holder("Log.all", "Log.all → [0]", false, "Log.java:8", true)),
         new Effect.Passed(17, "Proposer.java:8"),
         new Effect.Fault("busy-loop", "a loop", "PaxosPeer.start, PaxosPeer.java:9", List.of("x")));
   }

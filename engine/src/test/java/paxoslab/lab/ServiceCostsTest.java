@@ -27,9 +27,11 @@ import paxoslab.rules.Severity;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
+import paxoslab.trace.Budget;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 
 /** A new lab can test the memory and the messages that its servers use. */
 @Tag("slow")
@@ -65,6 +67,15 @@ class ServiceCostsTest {
           long since = service.remoteCalls();
           swap(service, "b", "c");
           service.expectRemoteCalls(since, 1);
+        }
+
+        @Lesson(id = "Y04")
+        void limits(@Servers(value = 2, clients = 1) Service<LockUser> service) {
+          swap(service, "a");
+          long since = service.networkMessages();
+          swap(service, "b", "c");
+          service.limits().expectNetworkMessages(since, 4);
+          service.limits().expectDiskSize(0, 2);
         }
 
         @Lesson(id = "Y03")
@@ -144,8 +155,19 @@ class ServiceCostsTest {
     assertThat(found.rule()).isEqualTo(LabRules.MEMORY_RELEASED.id());
     assertThat(found.peer()).isZero();
     assertThat(found.text()).contains("\"old\"", "LockServer.all");
+    RunIndex index = new RunIndex(trace.events());
+    assertThat(
+            index
+                .event(found.evidence().get(0))
+                .flatMap(index::request)
+                .orElseThrow()
+                .msg()
+                .toString())
+        .as("the message that brought it, after a restart")
+        .contains("old")
+        .doesNotContain("older");
     assertThat(found.where()).startsWith("LockServer.java:");
-    assertThat(LineLabel.choose(found, new RunIndex(trace.events())))
+    assertThat(LineLabel.choose(found, index))
         .as("the line need not have run")
         .isEqualTo(LineLabel.RELATED);
   }
@@ -164,7 +186,8 @@ class ServiceCostsTest {
   void budgetCountsTheRequestsSinceTheEarlierCount() {
     Finding found = run(wasteful, "Y02").failure().orElseThrow();
     assertThat(found.rule()).isEqualTo(LabRules.MESSAGE_BUDGET.id());
-    assertThat(found.text()).contains(" 2 requests", "SwapArgs");
+    assertThat(found.facts().budget().rows())
+        .containsExactly(new Budget.Row("SwapArgs", found.where(), 2, 0));
     assertThat(found.where()).startsWith("LockServer.java:");
   }
 
@@ -187,5 +210,20 @@ class ServiceCostsTest {
       assertThat(run.failure()).isEmpty();
       assertThat(run.advice()).hasSize(2).isEqualTo(run(wasteful, "Y03").advice());
     }
+  }
+
+  @Test
+  void limitOnMessagesCountsRequestsAndRepliesPerOperation() {
+    Budget budget = run(wasteful, "Y04").failure().orElseThrow().facts().budget();
+    assertThat(budget.total()).isEqualTo(8);
+    assertThat(budget.units()).isEqualTo(2);
+  }
+
+  @Test
+  void limitOnADiskShowsItsOldestRecord() {
+    Trace trace = run(serverThat("env.disk().write(text, text);"), "Y04").trace();
+    assertThat(trace.failure().orElseThrow().evidence())
+        .extracting(id -> ((TraceEvent.Disk) trace.events().get(id)).name())
+        .containsExactly("a", "c");
   }
 }

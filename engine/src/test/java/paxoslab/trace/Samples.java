@@ -83,7 +83,16 @@ final class Samples {
                     true,
                     true,
                     Anomaly.LOST_WRITE,
-                    List.of("p0 sleeps\n→ p1  prepare 3: in flight")))
+                    List.of("p0 sleeps\n→ p1  prepare 3: in flight"),
+                    new Budget(
+                        "calls",
+                        "instance",
+                        2,
+                        9,
+                        1,
+                        List.of(
+                            new Budget.Row("prepare", "PaxosPeer.java:7", 12, 4),
+                            new Budget.Row("free", null, -2, 0)))))
             .with(
                 new Summary(
                     "p0 asks twice",

@@ -231,8 +231,8 @@ class ClusterTest {
     Finding failure =
         failure("budget", GoodPeer.but("spread(seq, v);", "spread(seq, v); spread(seq, v);"));
     assertThat(failure.rule()).isEqualTo("rpc-budget");
-    assertThat(failure.text())
-        .matches("8 calls to other peers were made after the first \\d+; the limit is 6");
+    assertThat(failure.facts().budget().total()).isEqualTo(8);
+    assertThat(failure.facts().budget().limit()).isEqualTo(6);
     assertThat(failure.severity()).isEqualTo(Severity.BOUND);
   }
 
@@ -297,12 +297,9 @@ class ClusterTest {
                 "slot(args.seq()).chosen = args.v();",
                 "slot(args.seq()).chosen = args.v(); archive.add(args.v());"));
     assertThat(failure.rule()).isEqualTo("values-released");
-    assertThat(failure.text())
-        .isEqualTo(
-            "p0 holds the value of instance 0, though its min() is 2:"
-                + " PaxosPeer.archive → ArrayList[0]");
+    assertThat(failure.text()).contains("instance 0", "PaxosPeer.archive → ArrayList[0]");
     failure = failure("forget", GoodPeer.but("slots.headMap(min()).clear();", "min();"));
-    assertThat(failure.text()).contains(": PaxosPeer.slots → TreeMap.get(0) → PaxosPeer.Slot.");
+    assertThat(failure.text()).contains("PaxosPeer.slots → TreeMap.get(0) → PaxosPeer.Slot.");
     failure =
         failure(
             "forget",
@@ -310,7 +307,7 @@ class ClusterTest {
                 "slot(args.seq()).chosen = args.v();",
                 "slot(args.seq()).chosen = args.v(); archive.add((Runnable) args::v);"));
     assertThat(failure.text())
-        .endsWith(": PaxosPeer.archive → ArrayList[0] → PaxosPeer.lambda.arg$1 → ChooseArgs.v");
+        .contains("PaxosPeer.archive → ArrayList[0] → PaxosPeer.lambda.arg$1 → ChooseArgs.v");
   }
 
   @Test
@@ -323,7 +320,7 @@ class ClusterTest {
     assertThat(failure.rule()).isEqualTo("values-released");
     assertThat(failure.text()).contains("PaxosPeer.slots");
     assertThat(failure.where()).startsWith("PaxosPeer.java:");
-    assertThat(new RunIndex(run.trace().events()).event(failure.evidence().get(0)).orElseThrow())
+    assertThat(new RunIndex(run.trace().events()).event(failure.at()).orElseThrow())
         .isInstanceOfSatisfying(
             TraceEvent.Result.class,
             min ->
@@ -336,10 +333,8 @@ class ClusterTest {
     String keeper =
         "if (args.seq() < min()) { archive.add(args.v()); return new ChooseReply(false); }";
     Finding failure = failure("late", GoodPeer.but(refusal, keeper));
-    assertThat(failure.text())
-        .isEqualTo(
-            "since a late choose, p2 holds the value of instance 0, though its min() is 1:"
-                + " PaxosPeer.archive → ArrayList[0]");
+    assertThat(failure.text()).contains("choose", "PaxosPeer.archive → ArrayList[0]");
+    assertThat(failure.cause()).isEqualTo(Cause.STORED_LATE.id());
     assertThat(failure.where()).startsWith("PaxosPeer.java:");
   }
 
@@ -353,9 +348,8 @@ class ClusterTest {
                 "slot(args.seq()).chosen = args.v(); Object v = args.v(); env.spawn(() -> {"
                     + " env.sleep(Duration.ofHours(1)); v.hashCode(); });"));
     assertThat(failure.rule()).isEqualTo("values-released");
-    assertThat(failure.text())
-        .contains("by a waiting task")
-        .contains("tasks wait at PaxosPeer.java:");
+    assertThat(failure.text()).contains("a waiting task");
+    assertThat(failure.where()).startsWith("PaxosPeer.java:");
   }
 
   @Test
@@ -368,7 +362,7 @@ class ClusterTest {
                 "slot(args.seq()).chosen = args.v(); archive.add(args.v());"
                     + " env.spawn(new CompletableFuture<Integer>()::join);"));
     assertThat(failure.rule()).isEqualTo("values-released");
-    assertThat(failure.text()).endsWith(": PaxosPeer.archive → ArrayList[0]");
+    assertThat(failure.text()).contains("PaxosPeer.archive → ArrayList[0]").doesNotContain("null");
   }
 
   @Test

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import paxoslab.api.ChooseArgs;
 import paxoslab.rules.Rules;
+import paxoslab.trace.Finding.Step;
 import paxoslab.trace.TraceEvent.Send;
 
 /**
@@ -40,7 +41,12 @@ final class ResendsDecidedForever extends Monitor {
                   name(send.to()),
                   choose.seq(),
                   (send.t() - first.t()) / 1_000_000);
-      report(choose.seq(), send, text, first.id());
+      report(
+          choose.seq(),
+          send,
+          text,
+          new Step(first.id(), name(send.from()) + " sends the decision", "sent the decision"),
+          new Step(send.id(), name(send.from()) + " still sends it", "still sends it"));
     }
   }
 }

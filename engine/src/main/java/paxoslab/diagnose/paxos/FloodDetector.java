@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.rules.Cause;
+import paxoslab.trace.Finding.Step;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
@@ -78,6 +79,8 @@ public final class FloodDetector {
     String span = skipsEarlyEvents ? " from event %d on".formatted(sent.get(0).id()) : "";
     String text =
         "%s sent %,d %s requests%s, %s".formatted(name, sent.size(), kind, span, repeatClause);
-    return Diagnosis.of(Cause.FLOOD, text, last.from(), last.at(), Stream.of(last));
+    return Diagnosis.of(Cause.FLOOD, text, last.from(), last.at(), Stream.of(last))
+        .withSteps(
+            new Step(last.id(), name + " sends the last of these requests", "sent one more"));
   }
 }

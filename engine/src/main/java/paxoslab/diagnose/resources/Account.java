@@ -25,7 +25,7 @@ final class Account {
     sentences.add(new Sentence(format(template, values)).withFullStop());
   }
 
-  /** Adds a step. Without a line, it has that of its event. */
+  /** Adds a step. A report quotes its line, if it has one, with the label. */
   void show(TraceEvent event, String text, String label, @Nullable String line) {
     steps.add(new Step(event.id(), text, label, false, Finding.Clue.NONE, line));
   }

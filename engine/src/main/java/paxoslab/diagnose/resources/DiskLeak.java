@@ -1,5 +1,6 @@
 package paxoslab.diagnose.resources;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +17,7 @@ import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
-/** Explains a disk that holds too much by one of its records, from the first write on. */
+/** Explains a disk that holds too much by one of its records. */
 public record DiskLeak(Header header, List<TraceEvent> events) {
   /**
    * Adds an example from the line whose writes take most of the disk to the violation's text.
@@ -25,12 +26,9 @@ public record DiskLeak(Header header, List<TraceEvent> events) {
    * @param size how much a written value counts towards the limit
    */
   public Finding explain(Finding violation, ToLongFunction<Disk> size) {
-    List<Disk> counted =
-        new DiskRecords(events)
-            .currentWrites(violation.peer()).stream()
-                .filter(write -> size.applyAsLong(write) > 0)
-                .sorted(Comparator.comparingInt(Disk::id))
-                .toList();
+    List<Disk> current = new ArrayList<>(new DiskRecords(events).currentWrites(violation.peer()));
+    current.sort(Comparator.comparingInt(Disk::id));
+    List<Disk> counted = current.stream().filter(write -> size.applyAsLong(write) > 0).toList();
     if (counted.isEmpty()) {
       return violation;
     }
@@ -53,27 +51,23 @@ public record DiskLeak(Header header, List<TraceEvent> events) {
       account.say(
           "The disk has %s from the same line", Account.count(alike.size() - 1, "more record"));
     }
-    node.first(
-            Disk.class,
-            write -> Objects.equals(write.name(), example.name()) && size.applyAsLong(write) > 0)
-        .filter(write -> write.id() < example.id() && 2 * size.applyAsLong(write) < largest)
-        .ifPresent(
-            write ->
-                account.show(
-                    write,
-                    node.name + " writes " + name + ", which then grows",
-                    "still small",
-                    null));
     account.show(
-        example,
-        node.name + " writes " + name + ", and never deletes it",
-        "wrote " + name + ", never deleted",
-        null);
+        example, node.name + " writes " + name, "wrote " + name + ", which stays", example.at());
     Result min = forgetting(node, example).orElse(null);
+    Disk latest = current.get(current.size() - 1);
     if (min != null) {
       String label = "min() rose to " + min.number();
       account.say("%s's %s at event %d", node.name, label, min.id());
       account.show(min, "%s's %s, but the record stays".formatted(node.name, label), label, null);
+    } else if (latest.id() > example.id()) {
+      account.show(latest, name + " is still there at this later write", "kept " + name, null);
+    } else {
+      node.first(Disk.class, write -> Objects.equals(write.name(), example.name()))
+          .filter(write -> write.id() < example.id())
+          .ifPresent(
+              write ->
+                  account.show(
+                      write, node.name + " first writes " + name, "first wrote " + name, null));
     }
     return account
         .applyTo(violation, violation.peer(), example.at())

@@ -151,7 +151,7 @@ public final class Spending {
     if (resource != Resource.CALLS || !header.lab().isEmpty()) {
       return exceeded;
     }
-    return ExtraProposals.detect(period, budget)
+    return ExtraProposals.detect(period, budget, header)
         .map(cause -> withCause(exceeded, cause))
         .orElse(exceeded);
   }
@@ -229,7 +229,7 @@ public final class Spending {
       String text =
           Account.format(
               "%,d of the %s are for %s, as here", cost(group), resource.plural, typeOf(example));
-      account.show(example, text, label, null);
+      account.show(example, text, label, example.at());
     }
   }
 

@@ -121,7 +121,7 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
       account.show(end.event, end.clause, end.label, null);
     }
     if (send != null) {
-      account.show(send, "The " + noun + " " + activity, activity, null);
+      account.show(send, "The " + noun + " " + activity, activity, send.at());
     } else {
       String text = "The %s begins a wait that lasts to the end of the run".formatted(noun);
       node.input(task.life().waitInput())

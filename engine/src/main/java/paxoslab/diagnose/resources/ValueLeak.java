@@ -97,7 +97,11 @@ public final class ValueLeak {
     Effect.Holder holder = held.holder();
     if (atField && holder != null && holder.line() != null) {
       String action = holder.removes() ? "left the value in " : "stores into ";
-      account.show(event, text, action + holder.field(), holder.line());
+      account.show(
+          event,
+          text,
+          action + holder.field().substring(holder.field().lastIndexOf('.') + 1),
+          holder.line());
     } else {
       account.show(event, text, label, null);
     }
@@ -126,6 +130,13 @@ public final class ValueLeak {
     }
     String clause = node.index.name(end.peer()) + "'s " + label;
     account.say("%s at event %d", clause, end.id());
+    if (!header.lab().isEmpty()) {
+      long later =
+          RunIndex.eventsOfType(events, Result.class)
+              .filter(result -> result.isStores() && result.id() > end.id())
+              .count();
+      account.say("%s completed after that", Account.count(later, "more operation"));
+    }
     show(end, "%s, but the value stays in %s".formatted(clause, describeHolder()), label, atField);
   }
 

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.rules.Cause;
+import paxoslab.trace.Finding.Step;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
@@ -104,13 +105,21 @@ public final class NeedlessProposals {
     List<Call> byBlamedServer =
         needless.stream().filter(call -> call.peer() == last.peer()).toList();
     return Diagnosis.of(
-        Cause.NEEDLESS_PROPOSAL,
-        template.formatted(
-            header.nodes().get(last.peer()).name(),
-            byBlamedServer.size(),
-            byBlamedServer.size() == 1 ? "" : "s"),
-        last.peer(),
-        last.at(),
-        Stream.of(byBlamedServer.get(0), last));
+            Cause.NEEDLESS_PROPOSAL,
+            template.formatted(
+                header.nodes().get(last.peer()).name(),
+                byBlamedServer.size(),
+                byBlamedServer.size() == 1 ? "" : "s"),
+            last.peer(),
+            last.at(),
+            Stream.of(byBlamedServer.get(0), last))
+        .withSteps(step(byBlamedServer.get(0)), step(last));
+  }
+
+  private static Step step(Call start) {
+    return new Step(
+        start.id(),
+        "No client needs this proposal in instance " + start.seq(),
+        "proposed without need");
   }
 }

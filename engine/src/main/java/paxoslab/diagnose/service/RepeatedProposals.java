@@ -11,6 +11,7 @@ import paxoslab.check.store.OperationMatcher;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.StoreText;
 import paxoslab.rules.Cause;
+import paxoslab.trace.Finding.Step;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -77,11 +78,17 @@ public final class RepeatedProposals {
                 last.seq());
     return Optional.of(
         Diagnosis.of(
-            Cause.PROPOSED_IN_MANY,
-            text,
-            last.peer(),
-            last.at(),
-            Stream.of(clientRequest, starts.get(0), last)));
+                Cause.PROPOSED_IN_MANY,
+                text,
+                last.peer(),
+                last.at(),
+                Stream.of(clientRequest, starts.get(0), last))
+            .withSteps(
+                new Step(starts.get(0).id(), "The operation is proposed", "proposed it"),
+                new Step(
+                    last.id(),
+                    "It is proposed once more, in instance " + last.seq(),
+                    "proposed it again")));
   }
 
   private static long countInstances(List<Call> starts) {

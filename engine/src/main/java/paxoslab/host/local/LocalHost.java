@@ -187,7 +187,11 @@ public final class LocalHost implements Host, Host.InThisJvm {
       String text = "too many tasks wait at the same time: the simulator has run out of threads";
       node.effects.fault(
           new Effect.Fault(
-              HostRules.TASK_LEAK.id(), text, null, List.of(), Cause.TOO_MANY_WAIT.id()));
+              HostRules.TASK_LEAK.id(),
+              text + node.tasks.waitingLines(),
+              null,
+              List.of(),
+              Cause.TOO_MANY_WAIT.id()));
     }
     return node.tasks.next(node.isHalted());
   }

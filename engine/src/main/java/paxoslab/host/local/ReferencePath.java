@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,8 @@ record ReferencePath(
     Field holder =
         fields.stream()
             .filter(ReferencePath::isContainer)
-            .findFirst()
+            // A record's list is usually part of the value, as in a batch of operations.
+            .min(Comparator.comparing(link -> link.getDeclaringClass().isRecord()))
             .orElse(fields.get(fields.size() - 1));
     Optional<FieldLine> change =
         lineFinder.line(holder.getDeclaringClass(), holder.getName(), preferAdding);

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.TaskSnapshot;
@@ -94,5 +95,12 @@ final class TaskQueue {
         .forEach(task -> all.add(task.snapshot(code)));
     ended.forEach((line, task) -> all.add(task.snapshot(State.ENDED, List.of(line))));
     return all;
+  }
+
+  /** The lines at which they wait, as an addition to a sentence; or "". */
+  String waitingLines() {
+    List<String> lines =
+        waiting().stream().map(WaitingTask::at).filter(Objects::nonNull).distinct().toList();
+    return lines.isEmpty() ? "" : "; tasks wait at " + String.join(", ", lines);
   }
 }
