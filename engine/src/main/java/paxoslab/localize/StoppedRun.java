@@ -1,8 +1,6 @@
 package paxoslab.localize;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -13,6 +11,7 @@ import paxoslab.diagnose.paxos.DonePropagation;
 import paxoslab.diagnose.paxos.FailedRounds;
 import paxoslab.diagnose.paxos.FloodDetector;
 import paxoslab.diagnose.paxos.InstanceLog;
+import paxoslab.diagnose.resources.Spending;
 import paxoslab.diagnose.service.StalledNodes;
 import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.diagnose.service.WaitChain;
@@ -20,6 +19,7 @@ import paxoslab.host.WaitingTask;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
+import paxoslab.trace.Budget;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
@@ -114,28 +114,6 @@ final class StoppedRun {
     return state.operationOf(node).flatMap(operation -> WaitChain.follow(operation, nodes));
   }
 
-  /** Points to the line at which most tasks wait. */
-  Optional<Finding> blameCommonestWait() {
-    Map<String, Integer> taskCountByLine = new LinkedHashMap<>();
-    waitingTasks().forEach(task -> taskCountByLine.merge(task.at(), 1, Integer::sum));
-    return taskCountByLine.entrySet().stream()
-        .max(Map.Entry.comparingByValue())
-        .map(
-            commonest ->
-                finding
-                    .saying(
-                        "%s; the waiting tasks include %d at %s"
-                            .formatted(finding.text(), commonest.getValue(), commonest.getKey()))
-                    .shownBy(List.of(), commonest.getKey()));
-  }
-
-  /** The tasks of all nodes that wait in the student's code. */
-  private Stream<WaitingTask> waitingTasks() {
-    return state.hosts().stream()
-        .flatMap(host -> host.waiting().stream())
-        .filter(task -> task.at() != null);
-  }
-
   // ---- causes that the checks reported earlier
 
   /**
@@ -221,13 +199,13 @@ final class StoppedRun {
 
   /** Returns the violation with the text, evidence, line and cause of a diagnosis. */
   Finding withDiagnosis(Diagnosis diagnosis) {
-    boolean textAlreadyCountsMessages =
-        diagnosis.cause() == Cause.FLOOD && finding.rule().equals(Rules.RPC_BUDGET.id());
-    Finding explained =
-        textAlreadyCountsMessages
-            ? finding
-            : finding.saying(
-                diagnosis.text() + ". " + finding.sentence().withFullStop(), diagnosis.steps());
+    if (!finding.facts().budget().equals(Budget.NONE)) {
+      // The table says more than a flood does, and the budget's own cause is about its period only.
+      boolean addsNothing =
+          diagnosis.cause() == Cause.FLOOD || !Cause.FLOOD.id().equals(finding.cause());
+      return addsNothing ? finding : Spending.withCause(finding, diagnosis);
+    }
+    Finding explained = finding.saying(diagnosis.text() + ". " + finding.sentence().withFullStop(), diagnosis.steps());
     List<Integer> evidence = diagnosis.evidence();
     int event = evidence.isEmpty() ? finding.at() : evidence.get(evidence.size() - 1);
     explained =

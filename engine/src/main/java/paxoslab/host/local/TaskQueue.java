@@ -82,7 +82,8 @@ final class TaskQueue {
                     task.isHandler(),
                     task.waitsFor == TaskTracer.Wait.FUTURE,
                     task.history.line,
-                    task.history.since))
+                    task.history.since,
+                    task.history.life()))
         .toList();
   }
 
@@ -98,12 +99,8 @@ final class TaskQueue {
 
   /** The lines at which they wait, as an addition to a sentence; or "". */
   String waitingLines() {
-    List<String> lines = waitingAt();
+    List<String> lines =
+        waiting().stream().map(WaitingTask::at).filter(Objects::nonNull).distinct().toList();
     return lines.isEmpty() ? "" : "; tasks wait at " + String.join(", ", lines);
-  }
-
-  /** The lines at which tasks wait. */
-  List<String> waitingAt() {
-    return waiting().stream().map(WaitingTask::at).filter(Objects::nonNull).distinct().toList();
   }
 }

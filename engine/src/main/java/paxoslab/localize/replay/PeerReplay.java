@@ -1,5 +1,6 @@
 package paxoslab.localize.replay;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
