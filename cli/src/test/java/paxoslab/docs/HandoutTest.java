@@ -244,7 +244,12 @@ class HandoutTest {
       Path root = Path.of("/lab");
       Path trace = root.resolve("target/lab/" + lesson.id() + "-1.jsonl");
       RunAgain again = new RunAgain(root, root, "skeleton");
-      return new Report(Palette.PLAIN, again, l -> Optional.of(trace))
+      return new Report(
+              Palette.PLAIN,
+              again,
+              l -> Optional.of(trace),
+              Hints.FULL,
+              new CodeLines(flawed.sources()))
           .failure(new LessonResult(lesson, List.of(run), runner.shrink(lesson, run)));
     }
   }

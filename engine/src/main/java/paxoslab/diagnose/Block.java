@@ -57,8 +57,7 @@ record Block(Explanation told) {
     StoryTable table = new StoryTable(steps, told.pointer());
     String stars = table.hasStars() ? "; * marks the evidence" : "";
     return paragraph("Scripted", told.played())
-        + (told.run.isEmpty() ? "" : paragraph("Shortest run", told.run + stars))
-        + (told.whole || steps.isEmpty() ? "" : MARGIN + told.keyEvents() + "\n")
+        + runHeading(stars, !told.whole && !steps.isEmpty())
         + table.text()
         + (told.legend().isEmpty() ? "" : StoryTable.INDENT + "(" + told.legend() + ")\n")
         + paragraph("In detail", told.numbers())
@@ -69,6 +68,14 @@ record Block(Explanation told) {
         + lines(
             "Tasks",
             told.finding.facts().tasks().stream().flatMap(String::lines).flatMap(Block::hanging));
+  }
+
+  private String runHeading(String stars, boolean hasOnlyKeyEvents) {
+    if (told.run.isEmpty()) {
+      return hasOnlyKeyEvents ? MARGIN + told.keyEvents() + "\n" : "";
+    }
+    String rows = hasOnlyKeyEvents ? ". " + told.keyEvents() + ":" : "";
+    return paragraph("Shortest run", told.run + stars + rows);
   }
 
   /** Wraps a row, and indents its further lines. */

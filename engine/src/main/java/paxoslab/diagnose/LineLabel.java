@@ -33,6 +33,8 @@ public enum LineLabel {
       return DETECTED;
     } else if (finding.origin().proved()) {
       return CAUSE;
+    } else if (finding.rule().equals(HostRules.TASK_LEAK.id())) {
+      return RELATED; // Tasks are counted, which happens at no line.
     }
     return isTaskViolation(finding) || violationHappenedAt(line, finding, run) ? DETECTED : RELATED;
   }

@@ -16,18 +16,14 @@ import paxoslab.wire.Place;
  * @param task its stack must not be empty
  */
 public record WaitText(String node, TaskSnapshot task) {
-  /** Such as {@code p0's task waits for a reply at Peer.java:27, called from line 20}. */
+  /** Such as {@code p0's task waits for a reply at Peer.java:27, called from Peer.java:20}. */
   public String sentence() {
     List<String> stack = task.stack();
     String text = "%s %s at %s".formatted(subject(), action(), Place.withoutMethod(stack.get(0)));
-    Place wait = Place.parse(stack.get(0)).orElse(null);
-    Place caller = stack.size() < 2 ? null : Place.parse(stack.get(1)).orElse(null);
-    if (wait == null || caller == null || caller.equals(wait)) {
-      return text;
-    }
-    return text
-        + ", called from "
-        + (caller.file().equals(wait.file()) ? "line " + caller.line() : caller);
+    String caller = stack.get(Math.min(1, stack.size() - 1));
+    return caller.equals(stack.get(0))
+        ? text
+        : text + ", called from " + Place.withoutMethod(caller);
   }
 
   /** The {@link #sentence} with the time since which the task has been there. */

@@ -171,7 +171,7 @@ class ExplanationTest {
             A02  All agree                                               0 / 5     seed 7
               What broke      p2 reports "b" as chosen for instance 0, but p0 reported "a".
               The rule        No two peers report different values as chosen for one
-                              instance. (Paxos Made Simple, 2.1; handout §4.4)
+                              instance. (Paxos Made Simple, 2.1; handout §3.1)
               Detected at     PaxosPeer.java:60, at event 3
               Key events
                 2  p0  status(0)  CHOSEN "a"

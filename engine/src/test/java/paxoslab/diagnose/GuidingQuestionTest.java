@@ -42,7 +42,7 @@ class GuidingQuestionTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"EQUAL_BALLOT", "WRITTEN_LATE", "STATE_LOST"})
+  @EnumSource(names = {"EQUAL_BALLOT", "MISCOUNTED", "STATE_LOST"})
   void causeThatOnlySuspectsABugUsesTheRulesQuestion(Cause cause) {
     assertThat(question(Rules.PROMISE_RISES, run.last(), cause.id()))
         .isEqualTo(question(Rules.PROMISE_RISES, run.last(), null));

@@ -102,6 +102,7 @@ final class Samples {
                     List.of(new Finding.Step(1, "p0 asks"))))
             .lineRanAt(1)
             .withSource("return n;")
+            .withNote("Peer.java:7", "stored \"n\"")
             .proved(),
         new Finding("t", Severity.ADVICE, 0, 0, "text", List.of(0), null)
             .by(RuleEntry.ofLab(Severity.ADVICE, "t", "It is so.", "a paper", "Why?")));

@@ -163,7 +163,7 @@ class ReasonsTest {
             "for (String server : servers) {",
             "for (String server : servers.subList(0, 1)) {",
             "N03",
-            " keeps asking s0",
+            " keeps asking only s0",
             "env.await(first.copy()"));
   }
 

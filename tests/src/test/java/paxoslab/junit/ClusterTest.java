@@ -187,8 +187,7 @@ class ClusterTest {
     Finding failure = result.firstFailure().orElseThrow().failure().orElseThrow();
     assertThat(failure.rule()).isEqualTo("decides-after-heal");
     assertThat(failure.text())
-        .startsWith(
-            "no peer has reported instance 0 as CHOSEN after 30 s of virtual time: p0 sent prepare");
+        .startsWith("p0 has stopped proposing in instance 0. It last sent prepare");
     assertThat(failure.cause()).isEqualTo(Cause.GAVE_UP.id());
   }
 
@@ -200,8 +199,7 @@ class ClusterTest {
     assertThat(failure.rule()).isEqualTo("decides-after-heal");
     assertThat(failure.text())
         .isEqualTo(
-            "no peer has reported instance 3 as CHOSEN after 5 s of virtual time: p0 was asked to start"
-                + " instance 3 at 0 s but has sent no prepare for it");
+            "p0 was asked to start instance 3 at 0 s but has sent no prepare for it. No peer has reported instance 3 as CHOSEN after 5 s of virtual time.");
   }
 
   @Test
@@ -242,8 +240,7 @@ class ClusterTest {
     assertThat(failure.rule()).isEqualTo("min-progress");
     assertThat(failure.text())
         .matches(
-            "min\\(\\) is 0, not 2, at every peer after 10 s of virtual time: p1 never"
-                + " reported its done\\(1\\) to any other peer");
+            "p1 never reported its done\\(1\\) .* min\\(\\) is 0, not 2, at every peer after 10 s .*");
     assertThat(failure.peer()).isEqualTo(1);
     assertThat(failure.evidence()).containsExactly(failure.at());
   }

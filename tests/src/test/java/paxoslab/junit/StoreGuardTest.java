@@ -157,7 +157,7 @@ class StoreGuardTest {
 
     change("KvStoreClient.java", "ofSeconds(20)", "ofSeconds(31)");
     assertThat(run(TwoInARow.class).failure().orElseThrow().text())
-        .startsWith("c0's put(k, \"a\") is still not complete after 30 s");
+        .contains("c0's put(k, \"a\") is still not complete after 30 s");
   }
 
   /** Its second operation is called while the bound for the first one runs. */

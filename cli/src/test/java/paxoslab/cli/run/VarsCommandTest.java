@@ -71,6 +71,20 @@ class VarsCommandTest {
   }
 
   @Test
+  void offeredFieldsBelongToTheInstanceWhoseStatusIsWrong() {
+    String solution =
+        ProjectRoot.ofProcess()
+            .resolve("tests/src/test/buggy/a-winner-decides-own-vote")
+            .toString();
+    lab.run("test", "--only", "B19", "--solution", solution);
+
+    assertThat(lab.run("vars", "target/lab/B19-1.jsonl", "--solution", solution)).isZero();
+    assertThat(lab.out().lines().filter(line -> line.startsWith("  ./lab vars ")))
+        .isNotEmpty()
+        .allMatch(line -> line.contains("instances[11]"));
+  }
+
+  @Test
   void theFieldsThatTheFailingLineReadAreOfferedIfTheyChange() throws IOException {
     write(
         SolutionFinder.SKELETON_SOURCES,

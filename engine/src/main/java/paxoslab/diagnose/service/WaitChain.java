@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import paxoslab.diagnose.CallOutcome;
 import paxoslab.diagnose.CallOutcome.Kind;
 import paxoslab.diagnose.Diagnosis;
+import paxoslab.diagnose.Names;
 import paxoslab.diagnose.StalledTask;
 import paxoslab.diagnose.WaitText;
 import paxoslab.host.TaskSnapshot;
@@ -181,13 +182,17 @@ public final class WaitChain {
     Map<String, Call> lastByMethod = new TreeMap<>();
     peerCalls.forEach(call -> lastByMethod.put(call.op(), call));
     evidence.addAll(lastByMethod.values());
-    Call start = lastByMethod.get("start");
-    if (start == null && nodes.isPaxosStore()) {
+    if (lastByMethod.containsKey("start")) {
+      List<String> calls =
+          lastByMethod.values().stream()
+              .sorted(Comparator.comparingInt(Call::id))
+              .map(
+                  call ->
+                      "%s(%d) at %s".formatted(call.op(), call.seq(), VirtualTime.format(call.t())))
+              .toList();
+      sentences.add(nodes.name(server) + " last called " + Names.joinWithAnd(calls));
+    } else if (nodes.isPaxosStore()) {
       sentences.add(nodes.name(server) + " has never called start");
-    } else if (start != null && !operation.isRecent(start)) {
-      sentences.add(
-          "%s has started no instance since %s"
-              .formatted(nodes.name(server), VirtualTime.format(start.t())));
     }
     for (StalledTask task : tasks) {
       TaskSnapshot snapshot = task.task();

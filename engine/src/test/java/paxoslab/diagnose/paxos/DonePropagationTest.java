@@ -52,7 +52,7 @@ class DonePropagationTest {
 
     assertThat(missing(18_000_000))
         .isEqualTo(
-            "p0 never heard of p1's done(4), which p1 sent to it only once, at event 0, and not"
+            "p0 never heard of p1's done(4). p1 sent it only once, at event 0, and not"
                 + " again for 15 s");
   }
 
@@ -61,8 +61,7 @@ class DonePropagationTest {
     sendDone(3_000_000);
     sendDone(4_000_000);
 
-    assertThat(missing(5_000_000))
-        .endsWith("which p1 sent to it 2 times, most recently at event 1");
+    assertThat(missing(5_000_000)).endsWith("p1 sent it 2 times, most recently at event 1");
   }
 
   @Test
@@ -84,7 +83,7 @@ class DonePropagationTest {
 
     assertThat(missing(9_000_000))
         .isEqualTo(
-            "p1 never called done: no client's request reached it, but a server must still"
+            "p1 never called done. No client's request reached it, but a server must still"
                 + " learn and apply every decision");
   }
 
@@ -95,7 +94,7 @@ class DonePropagationTest {
     deliverClientRequest(1);
     events.remove(events.size() - 1);
 
-    assertThat(missing(9_000_000)).startsWith("p1 never called done: no client's request");
+    assertThat(missing(9_000_000)).startsWith("p1 never called done. No client's request");
   }
 
   @Test

@@ -35,7 +35,7 @@ class DuelDetectorTest {
             why -> {
               assertThat(why.text())
                   .startsWith(
-                      "p0 and p1 keep preempting each other (a livelock): 20 of their ballots");
+                      "p0 and p1 keep preempting each other (a livelock). 20 of their ballots");
               assertThat(why.cause()).isEqualTo(Cause.DUEL);
               assertThat(why.peer()).isZero();
             });

@@ -43,8 +43,7 @@ class InstanceLogTest {
 
     expect(
         Cause.GAVE_UP,
-        "p0 sent prepare 3 at 0 s (p0 promised, p2 rejected, no reply from p1) and has sent no"
-            + " prepare or accept for instance 0 since");
+        "p0 has stopped proposing in instance 0. It last sent prepare 3 at 0 s (p0 promised, p2 rejected, no reply from p1)");
     assertThat(diagnosis().orElseThrow().where()).isEqualTo("PaxosPeer.java:30");
   }
 
@@ -77,8 +76,7 @@ class InstanceLogTest {
     promise(0, 0, 3);
     after(900);
 
-    expect(
-        Cause.UNFINISHED_ROUND, "p0 is in round 1, and last sent prepare 3 at 0 s (p0 promised)");
+    expect(Cause.UNFINISHED_ROUND, "p0 is in round 1. It last sent prepare 3 at 0 s (p0 promised)");
   }
 
   @Test
@@ -165,7 +163,7 @@ class InstanceLogTest {
 
     expect(
         Cause.DECISION_UNREPORTED,
-        "p0 sent accept 3 at 0 s (a majority: p0 and p1 accepted) but does not report CHOSEN");
+        "p0 does not report CHOSEN, although a majority accepted. It sent accept 3 at 0 s (a majority: p0 and p1 accepted)");
   }
 
   @Test
@@ -208,8 +206,7 @@ class InstanceLogTest {
 
     expect(
         Cause.SHARED_BALLOT,
-        "p0 and p2 both use ballot 4, and an acceptor that has promised it to one of them rejects"
-            + " the other");
+        "p0 and p2 both use ballot 4, and an acceptor that has promised it to one of them rejects the other");
   }
 
   @Test
@@ -219,8 +216,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.REFUSAL_UNHEEDED,
-        "p0 repeatedly chose a ballot that was too low: p2 rejected ballot 9 with n = 3001, but"
-            + " p0's next ballot was 12 (handout §4.1)");
+        "p0 repeatedly chose a ballot that was too low. p2 rejected ballot 9 with n = 3001, but p0's next ballot was 12 (handout §4.1)");
 
     reject(0, 2, 3003, 3001);
     expect(Cause.ROUNDS_ALIKE, "p0 is in round 6, and last sent prepare 3003 at 0 s (p2 rejected)");
@@ -251,8 +247,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.TOO_FEW_ASKED,
-        "p0 has begun 5 rounds, but sent prepare to no other peer in the last 4 of them; a"
-            + " majority is 2 of 3");
+        "p0 has begun 5 rounds, but sent prepare to no other peer in the last 4 of them. A majority is 2 of 3");
   }
 
   @Test
@@ -271,8 +266,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.MAJORITY_UNUSED,
-        "p0 has begun 5 rounds: prepare 6 had a majority after 0 s (p0 and p1 promised), but"
-            + " it sent no accept and began ballot 9 after 0 s");
+        "p0 abandons rounds that get a majority. Its prepare 6 had one after 0 s (p0 and p1 promised). It sent no accept, and began ballot 9 after 0 s");
   }
 
   @Test
@@ -284,8 +278,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.ANOTHER_PREPARED,
-        "p0 has begun 6 rounds: prepare 9 had a majority after 0 s (p0 and p1 promised), but"
-            + " it sent accept 1 instead and began ballot 12 after 0 s");
+        "p0 abandons rounds that get a majority. Its prepare 9 had one after 0 s (p0 and p1 promised). It sent accept 1 instead, and began ballot 12 after 0 s");
   }
 
   @Test
@@ -296,7 +289,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.SAME_BALLOT,
-        "p0 has sent p1 the same request 5 times, most recently prepare 3 at 0 s (p1 rejected)");
+        "p0 has sent p1 the same request 5 times. It last sent prepare 3 at 0 s (p1 rejected)");
   }
 
   @Test
@@ -312,8 +305,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.MAJORITY_UNUSED,
-        "p0 has begun 5 rounds: prepare 6 had a majority after 40 ms (p0 and p1 promised),"
-            + " but it sent no accept and began ballot 9 after 20 ms");
+        "p0 abandons rounds that get a majority. Its prepare 6 had one after 40 ms (p0 and p1 promised). It sent no accept, and began ballot 9 after 20 ms");
   }
 
   @Test
@@ -324,8 +316,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.REFUSES_ITSELF,
-        "p0 rejected its own request in 3 rounds in a row, such as prepare 9, although it had"
-            + " replied ok to no higher ballot");
+        "p0 rejected its own request in 3 rounds in a row, such as prepare 9, although it had replied ok to no higher ballot");
   }
 
   @Test
@@ -393,8 +384,7 @@ class InstanceLogTest {
     }
     expect(
         Cause.REFUSAL_UNHEEDED,
-        "p0 repeatedly chose a ballot that was too low: p2 rejected ballot 9 with n = 3001, but"
-            + " p0's next ballot was 12 (handout §4.1)");
+        "p0 repeatedly chose a ballot that was too low. p2 rejected ballot 9 with n = 3001, but p0's next ballot was 12 (handout §4.1)");
   }
 
   @Test
@@ -445,7 +435,9 @@ class InstanceLogTest {
   }
 
   private void expectGaveUp(String round) {
-    expect(Cause.GAVE_UP, round + " and has sent no prepare or accept for instance 0 since");
+    expect(
+        Cause.GAVE_UP,
+        round.replace(" sent ", " has stopped proposing in instance 0. It last sent "));
   }
 
   private void expect(Cause cause, String text) {

@@ -103,8 +103,9 @@ class StalledOperationTest {
     '', kill, U0, L1, REQUESTS_LOST, 3
     '', kill, U0, L1 L2, REQUESTS_LOST, 3
     '', kill, L0, L0 L1 L2, ,
-    '', 0 3 | 1 2, L1, U0, REQUESTS_LOST, 3
-    '', 0 3 | 1 2, L1, R0, REQUESTS_LOST, 3
+    '', 0 3 | 1 2, L1, U0, ,
+    '', 0 | 1 2, L1, U0, REQUESTS_LOST, 3
+    '', 0 | 1 2, L1, R0, REQUESTS_LOST, 3
     '', 0 | 1 2, L1, U0 L1 L2, ,
     '', , D0, R0, DONE_IGNORED, 3
     '', , R0, R0, SERVER_REFUSES, 0

@@ -1,0 +1,72 @@
+package paxoslab.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.config.ProjectRoot;
+import paxoslab.diagnose.Hints;
+import paxoslab.runner.LessonMethod;
+import paxoslab.runner.RunOptions;
+import paxoslab.solution.Solution;
+import paxoslab.store.Assignment;
+
+/** Checks the reports on bugs in solutions that are unlike the reference. */
+@Tag("slow")
+class StudentBugsTest {
+  private static final Path ROOT = ProjectRoot.ofProcess();
+
+  private record Graded(Grading grading, CodeLines code) {
+    String explanation(Hints hints) {
+      RunAgain commands = new RunAgain(ROOT, ROOT, "skeleton");
+      return new Report(Palette.PLAIN, commands, test -> Optional.empty(), hints, code)
+          .failure(grading.mistakes().get(0).first());
+    }
+  }
+
+  private static Graded grade(String folder, String lab, String testIds) {
+    Assignment assignment = Assignment.of(lab, ROOT);
+    Solution solution =
+        assignment.solution(ROOT.resolve("tests/src/test/buggy").resolve(folder).toString(), ROOT);
+    List<LessonMethod> tests =
+        assignment.lessons().stream().filter(test -> testIds.contains(test.id())).toList();
+    Grader grader = new Grader(solution, new RunOptions(2, null, false));
+    // Only this test's run is too long to be searched without shortening it, which takes time.
+    Grading grading =
+        testIds.equals("B19") ? grader.grade(tests) : grader.score(tests, new GradingListener() {});
+    return new Graded(grading, new CodeLines(solution.sources()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "b-get-locks-twice, B, K01 K04, KvServer.java:70, 92 | lock();",
+    "raft-mismatch-counts-as-failure, raft, T26, RaftServer.java:182, 182 | if (failures > 0)",
+    "a-winner-decides-own-vote, A, B19, PaxosPeer.java:92, 92 | in.decided = in.vote.v();",
+    "a-adopts-last-promise, A, B14, PaxosPeer.java:70, 70 | if (r.na() > best)",
+    "a-forgets-one-too-many, A, F01 G07, PaxosPeer.java:133, 133 | instances.headMap",
+    "d-restored-instances-share-object, D, P06 P07, PaxosPeer.java:51, 51 | in.vote ="
+  })
+  void bugIsOneProblemWhoseLineIsQuotedIfHintsAllow(
+      String folder, String lab, String testIds, String line, String quote) {
+    Graded graded = grade(folder, lab, testIds);
+
+    assertThat(graded.grading().mistakes())
+        .singleElement()
+        .satisfies(bug -> assertThat(bug.finding().line()).endsWith(line));
+    assertThat(graded.explanation(Hints.FULL)).contains(quote).doesNotContain("lacks the decision");
+    assertThat(graded.explanation(Hints.RULE)).contains(line).doesNotContain(quote);
+    assertThat(graded.explanation(Hints.NONE)).doesNotContain(".java", quote);
+  }
+
+  @Test
+  void livelockAsksAboutBackoffAndContrastsNoReplies() {
+    assertThat(grade("a-retries-without-pause", "A", "B01").explanation(Hints.FULL))
+        .contains("back off")
+        .doesNotContain("← promised");
+  }
+}
