@@ -3,7 +3,7 @@ package paxoslab.diagnose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import paxoslab.trace.Budget;
+import paxoslab.trace.Facts.Budget;
 import paxoslab.wire.Place;
 
 /** Lays out what an exceeded budget was spent on, above its limit. */

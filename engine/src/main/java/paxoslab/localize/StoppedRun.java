@@ -15,11 +15,10 @@ import paxoslab.diagnose.resources.Spending;
 import paxoslab.diagnose.service.StalledNodes;
 import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.diagnose.service.WaitChain;
-import paxoslab.host.WaitingTask;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
-import paxoslab.trace.Budget;
+import paxoslab.trace.Facts.Budget;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
@@ -205,7 +204,9 @@ final class StoppedRun {
           diagnosis.cause() == Cause.FLOOD || !Cause.FLOOD.id().equals(finding.cause());
       return addsNothing ? finding : Spending.withCause(finding, diagnosis);
     }
-    Finding explained = finding.saying(diagnosis.text() + ". " + finding.sentence().withFullStop(), diagnosis.steps());
+    Finding explained =
+        finding.saying(
+            diagnosis.text() + ". " + finding.sentence().withFullStop(), diagnosis.steps());
     List<Integer> evidence = diagnosis.evidence();
     int event = evidence.isEmpty() ? finding.at() : evidence.get(evidence.size() - 1);
     explained =

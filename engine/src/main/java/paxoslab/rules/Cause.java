@@ -95,7 +95,7 @@ public enum Cause {
   // Why a client's operation does not complete; rules kv-progress and progress.
   DONE_IGNORED("How does {p} recognize a reply that completes its operation?"),
   SERVER_DONE_EARLY,
-  NEEDLESS_PROPOSAL,
+  NEEDLESS_PROPOSAL("Which operation or gap in the log needs each of these proposals?"),
   PROPOSED_IN_MANY("When should {p} stop proposing an operation?"),
   SERVER_FORGOT,
   CLIENT_IDLE("What does {p} wait for, and what should it do when a request fails?"),

@@ -71,7 +71,7 @@ class ExpectationEvidenceTest {
 
   @Test
   void writeThatTheTestLookedUpIsTheEvidence() {
-    SeedRun run = FaultyRun.of("multipaxos", "acceptor-slots-stay-on-disk", "H15", 1);
+    SeedRun run = FaultyRun.of("snapshots", "log-is-never-cut", "U01", 1);
 
     assertThat(judged(run)).isInstanceOf(TraceEvent.Disk.class);
   }

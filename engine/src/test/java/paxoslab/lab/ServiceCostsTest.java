@@ -27,7 +27,7 @@ import paxoslab.rules.Severity;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
-import paxoslab.trace.Budget;
+import paxoslab.trace.Facts.Budget;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;

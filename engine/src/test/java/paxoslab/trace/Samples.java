@@ -25,6 +25,7 @@ import paxoslab.api.SeqArgs;
 import paxoslab.api.SeqReply;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
+import paxoslab.trace.Facts.Budget;
 import paxoslab.wire.Value;
 
 /**

@@ -31,7 +31,7 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SourceLine;
 import paxoslab.solution.Sources;
 import paxoslab.store.Part;
-import paxoslab.trace.Budget;
+import paxoslab.trace.Facts.Budget;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;

@@ -10,7 +10,6 @@ import paxoslab.check.ballots.Handling;
 import paxoslab.check.ballots.InstanceRecord;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
-import paxoslab.trace.Finding.Step;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deaf;
 import paxoslab.trace.TraceEvent.DeliverReply;
@@ -69,12 +68,7 @@ final class QuietWhenDone extends Monitor {
         "%s still sends %s, %d s after the last event that could have required a message."
             .formatted(
                 name(send.from()), Messages.name(send.msg()), (send.t() - since) / 1_000_000);
-    report(
-        send.from(),
-        send,
-        text,
-        new Step(sinceEvent, "Nothing after this event requires a message", "last reason to send"),
-        new Step(send.id(), name(send.from()) + " still sends a request", "still sends"));
+    report(send.from(), send, text, sinceEvent);
   }
 
   /** However late: min() of its receiver can't rise before it has been told. */

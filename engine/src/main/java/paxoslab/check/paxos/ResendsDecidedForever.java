@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import paxoslab.api.ChooseArgs;
 import paxoslab.rules.Rules;
-import paxoslab.trace.Finding.Step;
 import paxoslab.trace.TraceEvent.Send;
 
 /**
@@ -41,12 +40,7 @@ final class ResendsDecidedForever extends Monitor {
                   name(send.to()),
                   choose.seq(),
                   (send.t() - first.t()) / 1_000_000);
-      report(
-          choose.seq(),
-          send,
-          text,
-          new Step(first.id(), name(send.from()) + " sends the decision", "sent the decision"),
-          new Step(send.id(), name(send.from()) + " still sends it", "still sends it"));
+      report(choose.seq(), send, text, first.id());
     }
   }
 }

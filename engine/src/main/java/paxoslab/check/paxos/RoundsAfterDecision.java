@@ -3,7 +3,6 @@ package paxoslab.check.paxos;
 import paxoslab.check.ballots.InstanceRecord;
 import paxoslab.check.ballots.Round;
 import paxoslab.rules.Rules;
-import paxoslab.trace.Finding.Step;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 
@@ -33,13 +32,7 @@ final class RoundsAfterDecision extends Monitor {
       String text =
           "%s has begun %d rounds for instance %d since it reported that instance as CHOSEN."
               .formatted(name(round.proposer), rounds, instance.seq);
-      report(
-          instance.seq,
-          send,
-          text,
-          new Step(decision.id(), name(round.proposer) + " knows the decision", "decided"),
-          new Step(
-              send.id(), name(round.proposer) + " begins another round", "still sends prepare"));
+      report(instance.seq, send, text, decision.id());
     }
   }
 }

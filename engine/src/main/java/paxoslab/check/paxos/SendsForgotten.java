@@ -1,7 +1,6 @@
 package paxoslab.check.paxos;
 
 import paxoslab.rules.Rules;
-import paxoslab.trace.Finding.Step;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
@@ -18,15 +17,7 @@ final class SendsForgotten extends Monitor {
       String text =
           "%s sends %s for instance %d, which is below its min() of %d."
               .formatted(name(send.from()), what, seq, min);
-      report(
-          seq,
-          send,
-          text,
-          new Step(
-              book.minAt(send.from()),
-              name(send.from()) + " forgets instance " + seq,
-              "min() rose to " + min),
-          new Step(send.id(), name(send.from()) + " still sends " + what, "still sends " + what));
+      report(seq, send, text, book.minAt(send.from()));
     }
   }
 }

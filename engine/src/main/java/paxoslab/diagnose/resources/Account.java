@@ -77,6 +77,7 @@ final class Account {
                 .distinct()
                 .toList(),
             diagnosis.where())
+        .withNotes(diagnosis.notes())
         .because(diagnosis.cause().id());
   }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.rules.Cause;
-import paxoslab.trace.Budget;
+import paxoslab.trace.Facts.Budget;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Step;
 import paxoslab.trace.Header;

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import paxoslab.diagnose.Diagnosis;
-import paxoslab.trace.Budget;
+import paxoslab.trace.Facts.Budget;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;

@@ -58,14 +58,13 @@ public final class ValueLeak {
     String headline = node.name + " still holds " + value;
     account.say("%s in %s", headline, describeHolder());
     TraceEvent late = node.input(held.lateInput()).orElse(null);
-    boolean lineStores = holder != null && !holder.removes();
-    showArrival(lineStores && (late == null || held.lateInput() == held.input()));
-    showEndOfPurpose(holder != null && holder.removes());
+    showArrival();
+    showEndOfPurpose();
     if (late != null && held.lateInput() != held.input()) {
       String text =
           "%s stored the value after %s came late".formatted(node.name, node.describe(late));
       account.say("%s", text);
-      show(late, text, "came late", lineStores);
+      account.show(late, text, "came late", null);
     }
     String line = holder == null ? showTask(tasks) : holder.line();
     if (held.others() > 0) {
@@ -76,8 +75,7 @@ public final class ValueLeak {
             .applyTo(violation, violation.peer(), line)
             .because(late == null ? null : Cause.STORED_LATE.id())
             .headed(headline);
-    boolean hasLongerPath = holder != null && !holder.path().equals(holder.field());
-    return hasLongerPath ? leak.followedByAside("The references are " + holder.path()) : leak;
+    return holder == null ? leak : withField(leak, holder);
   }
 
   private String quotedText() {
@@ -92,32 +90,29 @@ public final class ValueLeak {
     return holder.field().isEmpty() ? "the replicated log" : holder.field();
   }
 
-  /** Adds a step, at the line that changes the field if that is wanted and known. */
-  private void show(TraceEvent event, String text, String label, boolean atField) {
-    Effect.Holder holder = held.holder();
-    if (atField && holder != null && holder.line() != null) {
-      String action = holder.removes() ? "left the value in " : "stores into ";
-      account.show(
-          event,
-          text,
-          action + holder.field().substring(holder.field().lastIndexOf('.') + 1),
-          holder.line());
-    } else {
-      account.show(event, text, label, null);
-    }
+  /** Adds the line that changes the field. It is known from the code, so it has no event. */
+  private static Finding withField(Finding leak, Effect.Holder holder) {
+    String reason =
+        holder.removes()
+            ? "removes from %s, but left this value"
+            : "stores into %s, which still has the value";
+    Finding noted = leak.withNote(holder.line(), reason.formatted(holder.field()));
+    return holder.path().equals(holder.field())
+        ? noted
+        : noted.followedByAside("The references are " + holder.path());
   }
 
-  private void showArrival(boolean atField) {
+  private void showArrival() {
     TraceEvent arrival = node.input(held.input()).orElse(null);
     if (arrival != null) {
       String late = held.lateInput() == held.input() ? " late," : "";
       account.say("The value came%s with %s", late, node.describe(arrival));
       String text = "%s brings the value to %s".formatted(node.describe(arrival), node.name);
-      show(arrival, text, "brought the value", atField);
+      account.show(arrival, text, "brought the value", null);
     }
   }
 
-  private void showEndOfPurpose(boolean atField) {
+  private void showEndOfPurpose() {
     Result end = (seq == TraceEvent.NONE ? endOfText() : node.forgetting(seq)).orElse(null);
     if (end == null) {
       return;
@@ -137,7 +132,8 @@ public final class ValueLeak {
               .count();
       account.say("%s completed after that", Account.count(later, "more operation"));
     }
-    show(end, "%s, but the value stays in %s".formatted(clause, describeHolder()), label, atField);
+    account.show(
+        end, "%s, but the value stays in %s".formatted(clause, describeHolder()), label, null);
   }
 
   /**
@@ -210,15 +206,15 @@ public final class ValueLeak {
     account.say(
         "%s's min() has not passed instance %d, so its Paxos peer still holds %s",
         node.name, seq, quotedText());
-    showArrival(/* atField= */ false);
+    showArrival();
     endOfText()
         .ifPresent(
             put ->
-                show(
+                account.show(
                     put,
                     "A later put replaces the value, but min() never passes its instance",
                     "replaced the value",
-                    /* atField= */ false));
+                    null));
     Finding leak =
         account.applyTo(violation, violation.peer(), null).at(violation.at(), violation.peer());
     return Account.withCause(leak, diagnosis)
