@@ -19,7 +19,7 @@ record BudgetTable(Budget budget) {
       String place = row.line() == null ? "" : ", " + Place.withoutMethod(row.line());
       lines.add(amountLine(row.amount(), budget.units(), row.type() + place));
       if (row.repeats() > 0) {
-        lines.add(line("", "", "  (" + number(row.repeats()) + " of them sent before)"));
+        lines.add(line("", "", "  (" + number(row.repeats()) + " repeat an earlier request)"));
       }
     }
     lines.add(amountLine(budget.total(), budget.units(), "total" + forUnits(budget.units())));

@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
-import paxoslab.trace.LineNote;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.LineNote;
 
 /**
  * Explains why a run doesn't make the progress that a test waits for.

@@ -9,12 +9,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
-import paxoslab.trace.LineNote;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Brief;
+import paxoslab.wire.LineNote;
 
 /**
  * One entry of the "Tasks" section in the report on a run that stopped making progress. It stands

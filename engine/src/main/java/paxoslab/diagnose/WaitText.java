@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
-import paxoslab.trace.LineNote;
 import paxoslab.trace.VirtualTime;
+import paxoslab.wire.LineNote;
 import paxoslab.wire.Place;
 
 /**

@@ -302,7 +302,8 @@ public final class Cluster extends LessonNetwork {
     int more = supervisor().tasksAlive() - before;
     if (2 * more >= count) {
       resources.reportTaskLeak(
-          before, "After %d more %s, %d more tasks are alive".formatted(count, unit, more));
+          before,
+          "During the last %d %s, the number of tasks grew by %d".formatted(count, unit, more));
     }
   }
 

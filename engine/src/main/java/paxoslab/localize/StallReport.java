@@ -215,9 +215,18 @@ final class StallReport {
         tasks.stream().anyMatch(task -> task.relevance() == Relevance.DOES_AWAITED_WORK);
     return tasks.stream()
         .filter(task -> !hasWorker || task.relevance() != Relevance.UNRELATED_WORK)
-        .sorted(Comparator.comparing(task -> !sleepsTooLong(task))) // Long sleepers come first.
+        .sorted(
+            Comparator.comparing((StalledTask task) -> !sleepsTooLong(task))
+                .thenComparing(this::hasFinishedItsWork))
         .limit(MAX_TASKS_PER_NODE)
         .toList();
+  }
+
+  /** True for a server's task that ended after calls that succeeded, such as one heartbeat. */
+  private boolean hasFinishedItsWork(StalledTask task) {
+    return operation != null
+        && task.relevance() == Relevance.ENDED_AFTER_WORK
+        && task.hasOnlySucceeded();
   }
 
   /** For a stall that no single node explains, one task for each place at which servers wait. */

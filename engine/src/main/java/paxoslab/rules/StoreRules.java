@@ -60,6 +60,8 @@ public final class StoreRules {
           rule,
           "Once operations have ended and the network has healed, min() rises at every peer"
               + " within 15 s. So even a server without requests must call done.");
+    } else if (rule.equals(Rules.RPC_BUDGET) || rule.equals(HostRules.TASK_LEAK)) {
+      return reworded(rule, rule.sentence());
     }
     return rule;
   }

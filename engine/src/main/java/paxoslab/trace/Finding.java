@@ -13,6 +13,7 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.rules.StoreRules;
+import paxoslab.wire.LineNote;
 
 /**
  * A rule was broken.

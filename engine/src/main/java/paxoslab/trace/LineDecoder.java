@@ -15,6 +15,7 @@ import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.LineNote;
 import paxoslab.wire.Value;
 
 /**

@@ -10,6 +10,7 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.trace.Facts.Budget;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.LineNote;
 import paxoslab.wire.Value;
 
 /**

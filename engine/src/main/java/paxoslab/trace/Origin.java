@@ -2,6 +2,7 @@ package paxoslab.trace;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import paxoslab.wire.LineNote;
 
 /**
  * Describes how the source line that is blamed for a violation ({@link Finding}) was found.

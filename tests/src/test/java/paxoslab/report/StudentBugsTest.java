@@ -49,7 +49,7 @@ class StudentBugsTest {
     "a-winner-decides-own-vote, A, B19, PaxosPeer.java:92, 92 | in.decided = in.vote.v();",
     "a-adopts-last-promise, A, B14, PaxosPeer.java:70, 70 | if (r.na() > best)",
     "a-forgets-one-too-many, A, F01 G07, PaxosPeer.java:133, 133 | instances.headMap",
-    "d-restored-instances-share-object, D, P06 P07, PaxosPeer.java:51, 51 | in.vote ="
+    "d-restored-instances-share-object, D, P06 P07 P12, PaxosPeer.java:51, 51 | in.vote ="
   })
   void bugIsOneProblemWhoseLineIsQuotedIfHintsAllow(
       String folder, String lab, String testIds, String line, String quote) {

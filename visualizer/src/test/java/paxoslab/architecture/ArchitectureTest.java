@@ -98,7 +98,7 @@ class ArchitectureTest {
           "diagnose.resources.ValueLeak",
           "diagnose.service.NeedlessProposals",
           "diagnose.service.RepeatedProposals",
-          "diagnose.service.StalledOperation",
+          "diagnose.service.ClientRetries",
           "diagnose.service.UndecidedInstance",
           "explore.RunCoverage",
           "explore.ScheduleRunner",

@@ -139,7 +139,7 @@ final class RivalProposers {
             .distinct()
             .toList();
     String text =
-        ("%s seems to run several proposers for instance %3$d: the requests that follow from at"
+        ("%s seems to run several proposers for instance %3$d. The requests that follow from at"
                 + " least %2$d calls of start%4$s overlap in time")
             .formatted(
                 name,

@@ -18,12 +18,12 @@ import paxoslab.diagnose.WaitText;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
 import paxoslab.rules.Cause;
-import paxoslab.trace.LineNote;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
+import paxoslab.wire.LineNote;
 import paxoslab.wire.Messages;
 
 /**

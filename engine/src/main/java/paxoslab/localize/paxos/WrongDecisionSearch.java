@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import paxoslab.api.ChooseArgs;
 import paxoslab.host.IsolatedPeer.Turn;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.FailedRun;
@@ -50,7 +51,7 @@ public final class WrongDecisionSearch {
       return Optional.empty();
     }
     String reason = "made status(%d) return that value".formatted(status.seq());
-    if (followsReplyForSameInstance()) {
+    if (instanceOfReply().equals(Optional.of(status.seq()))) {
       return Optional.of(run.withRelatedLine(line, reason).lineRanAt(status.id()));
     }
     // A handler, or the work on another instance, may be correct, so status remains the first line
@@ -60,13 +61,13 @@ public final class WrongDecisionSearch {
     return Optional.of(blameRestart(withRequest));
   }
 
-  private boolean followsReplyForSameInstance() {
+  /** The instance of the reply after which the status was wrong; empty after any other input. */
+  private Optional<Integer> instanceOfReply() {
     return run.index
         .event(status.cause())
         .filter(DeliverReply.class::isInstance)
         .flatMap(run.index::request)
-        .filter(request -> Messages.seq(request.msg()) == status.seq())
-        .isPresent();
+        .map(request -> Messages.seq(request.msg()));
   }
 
   /** Replays the peer's requests with and without its crashes, to see whether those matter. */
@@ -84,6 +85,11 @@ public final class WrongDecisionSearch {
         withCrashes.add(turns.get(i));
       }
     }
+    // A decision that such a reply completed arrives as a choose instead.
+    instanceOfReply()
+        .map(seq -> new ChooseArgs(seq, Objects.requireNonNull(status.value())))
+        .map(choose -> new Stimulus.Deliver(PeerReplay.PROBE_DELIVERY_ID, choose))
+        .ifPresent(delivery -> withCrashes.add(new Turn(status.t(), delivery)));
     List<Turn> withoutCrashes = new ArrayList<>(withCrashes);
     withoutCrashes.removeIf(
         input ->

@@ -36,6 +36,8 @@ import paxoslab.wire.Place;
  * reported either as the <i>proved</i> cause, or merely as <i>related</i> code.
  */
 public final class WrongStoreResult {
+  private static final String ALLOWS_DONE = "inverting this condition prevents the DONE";
+
   private final FailedRun run;
   private final Finding finding;
   private final TraceIndex index;
@@ -88,7 +90,7 @@ public final class WrongStoreResult {
         .filter(Reply.class::isInstance)
         .findFirst()
         .flatMap(reply -> conditionThatAllowsDone((Reply) reply))
-        .map(line -> run.withRelatedLine(line, "inverting this condition prevents the DONE"));
+        .map(line -> run.withRelatedLine(line, ALLOWS_DONE));
   }
 
   /**
@@ -182,12 +184,13 @@ public final class WrongStoreResult {
         .map(
             line ->
                 blame(
-                    "%s replied DONE to %s, although no reported decision contains it. Then %s"
-                        .formatted(server, operationText, finding.symptom()),
-                    done,
-                    Cause.WRITE_LEFT_OUT,
-                    Place.withoutMethod(line),
-                    request));
+                        "%s replied DONE to %s, although no reported decision contains it. Then %s"
+                            .formatted(server, operationText, finding.symptom()),
+                        done,
+                        Cause.WRITE_LEFT_OUT,
+                        Place.withoutMethod(line),
+                        request)
+                    .withNote(line, ALLOWS_DONE));
   }
 
   private Finding describeReusedOpId(Send earlier, Send later) {

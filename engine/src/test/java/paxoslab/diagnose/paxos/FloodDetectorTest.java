@@ -98,7 +98,7 @@ class FloodDetectorTest {
     Diagnosis why = FloodDetector.detect(events, 0, send -> true, peer -> "s" + peer).orElseThrow();
     assertThat(why.text())
         .isEqualTo(
-            "s0 seems to run several proposers for instance 4: the requests that follow from at"
+            "s0 seems to run several proposers for instance 4. The requests that follow from at"
                 + " least 3 calls of start at KvServer.java:77 overlap in time");
     assertThat(why.cause()).isEqualTo(Cause.RIVAL_PROPOSERS);
     assertThat(why.where()).isEqualTo("KvServer.java:77");

@@ -1,4 +1,4 @@
-package paxoslab.trace;
+package paxoslab.wire;
 
 /**
  * The reason why a report quotes a line of the student's code.
