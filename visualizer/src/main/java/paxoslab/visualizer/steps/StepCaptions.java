@@ -111,7 +111,7 @@ record StepCaptions(Timeline run) {
       case REPLIES -> Clause.whole(new ReplyCaptions(run).describeArrivals(action));
       case REPLY_SENT -> new Clause(name, new ReplyCaptions(run).describeSend(action));
       case ARRIVAL -> new Clause(name, describeArrival(action.firstArrow()));
-      case FOLD -> Clause.whole(new FoldCaption(action, run).text());
+      case FOLD -> Clause.whole("");
       case CHANGE, FAULT -> changeClause(action, step);
       case EVENT -> Clause.whole(describeEvent(action.index()));
     };

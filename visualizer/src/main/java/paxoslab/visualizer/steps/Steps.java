@@ -20,7 +20,7 @@ import paxoslab.visualizer.playback.source.RunSources;
 public sealed interface Steps permits LectureSteps, ReplaySteps {
   /**
    * Returns the steps of the lecture if the run has notes. Otherwise, a failing run gets the steps
-   * that lead to its violation, and a passing run gets a digest without repetitions.
+   * that lead to its violation, and a passing run gets all its steps.
    */
   static Steps of(Timeline run, LectureStops stops, RunSources code) {
     if (!stops.notes().isEmpty()) {
@@ -31,7 +31,7 @@ public sealed interface Steps permits LectureSteps, ReplaySteps {
         List.of(ReplaySteps.class, code),
         () ->
             violation == null
-                ? new ReplaySteps(run, RunDigest.shorten(ActionGroup.actionsOf(run), run), code)
+                ? new ReplaySteps(run, ActionGroup.actionsOf(run), code)
                 : new ReplaySteps(run, new FailureStory(violation, run), code));
   }
 
