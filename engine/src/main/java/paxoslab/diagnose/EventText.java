@@ -191,7 +191,7 @@ public final class EventText {
     if (msg instanceof PrepareArgs p) {
       return "prepare %d%s".formatted(p.n(), of);
     } else if (msg instanceof AcceptArgs a) {
-      return "accept %d %s%s".formatted(a.n(), values.apply((Value) a.v()), of);
+      return "accept " + Brief.proposal(a.n(), values.apply((Value) a.v())) + of;
     } else if (msg instanceof ChooseArgs c) {
       return "choose %s%s".formatted(values.apply((Value) c.v()), of);
     }

@@ -242,4 +242,18 @@ public final class Brief {
   public static String oneLine(String text) {
     return CONTROL.matcher(text).replaceAll(" ");
   }
+
+  /** Writes a ballot and a formatted value, as in {@code 3 "a"} or {@code 6, value 111}. */
+  public static String proposal(int ballot, String value) {
+    return ballot + (resemblesBallot(value) ? ", " : " ") + asValue(value);
+  }
+
+  /** Names a formatted value as such if it could be mistaken for a ballot. */
+  public static String asValue(String value) {
+    return resemblesBallot(value) ? "value " + value : value;
+  }
+
+  private static boolean resemblesBallot(String value) {
+    return !value.isEmpty() && (Character.isDigit(value.charAt(0)) || value.charAt(0) == '-');
+  }
 }

@@ -196,7 +196,7 @@ abstract class Monitor {
     }
     String what =
         vote.send.msg() instanceof AcceptArgs accept
-            ? "accept %d %s".formatted(accept.n(), Brief.of((Value) accept.v()))
+            ? "accept " + Brief.proposal(accept.n(), Brief.of((Value) accept.v()))
             : "prepare " + vote.ballot();
     List<Integer> all = new ArrayList<>(List.of(evidence));
     all.add(vote.reply().id());
