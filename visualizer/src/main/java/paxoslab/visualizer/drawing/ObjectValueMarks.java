@@ -12,6 +12,7 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.ObjectHistory.Version;
 import paxoslab.visualizer.playback.state.Operations;
@@ -83,7 +84,12 @@ final class ObjectValueMarks extends DiagramPainter {
    * inferred.
    */
   private String heading() {
-    String name = history.name().isEmpty() ? "value" : history.name();
+    // A bare key may read as a word of the heading.
+    String object =
+        timeline.isPaxos()
+            ? "key " + Wording.quoted(history.name(), Wording.LABEL_VALUE)
+            : history.name();
+    String name = object.isEmpty() ? "value" : object;
     Finding violation = Findings.mainViolation(timeline.trace()).orElse(null);
     if (violation == null) {
       return name;
@@ -96,7 +102,7 @@ final class ObjectValueMarks extends DiagramPainter {
     }
     // Concurrent operations may allow other values as well.
     boolean isUnique = history.isSequential(timeline) || violation.facts().expected().size() == 1;
-    return (history.name() + (isUnique ? " should be" : " could be")).strip();
+    return (object + (isUnique ? " should be" : " could be")).strip();
   }
 
   /**

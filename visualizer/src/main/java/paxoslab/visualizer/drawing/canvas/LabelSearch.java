@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing.canvas;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -88,13 +89,15 @@ final class LabelSearch {
    *
    * @param edges outlines that a message's label must not straddle
    * @param occupied areas to keep free
+   * @param required the labels that are placed last, by any means, if they find no room
    */
   record Input(
       LabelAnchor.Area area,
       List<Label> labels,
       List<Polyline> lines,
       List<Polyline> edges,
-      List<Box> occupied) {}
+      List<Box> occupied,
+      BitSet required) {}
 
   /**
    * The place of a label.
@@ -129,10 +132,10 @@ final class LabelSearch {
 
   /** The labels that find a place, in painting order. */
   static List<Placement> run(Input input, TextMeasure measure) {
-    return new LabelSearch(input, measure).run();
+    return new LabelSearch(input, measure).run(input.required());
   }
 
-  private List<Placement> run() {
+  private List<Placement> run(BitSet required) {
     // Labels of equal rank keep their input order.
     Comparator<Integer> rank = Comparator.comparingDouble(i -> labels.get(i).rank());
     List<Integer> all =
@@ -152,6 +155,13 @@ final class LabelSearch {
     }
     displaced.forEach(this::placeDisplaced);
     all.stream().skip(important.size()).forEach(this::tryPlace);
+    for (int index : required.stream().toArray()) {
+      if (placements.stream().noneMatch(placed -> placed.label() == index)
+          && !tryLeaderLine(index)
+          && !tryCoverArrows(index)) {
+        forcePlace(index);
+      }
+    }
     return placements;
   }
 

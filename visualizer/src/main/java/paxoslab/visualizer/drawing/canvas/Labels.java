@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing.canvas;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -61,6 +62,7 @@ public final class Labels {
   private final List<Box> taken = new ArrayList<>();
   private final List<LabelSearch.Label> labels = new ArrayList<>();
   private final List<Inks> inks = new ArrayList<>();
+  private final BitSet required = new BitSet();
   private final List<Written> written = new ArrayList<>();
 
   /**
@@ -213,6 +215,11 @@ public final class Labels {
     inks.add(new Inks(ink, sketch.theme().ground()));
   }
 
+  /** Writes the labels since there were {@code size} even without room. No other label moves. */
+  public void requireFrom(int size) {
+    required.set(size, labels.size());
+  }
+
   /** The number of labels so far. */
   public int size() {
     return labels.size();
@@ -234,7 +241,7 @@ public final class Labels {
 
   /** Writes all labels that find a place. Nothing may be added afterwards. */
   public void write(Cache cache) {
-    LabelSearch.Input input = new LabelSearch.Input(area, labels, lines, edges, taken);
+    LabelSearch.Input input = new LabelSearch.Input(area, labels, lines, edges, taken, required);
     cache.memo.get(input, () -> LabelSearch.run(input, sketch.measure())).forEach(this::write);
   }
 
