@@ -60,7 +60,10 @@ public final class ClusterDrawing {
   private final TextMeasure measure;
 
   /** The state of each server and client at {@link #now}. */
-  private final List<NodeState> nodes;
+  private List<NodeState> nodes;
+
+  /** The Paxos instance whose promises are shown; -1 unless the run has several. */
+  private int instance;
 
   /** The violation that this frame explains; null if none is shown yet. */
   private @Nullable Finding violation;
@@ -106,12 +109,15 @@ public final class ClusterDrawing {
     this.now = now;
     this.frame = frame;
     this.measure = measure;
-    Protocol protocol = Protocol.of(run);
-    this.nodes =
-        IntStream.range(0, run.laneNames().size())
-            .mapToObj(lane -> protocol.node(now.index(), lane))
-            .toList();
+    this.instance = Protocol.of(run).currentInstance(now.index());
+    this.nodes = nodeStates();
     this.violation = violationAt(run, now).orElse(null);
+  }
+
+  private List<NodeState> nodeStates() {
+    return IntStream.range(0, run.laneNames().size())
+        .mapToObj(lane -> Protocol.of(run).node(now.index(), lane, instance))
+        .toList();
   }
 
   /** The violation that ends the run, if it has happened by now. */
@@ -145,6 +151,12 @@ public final class ClusterDrawing {
    */
   public void showStep(Step current) {
     step = current;
+    if (instance >= 0
+        && current.diagram() instanceof Content.Stepwise diagram
+        && diagram.instance() >= 0) {
+      instance = diagram.instance();
+      nodes = nodeStates();
+    }
     if (current.text().violation() == null) {
       violation = null;
     }
@@ -264,12 +276,15 @@ public final class ClusterDrawing {
   /** Draws the ring's layers from back to front, and returns the drawn messages. */
   private MessageMarks drawRing(Pen pen, Ring ring, StatePanel state, Overlay overlay) {
     int blamed = violation != null && isBug() ? violation.peer() : NodeMarks.NO_NODE;
-    NodeMarks servers = new NodeMarks(run, now, state.nodesWithFields(), ring, pen);
+    NodeMarks servers = new NodeMarks(run, now, instance, state.nodesWithFields(), ring, pen);
     MessageMarks messages = new MessageMarks(run, now, ring, pen);
     servers.drawLinks();
     if (majorityCaptionsHeight() > 0) {
       int lastRevealed = questionIsOpen ? MajorityMarks.BEFORE_FIRST_EVENT : now.index();
       MajorityMarks majorities = new MajorityMarks(run, now.index(), lastRevealed, nodes);
+      if (step != null && instance >= 0 && run.isPaxosAlone()) {
+        majorities.showOnly(instance, now.index());
+      }
       majorities.drawBands(ring, pen);
       majorities.drawCaptions(
           new Box(MARGIN, ring.area.bottom(), ring.area.width(), majorityCaptionsHeight()), pen);

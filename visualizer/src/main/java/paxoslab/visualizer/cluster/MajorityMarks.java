@@ -59,15 +59,26 @@ final class MajorityMarks {
             .filter(
                 majority -> majority.index() <= lastRevealed || isShownAsDecided(majority, nodes))
             .toList();
-    showLastChoice();
+    showLatest(reached, index);
+  }
+
+  /** Shows the latest majorities of one position instead, because a replay follows it. */
+  void showOnly(int position, int index) {
+    shown.clear();
+    showLatest(
+        reached.stream().filter(majority -> majority.position() == position).toList(), index);
+  }
+
+  private void showLatest(List<Majority> candidates, int index) {
+    showLastChoice(candidates);
     if (shown.size() < 2) {
-      showCurrentPromise(index);
+      showCurrentPromise(candidates, index);
     }
   }
 
   /** Shows the last majority that chose a value, after the first one that it conflicts with. */
-  private void showLastChoice() {
-    List<Majority> choosing = reached.stream().filter(Majority::choosesValue).toList();
+  private void showLastChoice(List<Majority> candidates) {
+    List<Majority> choosing = candidates.stream().filter(Majority::choosesValue).toList();
     if (!choosing.isEmpty()) {
       Majority last = choosing.get(choosing.size() - 1);
       choosing.stream()
@@ -81,8 +92,8 @@ final class MajorityMarks {
   /**
    * Shows the newest majority if it consists of promises, and no member has promised more since.
    */
-  private void showCurrentPromise(int index) {
-    Majority newest = reached.isEmpty() ? null : reached.get(reached.size() - 1);
+  private void showCurrentPromise(List<Majority> candidates, int index) {
+    Majority newest = candidates.isEmpty() ? null : candidates.get(candidates.size() - 1);
     if (newest != null && !newest.choosesValue() && isStillHighestPromise(newest, index)) {
       // An overlap with the majority of another position would mean nothing.
       shown.removeIf(majority -> !shareGroupAndPosition(majority, newest));

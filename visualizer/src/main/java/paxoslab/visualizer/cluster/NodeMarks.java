@@ -21,10 +21,12 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  * caption outside the circle gives the role, and a shrinking arc counts down to a timer or the end
  * of a disk sync. A client is a box, captioned with its pending operation.
  *
+ * @param instance the Paxos instance of the promises; -1 unless the run has several
  * @param nodes each node's state at {@code now}, by its index, which is called its lane
  * @param ring the nodes' positions
  */
-record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring ring, Pen pen) {
+record NodeMarks(
+    Timeline run, PlaybackMoment now, int instance, List<NodeState> nodes, Ring ring, Pen pen) {
   static final int NO_NODE = -1;
 
   private static final double MAX_CAPTION_WIDTH = 230;
@@ -179,7 +181,7 @@ record NodeMarks(Timeline run, PlaybackMoment now, List<NodeState> nodes, Ring r
   /** Writes a server's name and state into its circle. */
   private void drawNameAndState(int lane, int ink) {
     NodeState node = nodes.get(lane);
-    int instance = Protocol.of(run).currentInstance(now.index());
+
     double radius = ring.radius(lane);
     String state = node.down() ? "crashed" : node.state();
     // A Paxos promise holds for one instance, as in "promised 3 in #2". Both numbers are -1 if

@@ -203,7 +203,8 @@ public final class RingSlide {
     }
 
     Ring ring = new Ring(run, ringArea);
-    NodeMarks servers = new NodeMarks(run, now, nodes, ring, pen);
+    NodeMarks servers =
+        new NodeMarks(run, now, Protocol.of(run).currentInstance(now.index()), nodes, ring, pen);
     MessageMarks messages = new MessageMarks(run, now, ring, pen);
     servers.drawLinks();
     majorities.drawBands(ring, pen);

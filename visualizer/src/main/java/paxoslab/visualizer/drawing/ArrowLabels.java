@@ -25,6 +25,7 @@ import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.TimelineOperation;
+import paxoslab.wire.Brief;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
@@ -135,7 +136,7 @@ final class ArrowLabels extends DiagramPainter {
           .collect(Collectors.joining("", label.name(), ""));
     } else if (label.kind() == MessageLabel.Kind.PROMISE && !label.value().isEmpty()) {
       // The request already shows the ballot, so only the reported value is new.
-      return instancePrefix(arrow) + "reports " + label.ballot() + " " + label.value();
+      return instancePrefix(arrow) + "reports " + Brief.proposal(label.ballot(), label.value());
     }
     return isRemarkIrrelevant(label) ? textWithoutRemark(arrow, label) : plan.label(arrow);
   }

@@ -257,6 +257,9 @@ final class EventMarks extends DiagramPainter {
               : e instanceof TraceEvent.Restart ? LabelSide.RIGHT : LabelSide.ABOVE;
       labels.at(view.at(i, lane), sketch.px(sign), side, text, font, ink, rank);
     }
+    if (curtain.isCurrent(i)) {
+      labels.requireFrom(labels.size() - 1);
+    }
   }
 
   private String text(int i, TraceEvent e, boolean fully) {
@@ -290,6 +293,10 @@ final class EventMarks extends DiagramPainter {
     } else if (e instanceof TraceEvent.Kill) {
       return "crashed";
     } else if (e instanceof TraceEvent.Restart r) {
+      int snapshot = ServerTable.of(timeline).log().snapshotLength(i, r.peer());
+      if (!r.memory() && snapshot > 0 && ServerTable.of(timeline).isLogFromDisk(r.peer())) {
+        return "restarts, snapshot " + snapshot + " on disk";
+      }
       boolean blank = ReconstructedDisks.of(timeline).at(i, r.peer()).isEmpty();
       return r.memory() ? "resumes" : blank ? "restarts, empty disk" : "restarts";
     } else if (e instanceof TraceEvent.Timeout) {

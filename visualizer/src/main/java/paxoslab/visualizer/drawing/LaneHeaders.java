@@ -18,7 +18,6 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -294,7 +293,7 @@ final class LaneHeaders extends DiagramPainter {
     // A new term appears as soon as its message arrives, but the vote only once it is written.
     // At a violation, include the writes that follow, so that the two cells agree.
     boolean hasTerms = view.ribbon() > 0;
-    boolean includesWrites = shownViolation().isPresent() && hasTerms;
+    boolean includesWrites = shownViolation().isPresent() && hasTerms && curtain.isOpen();
     int index =
         includesWrites
             ? ReconstructedDisks.of(timeline).afterWrites(plan.present())
@@ -350,9 +349,7 @@ final class LaneHeaders extends DiagramPainter {
     if (instance >= 0) {
       drawInstanceOutcome(lane, status, subtitleBaseline);
       drawDetail(
-          ForgettingTracker.of(timeline).describeStatus(latestIndex(), lane),
-          plainFont(14),
-          theme.text());
+          RowStatus.detail(plan, latestIndex(), instance, lane), plainFont(14), theme.text());
     }
     if (logsLeft < width) {
       logBoxes.draw(lane, baseline);

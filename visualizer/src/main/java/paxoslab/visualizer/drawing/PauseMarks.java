@@ -10,13 +10,17 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 
-/** Draws a break in the lanes where a long time passes, labelled with its duration. */
+/** Draws a break in the lanes where a long time passes, and a band where messages are omitted. */
 final class PauseMarks extends DiagramPainter {
   private static final double FONT_SIZE = 14;
   private static final double LABEL_SHIFT = 15;
+  private static final double GAP_WIDTH = 16;
+  private static final double GAP_SHADE = 0.13;
 
   /** The label's priority, which is low because the labels of events matter more. */
   private static final double LABEL_RANK = 39;
@@ -38,6 +42,7 @@ final class PauseMarks extends DiagramPainter {
   }
 
   void draw() {
+    drawGaps();
     for (Pause pause : view.axis().pauses()) {
       if (view.shows(pause.before()) && view.shows(pause.after())) {
         // Reserve the space before the pause is shown, so that no label moves during a lecture.
@@ -53,6 +58,43 @@ final class PauseMarks extends DiagramPainter {
         }
       }
     }
+  }
+
+  private void drawGaps() {
+    if (content instanceof Content.Replay page) {
+      page.gaps().forEach(gap -> drawGap(gap, Labels.CURRENT));
+    } else if (plan.reveal() != null) {
+      plan.reveal().gaps().forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
+    } else if (content instanceof Content.Excerpt proof && shownViolation().isPresent()) {
+      Gap.ofRetries(proof.events(), timeline)
+          .forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
+    }
+  }
+
+  /** Draws a band across all lanes, with the count of what it stands for. */
+  private void drawGap(Gap gap, double rank) {
+    if (!view.shows(gap.after())) {
+      return;
+    }
+    Box area = view.area();
+    double before = gap.before() < 0 ? area.x() : view.clamp(view.x(gap.before()));
+    double middle = (before + view.x(gap.after())) / 2;
+    // The band covers any drawn events among the omitted ones.
+    double spread = Math.max(0, middle - view.clamp(view.x(plan.nextKept(gap.before() + 1))));
+    double half = spread + sketch.px(GAP_WIDTH / 2);
+    sketch.behind(
+        new Box(middle - half, area.y(), 2 * half, area.height()),
+        theme.faint(theme.text(), GAP_SHADE));
+    String text = Gap.describe(List.of(gap));
+    Font font = plainFont(FONT_SIZE);
+    double margin = isVerticalDiagram() ? 0 : sketch.width(text, font) / 2 + font.size();
+    double x = Math.max(area.x() + margin, Math.min(middle, area.right() - margin));
+    List<Point> places = new ArrayList<>();
+    for (double y = area.y() - font.size() / 2; y < area.bottom(); y += font.size() / 2) {
+      places.add(new Point(x, y));
+    }
+    labels.over(places, text, font, theme.second(), rank);
+    labels.requireFrom(labels.size() - 1);
   }
 
   private Box laneGap(double middle, int lane) {

@@ -90,6 +90,14 @@ public record Route(Arrow arrow, List<Point> points) {
     return new Route(arrow, List.of(start, new Point(end, start.y() + way * share)));
   }
 
+  /** The same for a message that left before the page, and enters it beside its sender's lane. */
+  Route fromEdge(Viewport view) {
+    double side = arrow.loopback() ? -1 : Math.signum(end().y() - start().y());
+    Point edge = new Point(view.area().x(), start().y() + side * view.laneHeight() / 5);
+    return new Route(
+        arrow, List.of(edge, new Point(view.x(Math.max(arrow.start(), arrow.end())), end().y())));
+  }
+
   /**
    * A stump stops short of the sign of a pause that its message doesn't outlast.
    *

@@ -8,8 +8,10 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 
 /**
@@ -47,6 +49,11 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
       // The check visits the peers in order, and stops at the first leak.
       return Optional.of(new RowStatus("not checked", theme.muted()));
     }
+    if (plan.isReplay()
+        && timeline.isPaxosAlone()
+        && instance < ForgettingTracker.of(timeline).min(index, lane)) {
+      return Optional.of(new RowStatus("forgotten", theme.muted()));
+    }
     boolean isEmpty = state.np() < 0 && state.na() < 0 && state.chosen() == null;
     if (!isEmpty || timeline.size() == 0) {
       return Optional.empty();
@@ -67,6 +74,20 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
     String text =
         (isDown ? "crashed" : "restarted") + (hasSyncedData ? ", disk only" : ", empty disk");
     return Optional.of(new RowStatus(text, theme.muted(), isDown));
+  }
+
+  /** The line below a peer's cells, which says what keeps it from forgetting; may be empty. */
+  static String detail(Plan plan, int index, int instance, int lane) {
+    Timeline timeline = plan.timeline();
+    if (!plan.isReplay() || !timeline.isPaxosAlone()) {
+      return ForgettingTracker.of(timeline).describeStatus(index, lane);
+    }
+    if (Protocol.of(timeline).isDown(index, lane)) {
+      return "";
+    }
+    return Protocol.of(timeline).isDeaf(index, lane)
+        ? "receives no requests"
+        : ForgettingTracker.of(timeline).describeInstance(index, lane, instance);
   }
 
   /** Returns a peer's latest crash or restart, if that erased its memory. */

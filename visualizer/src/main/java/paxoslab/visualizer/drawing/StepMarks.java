@@ -10,6 +10,7 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Polyline;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.narration.MessageLabel;
 
 /** Draws the messages of a replayed step in full colour, over the fainter ones of earlier steps. */
 final class StepMarks extends DiagramPainter {
@@ -20,9 +21,6 @@ final class StepMarks extends DiagramPainter {
    * How much of its route a message in flight covers: almost all, so that its receiver is clear.
    */
   private static final double IN_FLIGHT_FRACTION = 0.92;
-
-  /** With more arrows than this, only those of the current step are labelled. */
-  private static final int MAX_ARROWS_WITH_EARLIER_LABELS = 14;
 
   private final Content.Replay step;
 
@@ -45,7 +43,8 @@ final class StepMarks extends DiagramPainter {
       }
       boolean current = step.current().arrows().contains(arrow);
       Polyline line = labels.line(draw(route, current));
-      if (current || (routes.size() <= MAX_ARROWS_WITH_EARLIER_LABELS && !plan.isInBar(arrow))) {
+      boolean isAck = MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK;
+      if (current || !(isAck || plan.isInBar(arrow))) {
         int requestColumn =
             timeline.column(Math.max(0, timeline.matter().requestIndex(arrow.start())));
         int ink = current ? theme.text() : theme.muted();
@@ -63,11 +62,16 @@ final class StepMarks extends DiagramPainter {
                 label.text,
                 sketch.font(label.current ? 15 : 14, label.current),
                 label.ink,
-                label.current ? Labels.CURRENT : 0));
+                label.current
+                    ? Labels.CURRENT
+                    : (double) label.requestColumn / timeline.columnCount()));
   }
 
   private Route route(Arrow arrow) {
     Route route = Route.of(arrow, view);
+    if (arrow.start() < step.firstEvent()) {
+      route = route.fromEdge(view);
+    }
     return plan.hasBars() && timeline.isClient(arrow.to())
         ? route.endingAt(OperationMarks.barHeight(sketch, view) / 2, false)
         : route;

@@ -41,6 +41,7 @@ final class ScriptMatch {
           Map.entry("refused", "rejected"),
           Map.entry("refuses", "rejects"),
           Map.entry("same log", "success"),
+          Map.entry(", value ", " "),
           Map.entry("second copy", "duplicate"),
           Map.entry("starts again", "restarts"),
           Map.entry("whole again", "healed"));

@@ -96,7 +96,7 @@ public record Cut(int start, int end, NetworkCut links) {
   }
 
   /** The groups, and one more for each peer that they don't name. */
-  private NetworkCut withLonePeers(Timeline timeline) {
+  public NetworkCut withLonePeers(Timeline timeline) {
     return links instanceof NetworkCut.Sides sides
         ? sides.withIsolatedServers(timeline.peerLanes())
         : links;

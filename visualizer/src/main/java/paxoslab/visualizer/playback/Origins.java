@@ -2,8 +2,10 @@ package paxoslab.visualizer.playback;
 
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -61,6 +63,37 @@ public final class Origins {
       cause = timeline.cause(cause);
     }
     return cause;
+  }
+
+  /**
+   * The index of the event to which a node reacts at an event, or else that event's own. It differs
+   * from the {@link #trigger} for a reply, whose cause is its request even if the handler has
+   * waited, and where a node passes a message to another task through a timer without delay.
+   */
+  public static int stimulus(Timeline timeline, int index) {
+    int trigger = trigger(timeline, index);
+    boolean mayHaveWaited =
+        timeline.event(index) instanceof TraceEvent.Reply
+            || (trigger >= 0 && timeline.event(trigger) instanceof TraceEvent.Timer);
+    int arrival = timeline.cached(Origins.class, () -> lastArrivals(timeline))[index];
+    if (mayHaveWaited && arrival >= 0 && timeline.time(arrival) == timeline.time(index)) {
+      return arrival;
+    }
+    return trigger < 0 ? index : trigger;
+  }
+
+  /** For each event, the index at which its node has last received a message, or -1. */
+  private static int[] lastArrivals(Timeline timeline) {
+    int[] arrivals = new int[timeline.size()];
+    Map<Integer, Integer> byLane = new HashMap<>();
+    for (int i = 0; i < arrivals.length; i++) {
+      TraceEvent event = timeline.event(i);
+      if (event instanceof TraceEvent.Deliver || event instanceof TraceEvent.DeliverReply) {
+        byLane.put(timeline.lane(i), i);
+      }
+      arrivals[i] = byLane.getOrDefault(timeline.lane(i), -1);
+    }
+    return arrivals;
   }
 
   /** The request that a delivered promise or acceptance replies to; empty for other events. */

@@ -3,10 +3,8 @@ package paxoslab.visualizer.steps;
 import java.util.List;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
  * One thing that happens in a run, at the level at which a lecturer would mention it: a broadcast,
@@ -15,10 +13,8 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * @param index the event after which it has happened
  * @param lane the node that acts, or that gets the replies; -1 for the network or several nodes
  * @param layer the arrows and symbols that it adds to the diagram
- * @param repetitions how many later repetitions of these requests are skipped
- * @param folded the skipped actions that a {@link Kind#FOLD} summarizes; empty for other kinds
  */
-record Action(Kind kind, int index, int lane, Layer layer, int repetitions, List<Action> folded) {
+record Action(Kind kind, int index, int lane, Layer layer) {
   enum Kind {
     /** The same request leaves for one or more nodes. */
     REQUESTS,
@@ -30,8 +26,7 @@ record Action(Kind kind, int index, int lane, Layer layer, int repetitions, List
     REPLY_SENT,
     /** A delayed or duplicated request arrives. */
     ARRIVAL,
-    /** A summary that counts skipped actions, which resemble earlier ones. */
-    FOLD,
+
     /** A call, a result or a change of state, at one node or at several that do the same. */
     CHANGE,
     /** A crash, a restart, a change of the network, or a note of the test. */
@@ -42,28 +37,13 @@ record Action(Kind kind, int index, int lane, Layer layer, int repetitions, List
     EVENT
   }
 
-  Action(Kind kind, int index, int lane, Layer layer) {
-    this(kind, index, lane, layer, 0, List.of());
-  }
-
-  Action withRepetitions(int times) {
-    return new Action(kind, index, lane, layer, repetitions + times, folded);
-  }
-
   /** The index of the first event that it describes. */
   int firstEvent() {
     return switch (kind) {
       case REPLIES, ARRIVAL -> firstArrow().end();
       case REQUESTS, REPLY_SENT -> firstArrow().start();
-      case CHANGE, FAULT, FOLD, EVENT -> layer.points().stream().reduce(index, Math::min);
+      case CHANGE, FAULT, EVENT -> layer.points().stream().reduce(index, Math::min);
     };
-  }
-
-  /** True if it begins a ballot or an election. */
-  boolean isAttempt(Timeline run) {
-    return kind == Kind.REQUESTS
-        && (firstArrow().phase() == Phase.PREPARE
-            || ServerTable.ofReplication(run).asksForVote(firstArrow().start()));
   }
 
   /** The first of its messages. */
@@ -87,6 +67,6 @@ record Action(Kind kind, int index, int lane, Layer layer, int repetitions, List
 
   /** Its Paxos instance, or -1. */
   int instance(Timeline run) {
-    return kind == Kind.FOLD ? -1 : Acceptors.of(run).instance(index);
+    return Acceptors.of(run).instance(index);
   }
 }

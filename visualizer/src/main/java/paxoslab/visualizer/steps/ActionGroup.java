@@ -1,7 +1,6 @@
 package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -16,36 +15,19 @@ import paxoslab.visualizer.playback.narration.ProofPoint;
 /**
  * The actions that one step of a replay shows and describes in one sentence, in order.
  *
- * @param instance the Paxos instance that the step follows, in a run that has several; else -1
  * @param evidence the steps of the violation's proof that happen here
  */
-record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence) {
+record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
   private static final int MAX_ACTIONS = 4;
 
-  ActionGroup(Action action, int instance) {
-    this(List.of(action), instance, List.of());
-  }
-
-  /** The actions of a whole run, in order. */
-  static List<Action> actionsOf(Timeline run) {
-    PaxosVisibility paxos = PaxosVisibility.forRun(run);
-    List<Action> changes = NodeActions.find(run, paxos);
-    List<Action> actions = MessageActions.find(run, changes, paxos);
-    actions.addAll(changes);
-    actions.sort(
-        Comparator.comparingInt(Action::index)
-            .thenComparing(action -> action.kind() == Action.Kind.REQUESTS));
-    return actions;
-  }
-
   /** Joins the consecutive actions that one sentence can describe. */
-  static List<ActionGroup> join(List<Action> actions, int instance, Timeline run) {
+  static List<ActionGroup> join(List<Action> actions, Timeline run) {
     List<ActionGroup> groups = new ArrayList<>();
     for (Action action : actions) {
       ActionGroup joined =
           groups.isEmpty() ? null : groups.get(groups.size() - 1).tryAppend(action, run);
       if (joined == null) {
-        groups.add(new ActionGroup(action, instance));
+        groups.add(new ActionGroup(List.of(action), List.of()));
       } else {
         groups.set(groups.size() - 1, joined);
       }
@@ -58,7 +40,7 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
     boolean otherInstance =
         Math.min(subjectInstance(run), next.instance(run)) >= 0
             && subjectInstance(run) != next.instance(run);
-    if (last().kind() == Action.Kind.FOLD || otherInstance) {
+    if (otherInstance) {
       return null;
     }
     List<Action> joined = new ArrayList<>(actions);
@@ -73,14 +55,14 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
     } else {
       return null;
     }
-    return new ActionGroup(joined, instance, evidence);
+    return new ActionGroup(joined, evidence);
   }
 
   /**
    * True if two events are the same call, result, crash or restart, apart from their nodes and
    * proposed values.
    */
-  static boolean isAlike(TraceEvent first, TraceEvent second) {
+  private static boolean isAlike(TraceEvent first, TraceEvent second) {
     if (first instanceof TraceEvent.Result a && second instanceof TraceEvent.Result b) {
       return !a.isStores()
           && a.op().equals(b.op())
@@ -119,7 +101,10 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
       case FAULT ->
           (run.event(index()) instanceof TraceEvent.Kill && next.lane() >= 0)
               || (isOneWayCut(index(), run) && isOneWayCut(next.index(), run));
-      case REPLIES, REPLY_SENT, ARRIVAL, FOLD, EVENT -> false;
+      case REPLY_SENT ->
+          run.time(index()) == run.time(next.index())
+              && (last().kind() == Action.Kind.REPLIES || last().kind() == Action.Kind.CHANGE);
+      case REPLIES, ARRIVAL, EVENT -> false;
     };
   }
 
@@ -151,7 +136,6 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
   }
 
   ActionGroup withEvidence(ProofPoint point) {
-    return new ActionGroup(
-        actions, instance, Stream.concat(evidence.stream(), Stream.of(point)).toList());
+    return new ActionGroup(actions, Stream.concat(evidence.stream(), Stream.of(point)).toList());
   }
 }

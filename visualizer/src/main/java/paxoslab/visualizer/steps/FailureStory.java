@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventMessages;
@@ -82,7 +83,7 @@ final class FailureStory {
   }
 
   private List<ActionGroup> groupPendingActions() {
-    return ActionGroup.join(pendingActions, /* instance= */ -1, run);
+    return ActionGroup.join(pendingActions, run);
   }
 
   /** Returns the messages that the diagram draws. A diagram of shards draws none. */
@@ -248,8 +249,10 @@ final class FailureStory {
   /**
    * Returns the diagram revealed up to the event {@code last}, with {@code current} highlighted.
    * Its state table shows the latest Paxos instance so far, or else the first one to come.
+   *
+   * @param previous the last event that the step before has revealed
    */
-  Content.Reveal diagram(int last, Layer current) {
+  Content.Reveal diagram(int previous, int last, Layer current) {
     Layer earlier = Layer.EMPTY;
     int instance = -1;
     for (ActionGroup step : steps) {
@@ -261,7 +264,9 @@ final class FailureStory {
         instance = step.subjectInstance(run);
       }
     }
-    return new Content.Reveal(violationIndex, last, earlier, current, instance, /* asks= */ false);
+    List<Gap> gaps = new StoryGaps(run, drawnEvents, arrows, instance).between(previous, last);
+    return new Content.Reveal(
+        violationIndex, last, gaps, earlier, current, instance, /* asks= */ false);
   }
 
   /** Looks up the message that an event sends, delivers, drops or replies to. */

@@ -1,10 +1,8 @@
 package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
@@ -20,22 +18,17 @@ import paxoslab.visualizer.playback.state.ServerTable;
  */
 final class NodeActions {
   private final Timeline run;
-  private final boolean hidesPaxos;
 
-  /** Identifies the results that already have an action. */
-  private final Set<List<Object>> reported = new HashSet<>();
-
-  private NodeActions(Timeline run, PaxosVisibility paxos) {
+  private NodeActions(Timeline run) {
     this.run = run;
-    this.hidesPaxos = paxos == PaxosVisibility.HIDDEN;
   }
 
-  static List<Action> find(Timeline run, PaxosVisibility paxos) {
-    NodeActions nodes = new NodeActions(run, paxos);
+  static List<Action> find(Timeline run) {
+    NodeActions nodes = new NodeActions(run);
     List<Action> actions = new ArrayList<>();
     for (int i = 0; i < run.size(); i++) {
       if (i == 0 && run.event(i) instanceof TraceEvent.Partition) {
-        continue; // The replay's opening step describes an initial partition.
+        continue; // The first caption describes an initial partition.
       } else if (isFault(run.event(i)) || run.event(i) instanceof TraceEvent.Note) {
         actions.add(Action.at(Action.Kind.FAULT, i, run));
       } else if (nodes.isChange(i)) {
@@ -54,24 +47,15 @@ final class NodeActions {
 
   private boolean isChange(int index) {
     TraceEvent event = run.event(index);
-    if (Operations.isCallOrResult(event)) {
+    if (Operations.isCallOrResult(event) || event instanceof TraceEvent.Call) {
       return true;
-    } else if (event instanceof TraceEvent.Call call) {
-      // A proposal changes nothing at a peer that knows the decision.
-      boolean decided = Acceptors.of(run).at(index, call.seq(), call.peer()).chosen() != null;
-      return !hidesPaxos && !(decided && call.op().equals("start"));
     } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
-      // While Paxos is hidden, only the first server of a group to learn a value is mentioned.
-      // A value that is chosen again matters only if it is a client's operation.
-      int seq = Operations.of(run).encodedIn(result.value()).isEmpty() ? -1 : result.seq();
-      return reported.add(
-          hidesPaxos
-              ? Arrays.asList(run.group(result.peer()), seq, result.value())
-              : Arrays.asList(result.peer(), result.seq(), result.value()));
+      // A peer may have to learn a value again after a crash.
+      return !Objects.equals(
+          result.value(), Acceptors.of(run).at(index - 1, result.seq(), result.peer()).chosen());
     } else if (event instanceof TraceEvent.Result result) {
-      return !hidesPaxos
-          && ForgettingTracker.isMinAboveZero(result)
-          && reported.add(List.of(result.peer(), result.number()));
+      return ForgettingTracker.isMinAboveZero(result)
+          && result.number() != ForgettingTracker.of(run).min(index - 1, result.peer());
     }
     return !run.isPaxos()
         && run.lane(index) >= 0

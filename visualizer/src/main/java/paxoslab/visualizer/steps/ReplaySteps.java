@@ -2,6 +2,7 @@ package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -10,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
+import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Findings;
@@ -45,8 +47,12 @@ final class ReplaySteps implements Steps {
   private static final int MAX_MEASURED_CAPTIONS = 20;
 
   private final Timeline run;
-  private final List<ActionGroup> groups;
-  private final StepPages pages;
+  private final List<ActionGroup> groups = new ArrayList<>();
+
+  /** The chapters, by the number of their first step. */
+  private final NavigableMap<Integer, Chapter> chapters = new TreeMap<>();
+
+  private final Memo<Integer, StepPages> pages = new Memo<>();
 
   /** The violation's diagram that the steps reveal; null if they are drawn on pages. */
   private final @Nullable FailureStory story;
@@ -59,25 +65,24 @@ final class ReplaySteps implements Steps {
   /** Maps each step at which the replay turns to another Paxos instance to that instance. */
   private final NavigableMap<Integer, Integer> instances = new TreeMap<>();
 
-  ReplaySteps(Timeline run, List<Action> actions, RunSources code) {
-    this(run, InstanceOrder.groupIntoSteps(actions, run), /* story= */ null, code);
+  ReplaySteps(Timeline run, RunSources code) {
+    this(run, run.cached(Chapter.class, () -> Chapter.allOf(run)), /* story= */ null, code);
   }
 
   ReplaySteps(Timeline run, FailureStory story, RunSources code) {
-    this(run, story.steps(), story, code);
+    this(run, List.of(Chapter.ofSteps(story.steps())), story, code);
   }
 
   private ReplaySteps(
-      Timeline run, List<ActionGroup> groups, @Nullable FailureStory story, RunSources code) {
+      Timeline run, List<Chapter> allChapters, @Nullable FailureStory story, RunSources code) {
     this.story = story;
     this.run = run;
-    this.groups = groups;
-    this.pages = new StepPages(run, groups);
-    for (int i = 0; i < groups.size(); i++) {
-      // Group i is shown by step i + 1, so instance(i) is the instance of the step before it.
-      if (groups.get(i).instance() != instance(i)) {
-        instances.put(i + 1, groups.get(i).instance());
+    for (Chapter chapter : allChapters) {
+      chapters.put(groups.size() + 1, chapter);
+      if (chapter.instance() >= 0) {
+        instances.put(groups.size() + 1, chapter.instance());
       }
+      groups.addAll(chapter.steps());
     }
     if (run.size() > 0) {
       Findings.mainViolation(run.trace()).ifPresent(violation -> addClosingSteps(violation, code));
@@ -147,22 +152,22 @@ final class ReplaySteps implements Steps {
       return closingSteps.get(number - 1 - groups.size());
     }
     ActionGroup group = groups.get(number - 1);
-    String caption = new StepCaptions(run).caption(group, index(number - 1));
-    if (number == size() - 1) {
-      caption += ". The trace ends without a violation.";
-    }
     if (story == null) {
-      return step(
-          group.index(),
-          Slide.of(caption),
-          pages.diagram(number - 1, group.index(), group.layer(), group.subjectInstance(run)));
+      Content.Replay page = page(number, group.index(), group.layer(), group.subjectInstance(run));
+      int previous = chapters.containsKey(number) ? -1 : index(number - 1);
+      String caption = new StepCaptions(run).caption(group, previous, page);
+      String ending = number == size() - 1 ? ". The trace ends without a violation." : "";
+      return step(group.index(), Slide.of(caption + ending), page);
     }
+    int revealed = number == 1 ? startIndex : story.lastRevealed(number - 2);
+    Content.Reveal diagram = story.diagram(revealed, story.lastRevealed(number - 1), group.layer());
+    String caption = new StepCaptions(run).caption(group, index(number - 1), diagram);
     List<ProofPoint> evidence =
         groups.subList(0, number).stream().flatMap(earlier -> earlier.evidence().stream()).toList();
     Slide text =
         new Slide(
             caption, Slide.Kind.STATEMENT, /* violation= */ null, evidence, /* correctChoice= */ 0);
-    return step(group.index(), text, story.diagram(story.lastRevealed(number - 1), group.layer()));
+    return step(group.index(), text, diagram);
   }
 
   private Step openingStep() {
@@ -180,14 +185,21 @@ final class ReplaySteps implements Steps {
         index(0),
         text,
         story == null
-            ? pages.diagram(0, startIndex, Layer.EMPTY, instance)
-            : story.diagram(startIndex, Layer.EMPTY));
+            ? page(1, startIndex, Layer.EMPTY, instance)
+            : story.diagram(startIndex, startIndex, Layer.EMPTY));
   }
 
   private static Step step(int index, Slide text, Content.Stepwise diagram) {
     List<Integer> events =
-        diagram.current().events().stream().filter(event -> event <= index).boxed().toList();
-    return new Step(index, index, events, text, diagram, /* code= */ null);
+        diagram
+            .current()
+            .eventsFrom(diagram instanceof Content.Replay page ? page.firstEvent() : 0)
+            .stream()
+            .filter(event -> event <= index)
+            .boxed()
+            .toList();
+    int shown = diagram instanceof Content.Reveal reveal ? Math.max(index, reveal.last()) : index;
+    return new Step(index, shown, events, text, diagram, /* code= */ null);
   }
 
   @Override
@@ -212,12 +224,37 @@ final class ReplaySteps implements Steps {
       return openingStep();
     }
     Action event = Action.ofEvent(index, run);
-    int group = Math.min(groups.size(), Math.max(0, firstStepFrom(index) - 1));
+
     Content.Stepwise diagram =
         story != null && story.shows(event)
-            ? story.diagram(index, event.layer())
-            : pages.diagram(group, index, event.layer(), event.instance(run));
+            ? story.diagram(index, index, event.layer())
+            : page(stepWithPageOf(index), index, event.layer(), event.instance(run));
     return step(index, Slide.of(new Captions(run).at(index)), adjust.apply(diagram));
+  }
+
+  /** The step on whose page an event lies, within the chapter of its instance if there is one. */
+  private int stepWithPageOf(int index) {
+    int instance = Acceptors.of(run).instance(index);
+    int number = firstStepFrom(index);
+    for (Map.Entry<Integer, Chapter> chapter : chapters.entrySet()) {
+      if (instance >= 0
+          && chapter.getValue().instance() == instance
+          && instance(number) != instance) {
+        number = chapter.getKey() + chapter.getValue().steps().size() - 1;
+      }
+    }
+    return Math.max(1, Math.min(number, groups.size()));
+  }
+
+  private synchronized Content.Replay page(int number, int index, Layer current, int instance) {
+    Map.Entry<Integer, Chapter> chapter = chapters.floorEntry(number);
+    return pages
+        .get(chapter.getKey(), () -> new StepPages(run, chapter.getValue()))
+        .diagram(
+            number - chapter.getKey(),
+            index,
+            current,
+            instance < 0 ? chapter.getValue().instance() : instance);
   }
 
   @Override

@@ -12,6 +12,7 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ReplyCounts;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 
 /**
@@ -62,7 +63,7 @@ record ReplyCaptions(Timeline run) {
             case LATE -> " arrives after " + requester + " has stopped waiting";
             case DEAD -> " arrives after " + requester + " has crashed";
           };
-      return new Clause("the reply ‘" + MessageLabel.of(arrow, run).text() + "’ from ", fate);
+      return new Clause("the response ‘" + MessageLabel.of(arrow, run).text() + "’ from ", fate);
     }
     if (arrow.rejected() && arrow.phase() != Phase.OTHER) {
       return new Clause(
@@ -86,9 +87,11 @@ record ReplyCaptions(Timeline run) {
     Arrow reply = action.firstArrow();
     String requester = reply.loopback() ? "its own" : run.laneName(reply.to()) + "'s";
     String loss = reply.isLost() && reply.end() <= action.index() ? ", but the reply is lost" : "";
-    return "replies ‘%s’ to %s %s%s"
-        .formatted(
-            MessageLabel.of(reply, run).text(), requester, quotedLabel(request(reply), run), loss);
+    MessageLabel asked = MessageLabel.of(request(reply), run);
+    String request =
+        reply.phase() == Phase.ACCEPT ? asked.name() : quotedLabel(request(reply), run);
+    return "responds to %s %s with ‘%s’%s"
+        .formatted(requester, request, MessageLabel.of(reply, run).text(), loss);
   }
 
   private Arrow request(Arrow reply) {
@@ -127,7 +130,8 @@ record ReplyCaptions(Timeline run) {
       if (run.bringsValue(vote.start())) {
         MessageLabel label = MessageLabel.of(vote, run);
         reports
-            .computeIfAbsent(label.value() + " at " + label.ballot(), any -> new ArrayList<>())
+            .computeIfAbsent(
+                label.value() + " at ballot " + label.ballot(), any -> new ArrayList<>())
             .add(vote.from());
       }
     }
@@ -146,7 +150,7 @@ record ReplyCaptions(Timeline run) {
     MessageLabel label = MessageLabel.of(arrow, run);
     String text =
         label.kind() == MessageLabel.Kind.ACCEPT
-            ? label.name() + " with " + label.value()
+            ? label.name() + " with " + Brief.asValue(label.value())
             : label.text();
     return arrow.phase() == Phase.OTHER && label.kind() != MessageLabel.Kind.VALUE
         ? "‘" + text + "’"

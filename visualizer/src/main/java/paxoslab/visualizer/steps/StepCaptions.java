@@ -12,11 +12,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.api.Fate;
 import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
@@ -44,15 +46,15 @@ import paxoslab.wire.Brief;
  * proposes "x" and sends prepare 3 to all; the message to p2 is lost}.
  *
  * <p>Each {@link Action} of the step becomes a clause, and consecutive clauses with the same
- * subject are joined. A prefix names the Paxos instance and any long wait, and a suffix mentions
- * lost and repeated requests. Events are given by index, and nodes by lane.
+ * subject are joined. A prefix names the Paxos instance, any long wait and any gap, and a suffix
+ * mentions lost requests. Events are given by index, and nodes by lane.
  */
 record StepCaptions(Timeline run) {
   private static final int MAX_NAMES = 6;
   private static final int MAX_RESULT_LENGTH = 64;
 
   /** A caption mentions the virtual time since the previous step if it is at least this long. */
-  static final long LONG_WAIT_MICROS = 200_000;
+  private static final long LONG_WAIT_MICROS = 200_000;
 
   /** A subject and its predicate. If the subject is null, {@code rest} is the whole clause. */
   private record Clause(@Nullable String subject, String rest) {
@@ -65,28 +67,67 @@ record StepCaptions(Timeline run) {
     }
   }
 
-  /** Returns the caption of a step, given the event at which the previous step ended. */
-  String caption(ActionGroup step, int previousIndex) {
+  /**
+   * Returns the caption of a step.
+   *
+   * @param previousIndex the event at which the previous step ended; -1 if this one begins a
+   *     chapter
+   */
+  String caption(ActionGroup step, int previousIndex, Content.Stepwise diagram) {
     StringBuilder text = new StringBuilder(joinClauses(step));
     for (Action action : step.actions()) {
       if (action.kind() == Action.Kind.REQUESTS) {
         text.append(lossSuffix(action));
-        if (action.repetitions() > 1) {
-          text.append(" (%d repetitions are skipped)".formatted(action.repetitions()));
-        }
       }
+      text.append(undecidedSuffix(action, diagram.instance()));
     }
-    long waitedMicros = run.time(step.index()) - run.time(previousIndex);
     List<String> prefixes = new ArrayList<>();
     if (step.subjectInstance(run) >= 0 && Acceptors.of(run).manyInstances()) {
       prefixes.add("Instance " + step.subjectInstance(run));
     }
-    if (waitedMicros >= LONG_WAIT_MICROS && step.last().kind() != Action.Kind.FOLD) {
-      // A fold, which summarizes skipped actions, doesn't count as a wait.
+    long waitedMicros = run.time(step.index()) - run.time(Math.max(0, previousIndex));
+    if (previousIndex < 0) {
+      List<String> faults = new FaultCaptions(run).inForce(step.actions().get(0).firstEvent() - 1);
+      if (!faults.isEmpty()
+          && step.actions().stream()
+              .noneMatch(action -> NodeActions.isFault(run.event(action.index())))) {
+        text.append(" (").append(String.join("; ", faults)).append(')');
+      }
+    } else if (waitedMicros >= LONG_WAIT_MICROS) {
       prefixes.add(VirtualTime.formatPrecise(waitedMicros / 1_000 * 1_000) + " later");
+    }
+    List<Gap> gaps =
+        diagram.gaps().stream()
+            .filter(
+                gap ->
+                    gap.after() > previousIndex
+                        && gap.after() <= step.index()
+                        && !gap.counts().containsKey(Gap.Unit.MESSAGE))
+            .toList();
+    if (!gaps.isEmpty()) {
+      prefixes.add(Gap.describe(gaps));
     }
     String sentence = Wording.asHeadline(text.toString());
     return prefixes.isEmpty() ? sentence : String.join(", ", prefixes) + ": " + sentence;
+  }
+
+  /** Names the peers whose min() passes an instance that they have last reported as pending. */
+  private String undecidedSuffix(Action action, int instance) {
+    List<Integer> lanes = new ArrayList<>();
+    for (int index : action.layer().points()) {
+      if (run.isPaxosAlone()
+          && run.event(index) instanceof TraceEvent.Result result
+          && ForgettingTracker.isMinAboveZero(result)
+          && instance < result.number()
+          && ForgettingTracker.of(run).min(index - 1, result.peer()) <= instance
+          && Acceptors.of(run).at(run.firstOfStep(index) - 1, instance, result.peer()).fate()
+              == Fate.PENDING) {
+        lanes.add(result.peer());
+      }
+    }
+    return lanes.isEmpty()
+        ? ""
+        : "; instance %d stayed undecided at %s".formatted(instance, listNames(lanes, run));
   }
 
   private String joinClauses(ActionGroup step) {
@@ -108,13 +149,27 @@ record StepCaptions(Timeline run) {
     String name = run.laneName(action.lane());
     return switch (action.kind()) {
       case REQUESTS -> new Clause(name, describeRequests(action.layer().arrows(), step));
-      case REPLIES -> Clause.whole(new ReplyCaptions(run).describeArrivals(action));
+      case REPLIES -> Clause.whole(describeReplies(action, step));
       case REPLY_SENT -> new Clause(name, new ReplyCaptions(run).describeSend(action));
       case ARRIVAL -> new Clause(name, describeArrival(action.firstArrow()));
-      case FOLD -> Clause.whole("");
+
       case CHANGE, FAULT -> changeClause(action, step);
       case EVENT -> Clause.whole(describeEvent(action.index()));
     };
+  }
+
+  /** A reply that completes an operation isn't quoted, because the result follows. */
+  private String describeReplies(Action action, ActionGroup step) {
+    Arrow reply = action.firstArrow();
+    if (action.layer().arrows().size() == 1
+        && reply.isHeard()
+        && !reply.rejected()
+        && Operations.isCallOrResult(run.event(step.last().index()))) {
+      return run.laneName(reply.from())
+          + "'s reply arrives"
+          + new ReplyCaptions(run).delaySuffix(reply);
+    }
+    return new ReplyCaptions(run).describeArrivals(action);
   }
 
   private String describeArrival(Arrow request) {
@@ -186,7 +241,7 @@ record StepCaptions(Timeline run) {
             .allMatch(lane -> lane == first.from() || receivers.contains(lane))) {
       return "all";
     }
-    return listNames(receivers, run)
+    return (receivers.equals(List.of(first.from())) ? "itself" : listNames(receivers, run))
         + (hasOtherReceivers(first, receivers) ? ", among others" : "");
   }
 
@@ -223,7 +278,7 @@ record StepCaptions(Timeline run) {
     TraceEvent event = run.event(index);
     Set<Integer> lanes = action.layer().lanes(run);
     if (lanes.isEmpty()) {
-      return Clause.whole(describeNetworkEvent(index));
+      return Clause.whole(new FaultCaptions(run).describeNetworkEvent(index));
     }
     String subject = listNames(lanes, run);
     boolean singular = lanes.size() == 1;
@@ -242,8 +297,9 @@ record StepCaptions(Timeline run) {
           subject, "learn%s that %s is chosen".formatted(verbEnding, formatValue(result.value())));
     } else if (event instanceof TraceEvent.Result result) {
       // The only other result that gets a step is a rise of min().
-      return new Clause(
-          subject, "forget%s the instances below %d".formatted(verbEnding, result.number()));
+      // A buggy peer may keep the instances all the same.
+      String verb = run.trace().findings().isEmpty() ? "forget" + verbEnding : "may now forget";
+      return new Clause(subject, verb + " the instances below " + result.number());
     } else if (event instanceof TraceEvent.Kill) {
       return new Clause(subject, singular ? "crashes" : "crash");
     } else if (event instanceof TraceEvent.Restart restart) {
@@ -317,22 +373,6 @@ record StepCaptions(Timeline run) {
     return new Clause(client, "calls " + text);
   }
 
-  private String describeNetworkEvent(int index) {
-    if (run.event(index) instanceof TraceEvent.Note note) {
-      return note.shown();
-    }
-    return run.cuts().stream()
-        .filter(cut -> cut.start() == index)
-        .map(this::describePartition)
-        .findFirst()
-        .orElse(Cut.after(index - 1, run).isEmpty() ? "All links work" : "The network heals");
-  }
-
-  /** A text such as "s1 and c1 are cut off". */
-  private String describePartition(Cut cut) {
-    return cut.words(run, /* drawn= */ lane -> true);
-  }
-
   /** Returns the caption of the opening step, which gives the state right after an event. */
   String openingCaption(int index, int instance) {
     String when =
@@ -358,15 +398,16 @@ record StepCaptions(Timeline run) {
    * Says which servers lead, are down, are cut off or have accepted a value in the instance, right
    * after an event.
    */
-  String describeState(int index, int instance) {
+  private String describeState(int index, int instance) {
     List<String> facts = new ArrayList<>();
     Map<String, List<Integer>> voters = new LinkedHashMap<>();
     for (int lane : run.peerLanes()) {
       Roles.Role role = Roles.of(run).at(index, lane);
       AcceptorState acceptor = Acceptors.of(run).at(index, instance, lane);
       if (Protocol.of(run).isDown(index, lane)) {
-        facts.add(run.laneName(lane) + " is down");
-      } else if (role.leads()) {
+        continue;
+      }
+      if (role.leads()) {
         facts.add(role.describe(run.laneName(lane)));
       } else if (acceptor.va() != null && run.isPaxosAlone()) {
         voters
@@ -377,7 +418,7 @@ record StepCaptions(Timeline run) {
       }
     }
     voters.forEach((vote, lanes) -> facts.add(listNames(lanes, run) + " accepted " + vote));
-    Cut.after(index, run).forEach(cut -> facts.add(describePartition(cut)));
+    facts.addAll(new FaultCaptions(run).inForce(index));
     return facts.isEmpty()
         ? "every %s is up and connected".formatted(run.hasClients() ? "server" : "peer")
         : String.join("; ", facts);

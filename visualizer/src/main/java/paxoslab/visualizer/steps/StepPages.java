@@ -1,116 +1,220 @@
 package paxoslab.visualizer.steps;
 
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.drawing.layout.PageAxis;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.selection.Attempt;
+import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
- * Divides the steps of a replay into pages that each fit a screen. A page is laid out as a whole,
- * so each of its steps only adds to the diagram and nothing moves.
+ * Divides the steps of a {@link Chapter} into pages that each fit a screen. A page covers the
+ * events from the previous page's last step to its own, and draws every message that leaves or ends
+ * there. Earlier messages come from the left edge, including those that an action on the page
+ * waited for. A page is laid out as a whole, so each of its steps only adds to the diagram and
+ * nothing moves.
  */
 final class StepPages {
   /** Enough for both phases of a ballot and its decision. */
-  private static final int MAX_STEPS = 6;
+  private static final int MAX_STEPS = 10;
 
-  /** The limit per page. A reply counts twice, because its request is drawn with it. */
-  private static final int MAX_ARROWS = 20;
+  /** Enough for such a ballot among five peers. */
+  private static final int MAX_ARROWS = 26;
 
-  /** With more servers, a page has lanes only for those that take part in it. */
-  private static final int MAX_LANES = 7;
+  /** The number of steps after a gap, whose label needs room. */
+  private static final int MAX_GAPS = 2;
+
+  /** Parting an action from its cause is as bad as cutting this many messages. */
+  private static final int REACTION_COST = 4;
 
   private final Timeline run;
+  private final Chapter chapter;
   private final List<ActionGroup> steps;
+  private final AwaitedMessages awaited;
+
+  /** The chapter's messages, by the indexes of both their ends. */
+  private final NavigableMap<Integer, List<Arrow>> arrowsByEvent = new TreeMap<>();
+
+  /** Own votes and omitted retries, by their arrival, at which they may raise a promise. */
+  private final NavigableMap<Integer, Implied> impliedArrivals = new TreeMap<>();
 
   /** The numbers of the steps that begin a page. */
   private final BitSet pageStarts = new BitSet();
 
-  private final Memo<BitSet, Axis> axes = new Memo<>();
+  private final Memo<Integer, Layer> pages = new Memo<>();
+  private final Memo<List<Object>, Axis> axes = new Memo<>();
 
-  StepPages(Timeline run, List<ActionGroup> steps) {
+  /** A request that is drawn only if the broadcast or gap for it lies on an earlier page. */
+  private record Implied(int markedAt, Arrow request) {}
+
+  StepPages(Timeline run, Chapter chapter) {
     this.run = run;
-    this.steps = steps;
-    boolean crowded = run.laneNames().size() > MAX_LANES;
-    Set<Integer> lanes = new HashSet<>(run.peerLanes());
-    int first = 0;
-    int arrows = 0;
-    for (int i = 0; i < steps.size(); i++) {
-      Set<Integer> stepLanes = crowded ? lanes(steps.get(i).layer()) : Set.of();
-      boolean hasTooManyLanes = lanes.addAll(stepLanes) && lanes.size() > MAX_LANES;
-      // Allow one extra step, to keep replies with their request and the final step with its cause.
-      boolean isReplyStep = steps.get(i).actions().get(0).kind() == Action.Kind.REPLIES;
-      int maxSteps = MAX_STEPS + (isReplyStep || i == steps.size() - 1 ? 1 : 0);
-      int stepArrows = steps.get(i).layer().arrows().size() * (isReplyStep ? 2 : 1);
-      arrows += stepArrows;
-      if (i == 0
-          || i - first >= maxSteps
-          || arrows > MAX_ARROWS
-          || hasTooManyLanes
-          || steps.get(i).instance() != steps.get(first).instance()) {
-        pageStarts.set(i);
-        first = i;
-        arrows = stepArrows;
-        lanes.retainAll(stepLanes);
+    this.chapter = chapter;
+    this.steps = chapter.steps();
+    this.awaited = new AwaitedMessages(run, chapter.arrows());
+    for (Arrow arrow : chapter.arrows()) {
+      for (int index : new int[] {arrow.start(), Math.max(arrow.start(), arrow.end())}) {
+        arrowsByEvent.computeIfAbsent(index, any -> new ArrayList<>(1)).add(arrow);
       }
     }
+    for (Attempt attempt : chapter.omitted().values()) {
+      for (Arrow message : attempt.messages()) {
+        if (attempt.kind() != Attempt.Kind.HEARTBEAT
+            && message.kind() == Arrow.Kind.REQUEST
+            && message.isHeard()) {
+          impliedArrivals.put(message.end(), new Implied(attempt.start(), message));
+        }
+      }
+    }
+    for (Arrow vote : chapter.ownVotes()) {
+      if (vote.kind() == Arrow.Kind.REQUEST && vote.isHeard()) {
+        impliedArrivals.put(vote.end(), new Implied(vote.start(), vote));
+      }
+    }
+    pageStarts.set(0);
+  }
+
+  /** Returns the step that begins the next page: of those that fit, the one that cuts the least. */
+  private int nextPageStart(int first) {
+    Set<Arrow> arrows = new HashSet<>();
+    int gaps = 0;
+    int best = first + 1;
+    double lowestCost = Double.MAX_VALUE;
+    for (int step = first; step < steps.size(); step++) {
+      if (step > first) {
+        // A fuller page is worth a few cut messages.
+        double fullness =
+            Math.max((double) arrows.size() / MAX_ARROWS, (double) (step - first) / MAX_STEPS);
+        double cost = costOfTurningAt(step, arrows) - REACTION_COST * fullness;
+        if (cost <= lowestCost) {
+          best = step;
+          lowestCost = cost;
+        }
+      }
+      during(arrowsByEvent, step, step + 1).forEach(arrows::addAll);
+      gaps += during(chapter.omitted(), step, step + 1).isEmpty() ? 0 : 1;
+      if (step > first
+          && (arrows.size() > MAX_ARROWS || gaps > MAX_GAPS || step - first >= MAX_STEPS)) {
+        return best;
+      }
+    }
+    return steps.size();
+  }
+
+  private long costOfTurningAt(int step, Set<Arrow> earlierArrows) {
+    int last = chapter.indexBefore(step);
+    Action action = steps.get(step).actions().get(0);
+    TraceEvent event = run.event(action.firstEvent());
+    boolean beginsRound =
+        switch (action.kind()) {
+          case REQUESTS -> awaited.at(action.firstEvent()).isEmpty();
+          case CHANGE -> event instanceof TraceEvent.Call;
+          case FAULT -> !(event instanceof TraceEvent.Restart);
+          case REPLIES, REPLY_SENT, ARRIVAL, EVENT -> false;
+        };
+    long inFlight = earlierArrows.stream().filter(arrow -> arrow.end() > last).count();
+    return Math.min(inFlight, REACTION_COST) + (beginsRound ? 0 : REACTION_COST);
+  }
+
+  /** The values at the events that the steps from {@code first} to before {@code end} cover. */
+  private <T> Collection<T> during(NavigableMap<Integer, T> byEvent, int first, int end) {
+    int before = chapter.indexBefore(first);
+    return byEvent.subMap(before, false, Math.max(before, chapter.indexBefore(end)), true).values();
+  }
+
+  /** Everything that a page shows at its last step. */
+  private Layer page(int first, int end) {
+    Set<Arrow> arrows = new LinkedHashSet<>();
+    Set<Integer> points = new TreeSet<>();
+    during(arrowsByEvent, first, end).forEach(arrows::addAll);
+    for (ActionGroup step : steps.subList(first, end)) {
+      arrows.addAll(step.layer().arrows());
+      points.addAll(step.layer().points());
+    }
+    int before = chapter.indexBefore(first);
+    points.forEach(point -> arrows.addAll(awaited.at(point)));
+    for (Arrow arrow : List.copyOf(arrows)) {
+      if (arrow.start() > before) {
+        arrows.addAll(awaited.at(arrow.start()));
+      }
+    }
+    for (Implied implied : during(impliedArrivals, first, end)) {
+      if (implied.markedAt <= before) {
+        arrows.add(implied.request);
+      }
+    }
+    if (!run.isPaxos()) {
+      // A candidate's term rises at its timeout, before it has saved that and sends its requests.
+      for (int index = before + 1; index <= chapter.indexBefore(end); index++) {
+        if (ServerTable.ofReplication(run).beginsElection(index)
+            && !isOmittedElection(index, end)) {
+          points.add(index);
+        }
+      }
+    }
+    return new Layer(List.copyOf(arrows), List.copyOf(points));
+  }
+
+  private boolean isOmittedElection(int timer, int end) {
+    return chapter.omitted().subMap(timer, chapter.indexBefore(end)).keySet().stream()
+        .anyMatch(send -> Origins.trigger(run, send) == timer);
   }
 
   /**
    * The diagram of a step, or of an event on a step's page.
    *
-   * @param number the steps before this one have happened
+   * @param number the step within the chapter, from 0
    * @param index the current event
    * @param current the arrows and symbols to highlight
    * @param instance the Paxos instance that the state table shows; -1 for the latest
    */
   Content.Replay diagram(int number, int index, Layer current, int instance) {
-    int first = Math.max(0, pageStarts.previousSetBit(number));
-    int next = pageStarts.nextSetBit(first + 1);
-    Layer earlier = answeredRequests(current);
-    Layer page = earlier.and(current).and(new Layer(List.of(), List.of(index)));
-    Map<Integer, Integer> numbers = new LinkedHashMap<>();
-    // A page repeats the previous page's last step, to which its own first step usually reacts.
-    boolean repeatsPreviousStep =
-        first > 0
-            && steps.get(first - 1).instance() == steps.get(first).instance()
-            && run.peerLanes().size() <= MAX_LANES;
-    for (int i = repeatsPreviousStep ? first - 1 : first;
-        i < (next < 0 ? steps.size() : next);
-        i++) {
-      Layer layer = steps.get(i).layer();
-      layer = answeredRequests(layer).and(layer);
-      page = page.and(layer);
-      if (i < number) {
-        earlier = earlier.and(layer);
-      } else if (i == number) {
-        // A single event may lie in the middle of a broadcast.
-        earlier =
-            earlier.and(
-                new Layer(
-                    layer.arrows().stream().filter(arrow -> arrow.start() < index).toList(),
-                    List.of()));
-      }
-      for (ProofPoint point : steps.get(i).evidence()) {
-        if (i < number || current.points().contains(point.index())) {
-          numbers.put(point.index(), point.number());
-        }
-      }
+    while (pageStarts.length() <= Math.min(number + 1, steps.size())) {
+      pageStarts.set(nextPageStart(pageStarts.length() - 1));
     }
-    BitSet placed = page.events();
-    Set<Integer> lanes = lanes(page);
+    int first = pageStarts.previousSetBit(number);
+    int end = Math.max(first, pageStarts.nextSetBit(first + 1));
+    Layer page = pages.get(first, () -> page(first, end));
+    int firstEvent = Math.min(index, chapter.indexBefore(first) + 1);
+    BitSet placed = page.and(current).eventsFrom(firstEvent);
+    if (run.size() > 0) {
+      placed.set(index);
+    }
+    List<Gap> gaps = Gap.of(during(chapter.omitted(), first, end), placed);
+    Layer earlier =
+        new Layer(
+            page.arrows().stream().filter(arrow -> arrow.start() <= index).toList(),
+            page.points().stream().filter(point -> point <= index).toList());
+    Map<Integer, Integer> numbers = new LinkedHashMap<>();
+    for (ActionGroup step : steps.subList(first, end)) {
+      step.evidence().stream()
+          .filter(point -> point.index() <= index)
+          .forEach(point -> numbers.put(point.index(), point.number()));
+    }
     return new Content.Replay(
-        axes.get(placed, () -> PageAxis.layOut(placed, run)),
-        lanes.isEmpty() ? Set.copyOf(run.peerLanes()) : lanes,
+        axes.get(List.of(placed, gaps), () -> PageAxis.layOut(placed, gaps, run)),
+        run.cached(StepPages.class, this::activeLanes),
+        firstEvent,
+        gaps.stream().filter(gap -> gap.after() <= index).toList(),
         earlier,
         current,
         numbers,
@@ -118,26 +222,10 @@ final class StepPages {
         /* asks= */ false);
   }
 
-  private Set<Integer> lanes(Layer layer) {
-    Set<Integer> lanes = layer.lanes(run);
-    if (run.peerLanes().size() <= MAX_LANES) {
-      lanes.addAll(run.peerLanes());
-    }
+  /** All pages have the same lanes: the servers, and the clients that do anything in the run. */
+  private Set<Integer> activeLanes() {
+    Set<Integer> lanes = new HashSet<>(run.peerLanes());
+    IntStream.range(0, run.size()).map(run::lane).filter(run::isClient).forEach(lanes::add);
     return lanes;
-  }
-
-  /** The requests that a layer's replies answer, because a reply alone can't be understood. */
-  private Layer answeredRequests(Layer layer) {
-    return new Layer(
-        layer.arrows().stream()
-            .filter(arrow -> arrow.kind() == Arrow.Kind.REPLY)
-            .flatMap(
-                reply ->
-                    run.arrows()
-                        .leaving(run.matter().requestIndex(reply.start()))
-                        .filter(Arrow::isHeard)
-                        .limit(1))
-            .toList(),
-        List.of());
   }
 }

@@ -27,18 +27,17 @@ public sealed interface Steps permits LectureSteps, ReplaySteps {
       return new LectureSteps(run, stops);
     }
     Finding violation = run.size() == 0 ? null : Findings.mainViolation(run.trace()).orElse(null);
+    if (violation == null) {
+      return all(run, code);
+    }
     return run.cached(
         List.of(ReplaySteps.class, code),
-        () ->
-            violation == null
-                ? new ReplaySteps(run, ActionGroup.actionsOf(run), code)
-                : new ReplaySteps(run, new FailureStory(violation, run), code));
+        () -> new ReplaySteps(run, new FailureStory(violation, run), code));
   }
 
   /** The steps of the whole run, whatever its notes say. */
   static Steps all(Timeline run, RunSources code) {
-    return run.cached(
-        List.of(Steps.class, code), () -> new ReplaySteps(run, ActionGroup.actionsOf(run), code));
+    return run.cached(List.of(Steps.class, code), () -> new ReplaySteps(run, code));
   }
 
   int size();
@@ -66,7 +65,7 @@ public sealed interface Steps permits LectureSteps, ReplaySteps {
   /** The number of the step that a jump to an event shows; empty to show just the event. */
   OptionalInt stepForJumpTo(int index);
 
-  /** Maps each step that turns to another Paxos instance to that instance, or to -1 for none. */
+  /** Maps the first step of each Paxos instance to that instance. Both ascend. */
   default NavigableMap<Integer, Integer> instances() {
     return Collections.emptyNavigableMap();
   }

@@ -59,20 +59,15 @@ final class StepOrderAudit {
   /** Carries the highest step number along each node and message, like a Lamport clock. */
   private void checkOrder() {
     Map<Integer, Integer> clockOfEvent = new HashMap<>();
-    Map<Integer, Map<Integer, Integer>> clocksOfNode = new HashMap<>();
+    Map<Integer, Integer> clockOfNode = new HashMap<>();
     for (TraceEvent event : trace.events()) {
-      int instance = independentInstance(event);
       Integer own = stepOf.get(event.id());
-      Map<Integer, Integer> clocks =
-          event.peer() < 0
-              ? new HashMap<>()
-              : clocksOfNode.computeIfAbsent(event.peer(), any -> new HashMap<>());
-      int clock =
+      int past =
           Math.max(
               clockOfEvent.getOrDefault(event.send(), 0),
-              Math.max(clocks.getOrDefault(instance, 0), clocks.getOrDefault(-1, 0)));
+              event.peer() < 0 ? 0 : clockOfNode.getOrDefault(event.peer(), 0));
+      int clock = past;
       if (own != null) {
-        int past = instance < 0 ? clocks.values().stream().reduce(clock, Math::max) : clock;
         // A node may interleave the requests of two broadcasts, and neither causes the other.
         boolean interleaved =
             event instanceof TraceEvent.Send
@@ -86,16 +81,14 @@ final class StepOrderAudit {
         }
         clock = Math.max(clock, own);
       }
-      clocks.put(instance, clock);
+      clockOfNode.put(event.peer(), clock);
       clockOfEvent.put(event.id(), clock);
     }
   }
 
-  /** A passing run of Paxos alone may be shown instance by instance. Returns -1 for all else. */
-  private int independentInstance(TraceEvent event) {
-    if (!trace.findings().isEmpty() || trace.header().peers() < trace.header().nodes().size()) {
-      return -1;
-    } else if (event instanceof TraceEvent.Call call) {
+  /** The Paxos instance of an event, or -1. */
+  static int instanceOf(TraceEvent event, TraceIndex lookUp) {
+    if (event instanceof TraceEvent.Call call) {
       return call.op().equals("start") ? call.seq() : -1;
     } else if (event instanceof TraceEvent.Result result) {
       return result.seq();

@@ -7,6 +7,7 @@ import java.util.Map;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
@@ -54,18 +55,37 @@ final class StepPictureAudit {
   List<String> problems(List<Step> steps) {
 
     DiagramLayout previous = null;
+    List<Labels.Written> finalLabels =
+        steps.isEmpty() ? List.of() : check(steps.get(steps.size() - 1)).labels();
     for (Step step : steps) {
-      DiagramLayout layout = diagram.layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
-      checkVisible(step, layout);
-      checkLabels(step, layout);
-      checkBars(step, layout);
-      checkTimes(step, layout);
+      DiagramLayout layout = check(step);
       if (previous != null) {
         checkOnlyAdds(step, previous, layout);
+        // A label that has no room in the final diagram appears only during its own step.
+        require(
+            layout
+                .labels()
+                .containsAll(
+                    previous.labels().stream()
+                        .filter(finalLabels::contains)
+                        .filter(label -> !label.text().endsWith("omitted"))
+                        .toList()),
+            "label moves",
+            step);
       }
       previous = step.diagram() instanceof Content.Reveal ? layout : null;
     }
     return problems;
+  }
+
+  /** Checks one step by itself, and returns its diagram. */
+  DiagramLayout check(Step step) {
+    DiagramLayout layout = diagram.layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
+    checkVisible(step, layout);
+    checkLabels(step, layout);
+    checkBars(step, layout);
+    checkTimes(step, layout);
+    return layout;
   }
 
   private void require(boolean holds, String problem, Step step) {
@@ -112,7 +132,7 @@ final class StepPictureAudit {
 
   private void checkOnlyAdds(Step step, DiagramLayout previous, DiagramLayout layout) {
     require(layout.routes().containsAll(previous.routes()), "arrow moves", step);
-    require(layout.labels().containsAll(previous.labels()), "label moves", step);
+
     require(discs(layout).containsAll(discs(previous)), "disc moves", step);
     if (step.text().violation() != null) {
       require(previous.routes().containsAll(layout.routes()), "verdict adds an arrow", step);

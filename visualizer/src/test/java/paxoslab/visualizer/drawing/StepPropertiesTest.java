@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
 import paxoslab.lab.Labs;
-import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Trace;
@@ -44,6 +44,7 @@ class StepPropertiesTest {
   private static final long SEED = Long.getLong("lab.random.seed", 1);
   private static final int PER_LAB = Boolean.getBoolean("lab.nightly") ? Integer.MAX_VALUE : 1;
   private static final int SINGLE_EVENTS = 8;
+  private static final int SCREENS = 60;
 
   static Stream<String> labs() {
     return Stream.concat(Stream.of("A", "B", "D"), Labs.names(ROOT).stream());
@@ -68,11 +69,15 @@ class StepPropertiesTest {
     Assignment assignment = Assignment.of(lab, ROOT);
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(assignment.solution("reference", ROOT), pool);
-      for (LessonMethod test : sample(assignment.lessons(), PER_LAB)) {
-        Trace trace = runner.run(test, SEED).trace();
-        check(trace);
-        check(cutOff(trace, new Random(SEED).nextInt(trace.events().size())));
-      }
+      assertAll(
+          sample(assignment.lessons(), PER_LAB).stream()
+              .map(
+                  test ->
+                      () -> {
+                        Trace trace = runner.run(test, SEED).trace();
+                        check(trace);
+                        check(cutOff(trace, new Random(SEED).nextInt(trace.events().size())));
+                      }));
     }
   }
 
@@ -98,7 +103,20 @@ class StepPropertiesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"C08-3", "T08-start", "M09-1", "F01-1", "B20-1"})
+  @ValueSource(
+      strings = {
+        "C08-3",
+        "T08-start",
+        "M09-1",
+        "F01-1",
+        "B20-1",
+        "B05",
+        "D06",
+        "U07",
+        "B02",
+        "F22",
+        "F19b"
+      })
   void runsWithLateRepliesAndManyInstancesReplay(String name) throws IOException {
     check(
         TraceFile.open(ROOT.resolve("visualizer/src/test/resources/steps/" + name + ".jsonl.gz"))
@@ -118,14 +136,35 @@ class StepPropertiesTest {
         trace.header(), trace.choices(), trace.events().subList(0, events), trace.findings());
   }
 
+  /** All steps after the overview or, of a long replay, a sample and the last. */
+  private static List<Integer> screensToCheck(Steps steps) {
+    List<Integer> all = IntStream.range(1, steps.size()).boxed().toList();
+    List<Integer> drawn = sample(all, SCREENS);
+    return all.stream().filter(number -> number == all.size() || drawn.contains(number)).toList();
+  }
+
   private static void check(Trace trace) {
     Labs.tryLoad(trace.header().lab(), ROOT);
     Timeline run = new Timeline(trace);
     Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
-    List<Step> list = IntStream.range(0, steps.size()).mapToObj(steps::get).toList();
-    assertThat(new StepOrderAudit(trace, list).problems()).as(run.title()).isEmpty();
     StepPictureAudit pictures = new StepPictureAudit(run);
-    assertThat(pictures.problems(list)).as(run.title()).isEmpty();
+    List<Step> list;
+    if (trace.findings().isEmpty()) {
+      assertThat(new ReplayAudit(run, steps, pictures).problems(screensToCheck(steps)))
+          .as(run.title())
+          .isEmpty();
+      // Time begins anew with the second instance.
+      list =
+          IntStream.range(1, Math.min(steps.size(), SCREENS))
+              .filter(number -> steps.instance(number) == steps.instance(1))
+              .mapToObj(steps::get)
+              .toList();
+      assertThat(pictures.problems(List.of())).as(run.title()).isEmpty();
+    } else {
+      list = IntStream.range(0, steps.size()).mapToObj(steps::get).toList();
+      assertThat(pictures.problems(list)).as(run.title()).isEmpty();
+    }
+    assertThat(new StepOrderAudit(trace, list).problems()).as(run.title()).isEmpty();
     for (int index : sample(IntStream.range(0, run.size()).boxed().toList(), SINGLE_EVENTS)) {
       assertThat(pictures.problems(List.of(steps.atEvent(index)))).as(run.title()).isEmpty();
     }

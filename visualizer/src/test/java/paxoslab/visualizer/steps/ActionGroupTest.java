@@ -19,7 +19,8 @@ class ActionGroupTest {
   /** The events of each step. */
   private List<List<Integer>> steps() {
     Timeline timeline = new Timeline(run.build());
-    return InstanceOrder.groupIntoSteps(ActionGroup.actionsOf(timeline), timeline).stream()
+    return Chapter.allOf(timeline).stream()
+        .flatMap(chapter -> chapter.steps().stream())
         .map(step -> step.layer().events().stream().boxed().toList())
         .toList();
   }
@@ -39,16 +40,16 @@ class ActionGroupTest {
   }
 
   @Test
-  void pollsAndProposalsAfterTheDecisionGetNoStep() {
+  void pollsGetNoStepButEveryProposalDoes() {
     run.pending(0, 0, NONE);
     run.number(0, "min", 0);
     int learns = run.chosen(0, 0, "x", NONE);
     run.chosen(0, 0, "x", NONE);
-    run.start(0, 0, "y");
+    int proposes = run.start(0, 0, "y");
     int forgets = run.number(1, "min", 1);
     run.number(1, "min", 1);
 
-    assertThat(steps()).containsExactly(List.of(learns), List.of(forgets));
+    assertThat(steps()).containsExactly(List.of(learns), List.of(proposes), List.of(forgets));
   }
 
   @Test
@@ -76,7 +77,7 @@ class ActionGroupTest {
   }
 
   @Test
-  void noInstanceMovesAcrossACrash() {
+  void eachInstanceHasTheFaultsDuringItsLife() {
     int first = run.start(0, 0, "x");
     int second = run.start(1, 1, "y");
     int crash = run.kill(2);
@@ -89,7 +90,7 @@ class ActionGroupTest {
     assertThat(steps())
         .flatMap(events -> events)
         .containsExactly(
-            first, second, crash, firstChosen, secondChosen, restart, catchesUp, lastCrash);
+            first, crash, firstChosen, restart, catchesUp, lastCrash, second, crash, secondChosen);
   }
 
   @Test
@@ -106,18 +107,12 @@ class ActionGroupTest {
   }
 
   @Test
-  void paxosBelowAStoreIsHiddenUnlessItIsEvidence() {
+  void paxosBelowAStoreIsShownInTimeOrder() {
     run = TraceBuilder.store("T", "test", 3, 1);
     int call = run.asks(3, "get", 1, "k", null);
     int request = run.send(3, 0, new GetArgs("k", "c0", 1), call);
     int prepare = run.send(0, 1, new PrepareArgs(0, 3), run.deliver(request));
 
-    assertThat(ActionGroup.actionsOf(new Timeline(run.build())))
-        .map(Action::index)
-        .containsExactly(call, request);
-    run.finding("ballot-fresh", prepare, 0, "The ballot is used.", List.of(prepare));
-    assertThat(ActionGroup.actionsOf(new Timeline(run.build())))
-        .map(Action::index)
-        .containsExactly(call, request, prepare);
+    assertThat(steps()).flatMap(events -> events).containsSubsequence(call, request, prepare);
   }
 }

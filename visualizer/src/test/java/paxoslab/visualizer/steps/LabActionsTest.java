@@ -27,7 +27,7 @@ class LabActionsTest {
   /** The events at which a server changes its role or its log. */
   private static List<Integer> changes(String name) throws IOException {
     Timeline run = recorded(name);
-    return NodeActions.find(run, PaxosVisibility.HIDDEN).stream()
+    return NodeActions.find(run).stream()
         .filter(action -> action.kind() == Action.Kind.CHANGE && !run.isClient(action.lane()))
         .map(Action::index)
         .toList();
@@ -46,12 +46,9 @@ class LabActionsTest {
   }
 
   @Test
-  void pollsOfAGroupAreOneStepWhicheverServerSendsThem() throws IOException {
-    Timeline run = recorded("30db568f2/runs/cluster-shards-9-1.jsonl.gz");
-
-    assertThat(MessageActions.find(run, List.of(), PaxosVisibility.HIDDEN))
-        .filteredOn(action -> action.kind() == Action.Kind.REQUESTS && !run.isClient(action.lane()))
-        .map(action -> run.laneName(action.lane()))
-        .containsExactly("g1a", "g2a");
+  void pollsThatBringNothingNewAreCounted() throws IOException {
+    Timeline run = recorded("cc2603f9b/runs/V08-1.jsonl.gz");
+    assertThat(Chapter.allOf(run).get(0).omitted().values())
+        .anyMatch(attempt -> !run.isClient(run.lane(attempt.start())));
   }
 }

@@ -30,10 +30,12 @@ class MessageActionsTest {
   private static final int CLIENT = 3;
 
   private TraceBuilder run = new TraceBuilder("T", "test", 5);
+  private int operation = 1;
 
   private List<Action> actions(Kind kind) {
 
-    return MessageActions.find(new Timeline(run.build()), List.of(), PaxosVisibility.SHOWN).stream()
+    return Chapter.allOf(new Timeline(run.build())).get(0).steps().stream()
+        .flatMap(step -> step.actions().stream())
         .filter(action -> action.kind() == kind)
         .toList();
   }
@@ -51,18 +53,15 @@ class MessageActionsTest {
   }
 
   private int get(int server) {
-    return run.after(1_000).send(CLIENT, server, new GetArgs("k", "c0", 1), NONE);
+    return run.after(1_000).send(CLIENT, server, new GetArgs("k", "c0", operation), NONE);
   }
 
   @Test
-  void requestIsShownAgainOnceAfterEachFault() {
-    int first = prepare(3);
-    prepare(3);
+  void seriesKeepsItsEndsAndBeginsAnewAfterAFault() {
+    int[] before = IntStream.range(0, 6).map(this::prepare).toArray();
     run.kill(2);
-    int afterCrash = prepare(3);
-    prepare(3);
-
-    assertThat(indexes(Kind.REQUESTS)).containsExactly(first, afterCrash);
+    int[] after = IntStream.range(6, 12).map(this::prepare).toArray();
+    assertThat(indexes(Kind.REQUESTS)).containsExactly(before[0], before[5], after[0], after[5]);
   }
 
   @Test
@@ -72,9 +71,8 @@ class MessageActionsTest {
     answer(requests[0], PROMISE);
     int majority = answer(requests[1], PROMISE);
     run.send(0, 1, new AcceptArgs(0, 3, X), run.after(3_000).timer(0, majority));
-    answer(requests[2], PROMISE);
-
-    assertThat(indexes(Kind.REPLIES)).containsExactly(majority);
+    int surplus = answer(requests[2], PROMISE);
+    assertThat(indexes(Kind.REPLIES)).containsExactly(majority, surplus);
   }
 
   @Test
@@ -84,7 +82,9 @@ class MessageActionsTest {
     answer(rejected, new PrepareReply(false, 9, -1, null));
     int promised = prepare(13);
     answer(promised, new PrepareReply(true, 13, -1, null));
-    answer(prepare(18), new PrepareReply(true, 18, -1, null));
+    for (int ballot = 14; ballot < 18; ballot++) {
+      answer(prepare(ballot), new PrepareReply(true, ballot, -1, null));
+    }
     int won = prepare(23);
     int accept =
         run.send(0, 1, new AcceptArgs(0, 23, X), answer(won, new PrepareReply(true, 23, -1, null)));
@@ -105,14 +105,11 @@ class MessageActionsTest {
   }
 
   @Test
-  void announcementHasNoStepForItsReplyOrDuplicate() {
-    int request = run.send(0, 1, new ChooseArgs(0, X), NONE);
-    run.duplicate(request);
-    answer(request, new ChooseReply(true));
-    run.after(1_000).deliver(request);
-
+  void acknowledgementNeedsAStepOnlyIfNoneFollows() {
+    int acknowledged = answer(run.send(0, 1, new ChooseArgs(0, X), NONE), new ChooseReply(true));
+    assertThat(indexes(Kind.REPLIES)).containsExactly(acknowledged);
+    run.after(1_000).kill(2);
     assertThat(indexes(Kind.REPLIES)).isEmpty();
-    assertThat(indexes(Kind.ARRIVAL)).isEmpty();
   }
 
   @Test
@@ -127,7 +124,7 @@ class MessageActionsTest {
 
     assertThat(actions(Kind.REPLIES))
         .map(action -> action.layer().arrows().stream().map(Arrow::from).toList())
-        .containsExactly(List.of(1), List.of(2, 3));
+        .containsExactly(List.of(1), List.of(2, 3), List.of(4));
   }
 
   @Test
@@ -147,11 +144,13 @@ class MessageActionsTest {
   void searchForAServerIsShownAtItsStartAndItsSuccessInEachOperation() {
     run = TraceBuilder.store("T", "test", 3, 1);
     List<Integer> shown = new ArrayList<>();
-    for (int operation = 1; operation <= 2; operation++) {
+    for (operation = 1; operation <= 2; operation++) {
       run.asks(CLIENT, "get", operation, "k", null);
       int first = get(0);
       run.timeout(first);
-      run.timeout(get(1));
+      for (int i = 0; i < 3; i++) {
+        run.timeout(get(0));
+      }
       int last = get(2);
       answer(last, new GetReply(KvResult.DONE, ""));
       shown.addAll(List.of(first, last));
@@ -175,7 +174,9 @@ class MessageActionsTest {
     run = TraceBuilder.store("T", "test", 3, 1);
     int first = get(0);
     answer(first, new GetReply(KvResult.DONE, "a"));
-    answer(get(0), new GetReply(KvResult.DONE, "a"));
+    for (int i = 0; i < 3; i++) {
+      answer(get(0), new GetReply(KvResult.DONE, "a"));
+    }
     int changed = get(0);
     answer(changed, new GetReply(KvResult.DONE, "b"));
 

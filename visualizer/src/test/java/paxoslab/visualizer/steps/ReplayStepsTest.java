@@ -31,7 +31,6 @@ class ReplayStepsTest {
       delimiter = '|',
       textBlock =
           """
-   docs:02-adoption | 0 | start,up | down
    docs:02-adoption | 3 | p0,"first",prepare 3,all | lost
    docs:02-adoption | 26 | accept 3,p2,lost | p1
    docs:02-adoption | 39 | learns,p1,p2,lost | instance
@@ -39,16 +38,15 @@ class ReplayStepsTest {
    docs:02-adoption | 47 | p2,"second" | forgotten
    docs:02-adoption | 55 | majority,p1,"first",3,p0,down | violation
    docs:02-adoption | 69 | without a violation | lost
-   docs:07-partition | 0 | p0,cut off | connected
-   docs:07-partition | 62 | 600 ms,heal | cut
+   docs:07-partition | 62 | heal,p0 rejoins | cut
    docs:09-forgetting | 73 | p2,done(0),forget,1 | propose
    docs:14-another-server | 1 | c0,append,s0 | retries
    docs:14-another-server | 37 | Instance 0,s0,append | later
-   docs:14-another-server | 90 | 494 ms,retries,s1 | all
+   docs:14-another-server | 90 | ms later,retries,s1 | all
    docs:14-another-server | 94 | append,completes | returns
    docs:14-another-server | 144 | get(k),returns "a" | completes
    docs:18-early-reply | 57 | p1,restart | resume
-   docs:18-early-reply | 61 | p0,cut off | p2
+   docs:18-early-reply | 61 | p2 rejoins,p0,cut off | p1
    labs/raft:03-next-leader | 69 | s1,times out,term 2 | lost
    labs/raft:03-next-leader | 84 | s1 leads term 2 | times out
    labs/raft:figure-8b-early-commit | 197 | 891 ms,s0 leads,s1 leads | down
@@ -67,7 +65,7 @@ class ReplayStepsTest {
   @Test
   void eachEventLeadsToItsStepAlthoughInstancesOverlap() throws IOException {
     Steps steps = steps("docs:11-out-of-order");
-    assertThat(steps.instances()).isEqualTo(Map.of(1, 2, 7, 0));
+    assertThat(steps.instances()).isEqualTo(Map.of(1, 0, 7, 2));
     for (int number = 1; number < steps.size(); number++) {
       Step step = steps.get(number);
       assertThat(steps.firstStepFrom(step.index())).isEqualTo(number);

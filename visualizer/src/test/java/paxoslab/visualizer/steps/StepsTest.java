@@ -17,6 +17,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Playhead;
 import paxoslab.visualizer.playback.Timeline;
@@ -44,6 +45,7 @@ class StepsTest {
 
   private static List<List<MessageLabel.Kind>> messages(Timeline run) {
     return list(Steps.all(run, RunSources.NONE)).stream()
+        .skip(1)
         .map(step -> ((Content.Replay) step.diagram()).current().arrows())
         .map(arrows -> arrows.stream().map(arrow -> MessageLabel.of(arrow, run).kind()).toList())
         .toList();
@@ -53,7 +55,6 @@ class StepsTest {
   void aBroadcastIsOneStepAndSoAreTheRepliesUpToItsMajority() {
     assertThat(messages(new Timeline(Runs.of("A01", Runs.reference()))))
         .containsExactly(
-            List.of(),
             List.of(MessageLabel.Kind.PREPARE, MessageLabel.Kind.PREPARE),
             List.of(MessageLabel.Kind.PROMISE),
             List.of(MessageLabel.Kind.ACCEPT, MessageLabel.Kind.ACCEPT),
@@ -65,7 +66,7 @@ class StepsTest {
   @Test
   void threeProposersDecideInAboutADozenSteps() {
     assertThat(Steps.all(new Timeline(Runs.of("B01", Runs.reference())), RunSources.NONE).size())
-        .isBetween(10, 14);
+        .isBetween(10, 16);
   }
 
   @Test
@@ -141,13 +142,15 @@ class StepsTest {
       cause = b.after(500_000).timer(0, cause);
     }
 
-    assertThat(MessageActions.find(new Timeline(b.build()), List.of(), PaxosVisibility.SHOWN))
-        .map(Action::repetitions)
-        .containsExactly(4);
+    Step lastRetry = Steps.all(new Timeline(b.build()), RunSources.NONE).get(2);
+    assertThat(((Content.Replay) lastRetry.diagram()).gaps())
+        .singleElement()
+        .extracting(Gap::counts)
+        .isEqualTo(Map.of(Gap.Unit.BALLOT, 3));
   }
 
   @Test
-  void aFloodOfEqualRequestsIsOneStepWithFewArrows() {
+  void aFloodOfEqualRequestsShowsItsFirstAndItsLast() {
     TraceBuilder b = new TraceBuilder("T", "test", 3);
     int start = b.start(0, 0, "x");
     for (int i = 0; i < 1_000; i++) {

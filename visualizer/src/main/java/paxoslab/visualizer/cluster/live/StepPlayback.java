@@ -33,7 +33,7 @@ final class StepPlayback {
   /** Ends any motion, and returns the moment of the current step. */
   PlaybackMoment skipToStillFrame() {
     secondsIntoStep = MOVE_SECONDS;
-    return motion.stillFrameAt(cursor.current().index());
+    return motion.stillFrameAt(cursor.current().shown());
   }
 
   boolean isMoving() {
@@ -47,7 +47,7 @@ final class StepPlayback {
       cursor.move(true);
       secondsIntoStep = 0;
     }
-    PlaybackMoment target = motion.stillFrameAt(cursor.current().index());
+    PlaybackMoment target = motion.stillFrameAt(cursor.current().shown());
     if (!isMoving()) {
       return target;
     }

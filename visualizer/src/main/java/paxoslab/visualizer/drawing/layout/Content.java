@@ -119,6 +119,9 @@ public sealed interface Content {
 
     Layer current();
 
+    /** The places up to this step at which messages are left out. */
+    List<Gap> gaps();
+
     /** The Paxos instance of the table; -1 for the latest. */
     int instance();
 
@@ -132,11 +135,18 @@ public sealed interface Content {
    * @param verdict the event at which that diagram is complete
    * @param last the last event that is revealed; -1 for none
    */
-  record Reveal(int verdict, int last, Layer earlier, Layer current, int instance, boolean asks)
+  record Reveal(
+      int verdict,
+      int last,
+      List<Gap> gaps,
+      Layer earlier,
+      Layer current,
+      int instance,
+      boolean asks)
       implements Stepwise {
     @Override
     public Reveal asking() {
-      return new Reveal(verdict, last, earlier, current, instance, /* asks= */ true);
+      return new Reveal(verdict, last, gaps, earlier, current, instance, /* asks= */ true);
     }
   }
 
@@ -145,12 +155,15 @@ public sealed interface Content {
    * screen, and each is drawn over the earlier steps of its page.
    *
    * @param axis the places of all events of the page
-   * @param lanes the lanes that the page needs
+   * @param lanes the lanes of the replay
+   * @param firstEvent a message that left before this event comes from the edge
    * @param numbers by event, its number in the violation's proof
    */
   record Replay(
       Axis axis,
       Set<Integer> lanes,
+      int firstEvent,
+      List<Gap> gaps,
       Layer earlier,
       Layer current,
       Map<Integer, Integer> numbers,
@@ -159,12 +172,13 @@ public sealed interface Content {
       implements Stepwise {
     @Override
     public BitSet events() {
-      return earlier.and(current).events();
+      return earlier.and(current).eventsFrom(firstEvent);
     }
 
     @Override
     public Replay asking() {
-      return new Replay(axis, lanes, earlier, current, Map.of(), instance, /* asks= */ true);
+      return new Replay(
+          axis, lanes, firstEvent, gaps, earlier, current, Map.of(), instance, /* asks= */ true);
     }
   }
 

@@ -25,9 +25,17 @@ public record Layer(List<Arrow> arrows, List<Integer> points) {
 
   /** The indexes of the points and of both ends of the arrows. */
   public BitSet events() {
+    return eventsFrom(0);
+  }
+
+  /** The same without the departures before an event, which lie beyond a page's edge. */
+  public BitSet eventsFrom(int first) {
     BitSet events = new BitSet();
+    for (Arrow arrow : arrows) {
+      arrow.addTo(events);
+      events.set(arrow.start(), arrow.start() >= first);
+    }
     points.forEach(events::set);
-    arrows.forEach(arrow -> arrow.addTo(events));
     return events;
   }
 

@@ -24,6 +24,7 @@ public final class PageAxis {
   private static final double MESSAGE_WIDTH = 2;
   private static final double STEP_GAP = 0.5;
   private static final double WIDE_GAP = 1.5;
+  private static final double OMISSION_WIDTH = 4;
   private static final double MIN_OPERATION_WIDTH = 5;
 
   /** A wait of at least this much virtual time gets a break in the lanes. */
@@ -31,7 +32,7 @@ public final class PageAxis {
 
   private PageAxis() {}
 
-  public static Axis layOut(BitSet events, Timeline run) {
+  public static Axis layOut(BitSet events, List<Gap> gaps, Timeline run) {
     double[] positions = new double[run.columnCount()];
     Map<Integer, Double> nextFreeByLane = new HashMap<>();
     Map<Integer, Double> callPositionByLane = new HashMap<>();
@@ -43,6 +44,7 @@ public final class PageAxis {
       int lane = run.lane(index);
       int column = run.column(index);
       TraceEvent event = run.event(index);
+      boolean followsGap = gaps.stream().anyMatch(gap -> gap.after() == index);
       if (previous < 0) {
         // The rest of the run lies out of sight.
         Arrays.fill(positions, 0, column, -MARGIN);
@@ -52,13 +54,15 @@ public final class PageAxis {
         if (elapsed >= MIN_PAUSE_MICROS) {
           pauses.add(new Pause(previous, index));
         }
-        if (elapsed >= MIN_PAUSE_MICROS || lane < 0 || run.lane(previous) < 0) {
+        if (followsGap) {
+          position += OMISSION_WIDTH;
+        } else if (elapsed >= MIN_PAUSE_MICROS || lane < 0 || run.lane(previous) < 0) {
           position += WIDE_GAP;
         } else if (elapsed > 0) {
           position += STEP_GAP;
         }
         position = Math.max(position, nextFreeByLane.getOrDefault(lane, 0.0));
-        if (run.sent(index) >= 0) {
+        if (run.sent(index) >= 0 && events.get(run.sent(index))) {
           position = Math.max(position, positions[run.column(run.sent(index))] + MESSAGE_WIDTH);
         }
       }

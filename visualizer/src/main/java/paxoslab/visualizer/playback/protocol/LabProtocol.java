@@ -66,9 +66,9 @@ final class LabProtocol extends Protocol {
   }
 
   @Override
-  NodeState serverState(int index, int lane, boolean down) {
+  NodeState serverState(int index, int lane, int shownInstance, boolean down) {
     if (paxos != null) {
-      return paxos.serverState(index, lane, down);
+      return paxos.serverState(index, lane, shownInstance, down);
     }
     Roles.Role role = Roles.of(run).at(index, lane);
     ServerTable table = ServerTable.ofReplication(run);

@@ -99,30 +99,34 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   }
 
   @Override
-  final NodeState serverState(int index, int lane, boolean down) {
+  final NodeState serverState(int index, int lane, int shownInstance, boolean down) {
     List<NodeState.Cell> log = new ArrayList<>();
     int instances = instanceCounts.floorEntry(Math.max(-1, index)).getValue();
     for (int instance = 0; instance < instances; instance++) {
       log.add(logCell(acceptorState(index, instance, lane)));
     }
+    int shown = hasSingleInstance ? 0 : shownInstance;
     AcceptorState current =
-        run.hasBallots() ? acceptorState(index, shownInstance(index), lane) : AcceptorState.UNKNOWN;
+        run.hasBallots() && shown >= ForgettingTracker.of(run).min(index, lane)
+            ? acceptorState(index, shown, lane)
+            : AcceptorState.UNKNOWN;
     int promised = current.np();
     String state = promised < 0 ? "" : "promised " + promised;
     if (current.isPromiseUnknown()) {
       state = "promised " + StateTable.UNKNOWN;
     }
     return new NodeState(
-        state, activityText(index, lane), Math.max(-1, promised), /* leads= */ false, down, log);
+        state,
+        activityText(index, lane, shown),
+        Math.max(-1, promised),
+        /* leads= */ false,
+        down,
+        log);
   }
 
   @Override
   public final int currentInstance(int index) {
-    return hasSingleInstance ? -1 : shownInstance(index);
-  }
-
-  private int shownInstance(int index) {
-    return hasSingleInstance ? 0 : Acceptors.of(run).lastInstance(index);
+    return hasSingleInstance ? -1 : Acceptors.of(run).lastInstance(index);
   }
 
   /**
@@ -166,7 +170,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
    * had to take over another value. Once it knows the outcome or crashes, this shows done and min
    * instead.
    */
-  private String activityText(int index, int lane) {
+  private String activityText(int index, int lane, int shownInstance) {
     TraceEvent last =
         run.last(index, lane, event -> isStart(event) || event instanceof TraceEvent.Kill)
             .orElse(null);
@@ -177,7 +181,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
         String verb = Objects.equals(sent, start.value()) ? "proposes " : "adopted ";
         return verb
             + valueLabel(sent)
-            + (start.seq() == shownInstance(index) ? "" : " in #" + start.seq());
+            + (start.seq() == shownInstance ? "" : " in #" + start.seq());
       }
     }
     return doneAndMinText(index, lane);

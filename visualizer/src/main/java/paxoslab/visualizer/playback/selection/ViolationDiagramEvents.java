@@ -7,13 +7,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import paxoslab.api.PrepareArgs;
+import paxoslab.rules.HostRules;
+import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Origins;
-import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -61,6 +63,10 @@ final class ViolationDiagramEvents {
 
   /** Completes the candidates in order, and returns the first that fits, or else the last. */
   BitSet select(List<BitSet> candidates) {
+    int strayRequest = strayRequest();
+    if (strayRequest >= 0) {
+      return leakedTask(strayRequest);
+    }
     BitSet events = new BitSet();
     for (BitSet candidate : candidates) {
       events = complete(candidate);
@@ -68,6 +74,44 @@ final class ViolationDiagramEvents {
         break;
       }
     }
+    return events;
+  }
+
+  /**
+   * A task leak in an old trace has no evidence, but a warning may name a request that a peer still
+   * sends. Returns the index of that request, or -1.
+   */
+  private int strayRequest() {
+    if (!violation.rule().equals(HostRules.TASK_LEAK.id()) || !violation.evidence().isEmpty()) {
+      return -1;
+    }
+    return run.trace().findings().stream()
+        .filter(warning -> warning.rule().equals(Rules.QUIET_WHEN_DONE.id()))
+        .mapToInt(warning -> run.indexOf(warning.at()))
+        .filter(index -> run.carries(index) != null)
+        .findFirst()
+        .orElse(-1);
+  }
+
+  /**
+   * A stray request with its proposal, the end of its instance at that peer, and its last retry.
+   */
+  private BitSet leakedTask(int request) {
+    BitSet events = new ProofRetries(run).withLastRetry(request);
+    int instance = Acceptors.of(run).instance(request);
+    run
+        .where(
+            event ->
+                event instanceof TraceEvent.Result result
+                    && result.peer() == run.lane(request)
+                    && ForgettingTracker.isMinAboveZero(result)
+                    && result.number() > instance)
+        .stream()
+        .findFirst()
+        .ifPresent(events::set);
+    addProposals(events);
+    addNetworkFaults(events);
+    events.set(run.indexOf(violation));
     return events;
   }
 
@@ -83,6 +127,8 @@ final class ViolationDiagramEvents {
       addLastDone(events);
     }
     ProofEvents.withRequests(events, run);
+    new ProofRetries(run).removeMiddles(events, evidence);
+    addTimedOutRequests(events);
     addProposals(events);
     removeOwnVotes(events);
     if (!MissedDeadline.endsAt(run.indexOf(violation), run)) {
@@ -146,17 +192,54 @@ final class ViolationDiagramEvents {
             == null;
   }
 
+  /** A timeout in the evidence needs its request, and what became of that. */
+  private void addTimedOutRequests(BitSet events) {
+    for (int index : evidence) {
+      if (events.get(index) && run.event(index) instanceof TraceEvent.Timeout) {
+        run.arrows()
+            .leaving(run.sent(index))
+            .filter(request -> !request.copy() && request.end() <= end)
+            .forEach(request -> request.addTo(events));
+      }
+    }
+  }
+
   /**
-   * For each drawn prepare, adds the application's call that triggered it, which shows the proposed
-   * value.
+   * For each drawn prepare, adds the application's call that shows the proposed value. If the
+   * prepare is a retry, this adds the first one too, because the call would otherwise seem to do
+   * nothing.
    */
   private void addProposals(BitSet events) {
     for (int index : events.stream().toArray()) {
+      if (!(run.carries(index) instanceof PrepareArgs prepare)) {
+        continue;
+      }
       int cause = Origins.trigger(run, index);
-      if (cause >= 0
-          && run.phase(index) == Phase.PREPARE
-          && run.event(cause) instanceof TraceEvent.Call) {
+      if (cause >= 0 && run.event(cause) instanceof TraceEvent.Call) {
         events.set(cause);
+      } else if (run.isPaxosAlone()) {
+        run.last(
+                index,
+                run.lane(index),
+                event ->
+                    event instanceof TraceEvent.Call call
+                        && call.op().equals("start")
+                        && call.seq() == prepare.seq())
+            .ifPresent(start -> addFirstPrepares(run.indexOf(start.id()), events));
+      }
+    }
+  }
+
+  private void addFirstPrepares(int start, BitSet events) {
+    events.set(start);
+    for (int index = start; index <= end && run.time(index) == run.time(start); index++) {
+      if (run.lane(index) == run.lane(start)
+          && run.carries(index) instanceof PrepareArgs prepare
+          && prepare.seq() == Acceptors.of(run).instance(start)) {
+        run.arrows()
+            .leaving(index)
+            .filter(request -> !request.copy() && request.end() <= end)
+            .forEach(request -> request.addTo(events));
       }
     }
   }

@@ -133,7 +133,6 @@ public final class ForgettingTracker {
     List<String> awaitedPeers =
         timeline.peerLanes().stream()
             .filter(peer -> peer != lane && done.at(index, List.of(lane, peer)) < lowestKept)
-            .filter(peer -> !isArriving(index, peer, lane, lowestKept))
             .map(timeline::laneName)
             .toList();
     // If min is above 0, every peer has already reported done for the lower instances.
@@ -152,15 +151,18 @@ public final class ForgettingTracker {
     return "min " + min(index, lane) + (waitText.isEmpty() ? "" : ", " + waitText);
   }
 
-  /** True if a sufficient done number is in flight and will arrive, so that it isn't missing. */
-  private boolean isArriving(int index, int from, int to, int minInstance) {
-    return timeline.arrows().crossing(index, index).stream()
-        .filter(arrow -> arrow.from() == from && arrow.to() == to)
-        .filter(arrow -> arrow.isHeard() && arrow.isUnderWay(index))
-        .anyMatch(
-            arrow ->
-                timeline.carries(arrow.start()) instanceof SeqArgs announcement
-                    && announcement.seq() >= minInstance);
+  /** A peer's progress towards forgetting one instance. Other instances never change it. */
+  public String describeInstance(int index, int lane, int instance) {
+    List<String> missing =
+        timeline.peerLanes().stream()
+            .filter(peer -> done.at(index, List.of(lane, peer)) < instance)
+            .map(timeline::laneName)
+            .toList();
+    boolean isWaiting =
+        !missing.isEmpty()
+            && missing.size() < timeline.peerLanes().size()
+            && min(index, lane) <= instance;
+    return isWaiting ? "no done from " + String.join(", ", missing) : "";
   }
 
   /** True for a result of min() above 0, which means that the peer has forgotten instances. */

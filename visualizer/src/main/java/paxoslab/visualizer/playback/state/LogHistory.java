@@ -373,4 +373,12 @@ public sealed class LogHistory permits SlotLog {
     }
     return Update.NONE;
   }
+
+  /** The indexes of the events that change a log, a commit index or a snapshot. */
+  BitSet changes() {
+    BitSet changes = logs.changes();
+    changes.or(commitIndexes.changes());
+    changes.or(snapshotLengths.changes());
+    return changes;
+  }
 }

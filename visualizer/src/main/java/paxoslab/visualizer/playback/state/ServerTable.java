@@ -1,6 +1,7 @@
 package paxoslab.visualizer.playback.state;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -315,6 +316,21 @@ public final class ServerTable {
     Record request = messageSentAt(sent);
     return columnsOf(request).stream().anyMatch(Column::isVote)
         || Roles.of(timeline).asksToLead(request);
+  }
+
+  /** The indexes of the events that change a server's role, cells or log. */
+  public BitSet changes() {
+    BitSet changes = log.changes();
+    timeline.peerLanes().forEach(lane -> Roles.of(timeline).changes(lane).forEach(changes::set));
+    for (ColumnCells column : cells.values()) {
+      for (int index = 0; index < timeline.size(); index++) {
+        int lane = timeline.lane(index);
+        if (lane >= 0 && !column.at(index, lane).equals(column.at(index - 1, lane))) {
+          changes.set(index);
+        }
+      }
+    }
+    return changes;
   }
 
   public List<String> headings() {

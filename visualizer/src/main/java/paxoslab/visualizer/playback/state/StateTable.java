@@ -119,7 +119,9 @@ public sealed interface StateTable {
 
     @Override
     public List<String> headings() {
-      return keys.stream().map(key -> key + ", from the log").toList();
+      return keys.stream()
+          .map(key -> "key " + Wording.quoted(key, Wording.LABEL_VALUE) + " (log)")
+          .toList();
     }
 
     @Override

@@ -1,0 +1,110 @@
+package paxoslab.visualizer.playback.selection;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.state.ServerTable;
+
+/**
+ * The unit that a node retries: both phases of a Paxos ballot, or else a single {@link Round}.
+ * Attempts of one node with the same purpose form a <i>series</i>.
+ */
+public record Attempt(Kind kind, List<Round> rounds) {
+  /** A shorter middle of a series takes no more room than the mark for its omission. */
+  public static final int MIN_OMITTED = 3;
+
+  public enum Kind {
+    /** Begins with the prepare of a new ballot. */
+    BALLOT,
+    ELECTION,
+    HEARTBEAT,
+    OTHER
+  }
+
+  /** The content is only compared for equality. */
+  private record Purpose(int from, int instance, Object content) {}
+
+  /** Divides rounds, which are given in order, into series. */
+  public static Collection<List<Attempt>> series(List<Round> rounds, Timeline run) {
+    Map<Purpose, List<Attempt>> byPurpose = new LinkedHashMap<>();
+    Set<List<Object>> ballots = new HashSet<>();
+    for (Round round : rounds) {
+      Purpose purpose =
+          new Purpose(
+              round.first().from(), Acceptors.of(run).instance(round.start()), content(round, run));
+      List<Attempt> series = byPurpose.computeIfAbsent(purpose, any -> new ArrayList<>());
+      if (!series.isEmpty() && series.get(series.size() - 1).isContinuedBy(round, run)) {
+        series.get(series.size() - 1).rounds.add(round);
+        continue;
+      }
+      Kind kind = round.isHeartbeat(run) ? Kind.HEARTBEAT : Kind.OTHER;
+      if (round.first().phase() == Phase.PREPARE
+          && ballots.add(List.of(purpose, run.matter().ballot(round.start())))) {
+        kind = Kind.BALLOT;
+      } else if (ServerTable.ofReplication(run).asksForVote(round.start())
+          && ballots.add(List.of(purpose, Roles.of(run).epochOfMessage(round.start(), run)))) {
+        kind = Kind.ELECTION;
+      }
+      series.add(new Attempt(kind, new ArrayList<>(List.of(round))));
+    }
+    return byPurpose.values();
+  }
+
+  private static boolean hasBallot(Round round) {
+    return round.first().phase() == Phase.PREPARE || round.first().phase() == Phase.ACCEPT;
+  }
+
+  /** The part of a request that stays the same when it is retried. */
+  private static Object content(Round round, Timeline run) {
+    if (hasBallot(round) || ServerTable.ofReplication(run).asksForVote(round.start())) {
+      return Kind.BALLOT;
+    } else if (round.isHeartbeat(run)) {
+      return List.of(Kind.HEARTBEAT, Roles.of(run).epochOfMessage(round.start(), run));
+    }
+    // A server's poll may carry a counter, which its brief label omits.
+    int trigger = Origins.trigger(run, round.start());
+    boolean isPoll =
+        round.first().phase() == Phase.OTHER
+            && !run.isClient(round.first().from())
+            && trigger >= 0
+            && Origins.isTimerOrTimeout(run.event(trigger));
+    return isPoll
+        ? MessageLabel.of(round.first(), run).brief()
+        : Objects.requireNonNull(run.carries(round.start()));
+  }
+
+  /** True for a round of the same ballot that asks nobody the same again. */
+  private boolean isContinuedBy(Round next, Timeline run) {
+    return hasBallot(next)
+        && run.matter().ballot(start()) == run.matter().ballot(next.start())
+        && rounds.stream()
+            .filter(round -> round.first().phase() == next.first().phase())
+            .flatMap(round -> round.requests().stream())
+            .noneMatch(request -> next.asks(request.to()));
+  }
+
+  /** The index of its first event. */
+  public int start() {
+    return rounds.get(0).start();
+  }
+
+  public List<Arrow> requests() {
+    return rounds.stream().flatMap(round -> round.requests().stream()).toList();
+  }
+
+  public List<Arrow> messages() {
+    return rounds.stream().flatMap(round -> round.messages().stream()).toList();
+  }
+}

@@ -1,0 +1,63 @@
+package paxoslab.visualizer.steps;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.selection.Attempt;
+import paxoslab.visualizer.playback.selection.Round;
+
+/**
+ * A part of a replay that runs in time order: one Paxos instance, or else the whole run.
+ *
+ * @param instance the Paxos instance that it follows, or -1
+ * @param arrows the messages that it draws
+ * @param ownVotes the messages of peers to themselves for which a drawn broadcast stands
+ * @param omitted the {@link Repetitions} that it only counts, by the index of their first event
+ */
+record Chapter(
+    int instance,
+    List<ActionGroup> steps,
+    List<Arrow> arrows,
+    List<Arrow> ownVotes,
+    NavigableMap<Integer, Attempt> omitted) {
+  /** The chapters of a whole run; at least one. */
+  static List<Chapter> allOf(Timeline run) {
+    List<Round> rounds = Round.group(run.arrows(), run);
+    List<Action> nodeActions = NodeActions.find(run);
+    Repetitions repetitions = new Repetitions(run, nodeActions);
+    List<Chapter> chapters = new ArrayList<>();
+    for (InstanceParts.Part part : InstanceParts.divide(run, rounds, nodeActions)) {
+      NavigableMap<Integer, Attempt> omitted =
+          repetitions.among(List.copyOf(part.rounds().values()));
+      for (Attempt attempt : omitted.values()) {
+        attempt.rounds().forEach(round -> part.rounds().remove(round.start()));
+      }
+      MessageActions messages =
+          new MessageActions(
+              run, List.copyOf(part.rounds().values()), List.copyOf(part.actions().values()));
+      chapters.add(
+          new Chapter(
+              part.instance(),
+              ActionGroup.join(messages.actions(), run),
+              messages.drawn(),
+              messages.ownVotes(),
+              omitted));
+    }
+    return chapters;
+  }
+
+  /** A chapter with only the messages of the given steps. */
+  static Chapter ofSteps(List<ActionGroup> steps) {
+    List<Arrow> arrows =
+        steps.stream().flatMap(step -> step.layer().arrows().stream()).distinct().toList();
+    return new Chapter(/* instance= */ -1, steps, arrows, List.of(), new TreeMap<>());
+  }
+
+  /** The event of the step before the given one, which counts from 0; -1 if there is none. */
+  int indexBefore(int step) {
+    return step == 0 ? -1 : steps.get(step - 1).index();
+  }
+}

@@ -1,0 +1,96 @@
+package paxoslab.visualizer.steps;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import paxoslab.diagnose.Names;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Cut;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
+
+/** Describes how an event changes the network, and which faults are in force. */
+record FaultCaptions(Timeline run) {
+  /** The crashes, deaf peers and partitions right after an event. */
+  List<String> inForce(int index) {
+    List<String> faults = new ArrayList<>();
+    for (int lane : run.peerLanes()) {
+      if (Protocol.of(run).isDown(index, lane)) {
+        faults.add(run.laneName(lane) + " is down");
+      } else if (Protocol.of(run).isDeaf(index, lane)) {
+        faults.add(run.laneName(lane) + " receives no requests");
+      }
+    }
+    Cut.after(index, run).forEach(cut -> faults.add(describe(cut)));
+    return faults;
+  }
+
+  String describeNetworkEvent(int index) {
+    if (run.event(index) instanceof TraceEvent.Note note) {
+      return note.shown();
+    }
+    List<Cut> before = Cut.after(index - 1, run);
+    Cut cut = run.cuts().stream().filter(any -> any.start() == index).findFirst().orElse(null);
+    List<Integer> wereCutOff = before.size() == 1 ? outsideMajority(before.get(0)) : List.of();
+    if (cut == null && before.isEmpty()) {
+      return "All links work";
+    } else if (cut == null) {
+      return "The network heals"
+          + (wereCutOff.isEmpty() ? "" : "; " + clause(wereCutOff, "rejoins", "rejoin"));
+    } else if (before.isEmpty() || cut.isOneWay()) {
+      return describe(cut);
+    }
+    List<Integer> areCutOff = outsideMajority(cut);
+    if (wereCutOff.isEmpty() || areCutOff.isEmpty() || wereCutOff.equals(areCutOff)) {
+      String oldSides = before.stream().map(this::sides).collect(Collectors.joining(" and "));
+      return before.size() == 1 && before.get(0).links().equals(cut.links())
+          ? "The partition stays " + oldSides
+          : "The partition changes from %s to %s".formatted(oldSides, sides(cut));
+    }
+    return Stream.of(
+            clause(without(wereCutOff, areCutOff), "rejoins", "rejoin"),
+            clause(without(areCutOff, wereCutOff), "is now cut off", "are now cut off"),
+            clause(
+                areCutOff.stream().filter(wereCutOff::contains).toList(),
+                "is still cut off",
+                "are still cut off"))
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining("; "));
+  }
+
+  /** The nodes that are cut off from the side with a majority; none if no side has one. */
+  private List<Integer> outsideMajority(Cut cut) {
+    for (List<Integer> side : cut.groups()) {
+      if (2 * side.stream().filter(run.peerLanes()::contains).count() > run.peerLanes().size()) {
+        return IntStream.range(0, run.laneNames().size())
+            .filter(lane -> !side.contains(lane) && !cut.reachesAll(lane, run))
+            .boxed()
+            .toList();
+      }
+    }
+    return List.of();
+  }
+
+  private static List<Integer> without(List<Integer> lanes, List<Integer> others) {
+    return lanes.stream().filter(lane -> !others.contains(lane)).toList();
+  }
+
+  private String clause(List<Integer> lanes, String singular, String plural) {
+    if (lanes.isEmpty()) {
+      return "";
+    }
+    return Names.joinWithAnd(lanes.stream().map(run::laneName).toList())
+        + " "
+        + (lanes.size() == 1 ? singular : plural);
+  }
+
+  private String sides(Cut cut) {
+    return "‘" + (cut.isOneWay() ? describe(cut) : run.run().groups(cut.withLonePeers(run))) + "’";
+  }
+
+  private String describe(Cut cut) {
+    return cut.words(run, /* drawn= */ lane -> true);
+  }
+}

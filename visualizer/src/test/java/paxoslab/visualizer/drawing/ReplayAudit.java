@@ -1,0 +1,287 @@
+package paxoslab.visualizer.drawing;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.IntStream;
+import paxoslab.api.AcceptArgs;
+import paxoslab.api.PrepareArgs;
+import paxoslab.api.PrepareReply;
+import paxoslab.api.SeqArgs;
+import paxoslab.diagnose.TraceIndex;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Gap;
+import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.LogHistory;
+import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.StateTable;
+import paxoslab.visualizer.steps.Step;
+import paxoslab.visualizer.steps.Steps;
+
+/** Compares what the pages of a passing run draw with what happens in the trace. */
+final class ReplayAudit {
+  private final Timeline run;
+  private final TraceIndex trace;
+  private final Steps steps;
+  private final StepPictureAudit pictures;
+  private final List<String> problems = new ArrayList<>();
+
+  /** The sends of a message that their node has never sent before, to anybody or to that node. */
+  private final BitSet newMessages = new BitSet();
+
+  private final BitSet newToReceiver = new BitSet();
+
+  /** The arrivals of promises, by proposer and prepare. */
+  private final Map<List<Object>, List<Integer>> promises = new HashMap<>();
+
+  private final Map<Integer, OptionalDouble> laneHeights = new HashMap<>();
+
+  ReplayAudit(Timeline run, Steps steps, StepPictureAudit pictures) {
+    this.run = run;
+    this.trace = new TraceIndex(run.trace());
+    this.steps = steps;
+    this.pictures = pictures;
+    Set<List<Object>> sent = new HashSet<>();
+    for (int index = 0; index < run.size(); index++) {
+      if (run.event(index) instanceof TraceEvent.Send send) {
+        newMessages.set(index, sent.add(List.of(send.from(), send.msg())));
+        newToReceiver.set(index, sent.add(List.of(send.from(), send.to(), send.msg())));
+      } else if (run.event(index) instanceof TraceEvent.DeliverReply arrival
+          && arrival.from() != arrival.to()
+          && trace.reply(arrival).orElseThrow().msg() instanceof PrepareReply reply
+          && reply.ok()) {
+        promises
+            .computeIfAbsent(
+                List.of(arrival.to(), trace.request(arrival).orElseThrow().msg()),
+                any -> new ArrayList<>())
+            .add(index);
+      }
+    }
+  }
+
+  List<String> problems(List<Integer> numbers) {
+    numbers.forEach(number -> new Screen(number).check());
+    return problems;
+  }
+
+  private final class Screen {
+    private final int number;
+    private final Step step;
+    private final Content.Replay page;
+    private final DiagramLayout layout;
+    private final int instance;
+
+    /** The event of the step before; -1 where an instance or the run begins. */
+    private final int previous;
+
+    /** The events at the ends of the drawn arrows, and those with a symbol. */
+    private final BitSet drawn = new BitSet();
+
+    Screen(int number) {
+      this.number = number;
+      step = steps.get(number);
+      page = (Content.Replay) step.diagram();
+      layout = pictures.check(step);
+      instance = steps.instance(number);
+      previous =
+          number == 1 || steps.instances().containsKey(number) ? -1 : steps.index(number - 1);
+      layout.routes().forEach(route -> route.arrow().addTo(drawn));
+      page.earlier().points().stream().filter(layout.view()::shows).forEach(drawn::set);
+    }
+
+    void check() {
+      boolean isLast = number == steps.size() - 1 || steps.instances().containsKey(number + 1);
+      List<Integer> events =
+          IntStream.range(previous + 1, isLast ? run.size() : step.shown() + 1)
+              .filter(this::isFollowed)
+              .boxed()
+              .toList();
+      checkGaps(events);
+      events.forEach(this::checkDrawn);
+      events.forEach(this::checkCauseOfChange);
+      for (Route route : layout.routes()) {
+        require(route.start().x() >= layout.left(), "arrow out of sight", route.arrow().start());
+        if (route.start().x() > layout.left()) {
+          checkAwaitedReplies(route.arrow().start());
+        }
+      }
+      for (int lane = 0; lane < run.laneNames().size(); lane++) {
+        require(
+            layout.y(lane).equals(laneHeights.computeIfAbsent(lane, layout::y)),
+            "lane moves",
+            step.index());
+      }
+    }
+
+    private void require(boolean holds, String problem, int index) {
+      if (!holds) {
+        problems.add(
+            "%s: event %d, step %d, %s".formatted(problem, index, number, step.text().sentence()));
+      }
+    }
+
+    /** True for an event of the instance that is replayed, or a fault during that replay. */
+    private boolean isFollowed(int index) {
+      TraceEvent event = run.event(index);
+      if (instance < 0) {
+        return true;
+      } else if (isFault(event)) {
+        return previous >= 0 && index <= step.shown();
+      }
+      return StepOrderAudit.instanceOf(event, trace) == instance || firstAnnouncesDone(index);
+    }
+
+    private boolean firstAnnouncesDone(int index) {
+      return run.event(index) instanceof TraceEvent.Deliver arrival
+          && arrival.from() != arrival.to()
+          && coversInstance(arrival)
+          && run.last(
+                  index - 1,
+                  arrival.to(),
+                  event ->
+                      event instanceof TraceEvent.Deliver earlier
+                          && earlier.from() == arrival.from()
+                          && coversInstance(earlier))
+              .isEmpty();
+    }
+
+    private boolean coversInstance(TraceEvent arrival) {
+      return trace.request(arrival).orElseThrow().msg() instanceof SeqArgs done
+          && done.seq() >= instance;
+    }
+
+    /** Each request is drawn or counted, and each count is written in the diagram. */
+    private void checkGaps(List<Integer> events) {
+      int undrawn = 0;
+      for (int index : events) {
+        if (run.event(index) instanceof TraceEvent.Send send && !isDrawnRequest(send)) {
+          boolean beginsVote =
+              send.msg() instanceof PrepareArgs
+                  || ServerTable.ofReplication(run).asksForVote(index);
+          boolean isPartOfBallot =
+              (beginsVote || send.msg() instanceof AcceptArgs) && newToReceiver.get(index);
+          undrawn += !isPartOfBallot || (beginsVote && newMessages.get(index)) ? 1 : 0;
+        }
+      }
+      int counted = 0;
+      for (Gap gap : page.gaps()) {
+        require(
+            layout.labels().stream()
+                .anyMatch(label -> label.text().equals(Gap.describe(List.of(gap)))),
+            "gap without label",
+            gap.after());
+        if (gap.after() > previous) {
+          counted += gap.counts().values().stream().reduce(0, Integer::sum);
+        }
+      }
+      // A repeated done message is counted in only one of the instances that it covers.
+      long shared =
+          instance < 0
+              ? 0
+              : IntStream.range(previous + 1, step.shown())
+                  .filter(index -> run.carries(index) instanceof SeqArgs && !drawn.get(index))
+                  .count();
+      require(
+          undrawn <= counted && counted <= undrawn + shared,
+          undrawn + " omitted, but " + counted + " counted",
+          step.index());
+    }
+
+    /** A broadcast also stands for its sender's request to itself. */
+    private boolean isDrawnRequest(TraceEvent.Send send) {
+      return drawn.get(run.indexOf(send.id()))
+          || (send.from() == send.to()
+              && drawn.stream()
+                  .anyMatch(
+                      index ->
+                          run.event(index) instanceof TraceEvent.Send other
+                              && other.from() == send.from()
+                              && other.t() == send.t()
+                              && other.msg().equals(send.msg())));
+    }
+
+    private void checkDrawn(int index) {
+      TraceEvent event = run.event(index);
+      boolean answersDrawnRequest =
+          event instanceof TraceEvent.Reply reply
+              && reply.from() != reply.to()
+              && drawn.get(run.matter().requestIndex(index))
+              && (layout.x(run.matter().requestIndex(index)) > layout.left());
+      if (answersDrawnRequest
+          || event instanceof TraceEvent.Call
+          || (isFault(event) && index > 0)
+          || (instance >= 0 && firstAnnouncesDone(index))) {
+        require(drawn.get(index), "not drawn", index);
+      }
+    }
+
+    private void checkCauseOfChange(int index) {
+      int lane = run.lane(index);
+      // The row of a forgotten instance shows no ballots.
+      boolean isForgotten =
+          instance >= 0 && ForgettingTracker.of(run).min(run.lastOfStep(index), lane) > instance;
+      if (lane < 0
+          || run.isClient(lane)
+          || isForgotten
+          || state(index - 1, lane).equals(state(index, lane))) {
+        return;
+      }
+      require(index <= step.shown(), "change after the last step", index);
+      boolean hasCause = false;
+      for (int cause : new int[] {index, Math.max(0, Origins.trigger(run, index))}) {
+        hasCause |=
+            drawn.get(cause)
+                || trace.request(run.event(cause)).filter(this::isDrawnRequest).isPresent();
+      }
+      boolean isAtCrash =
+          run.event(index) instanceof TraceEvent.Disk disk && disk.op() == TraceEvent.DiskOp.LOST;
+      boolean followsRetries =
+          page.gaps().stream()
+              .anyMatch(gap -> !gap.counts().keySet().equals(Set.of(Gap.Unit.HEARTBEAT)));
+      require(hasCause || isAtCrash || followsRetries, "change without cause", index);
+    }
+
+    private List<Object> state(int index, int lane) {
+      StateTable table = Protocol.of(run).stateTable(instance, -1);
+      LogHistory log = ServerTable.of(run).log();
+      List<Object> state =
+          new ArrayList<>(List.of(log.at(index, lane), log.commitIndex(index, lane)));
+      IntStream.range(0, table.headings().size())
+          .forEach(column -> state.add(table.at(index, lane, column)));
+      return state;
+    }
+
+    private void checkAwaitedReplies(int sent) {
+      int stimulus = run.firstOfStep(sent);
+      if (run.event(stimulus) instanceof TraceEvent.DeliverReply reply
+          && reply.from() != reply.to()
+          && isFollowed(stimulus)) {
+        require(drawn.get(stimulus) || !page.gaps().isEmpty(), "awaited reply missing", stimulus);
+      }
+      if (run.carries(sent) instanceof AcceptArgs accept) {
+        for (int promise :
+            promises.getOrDefault(
+                List.<Object>of(run.lane(sent), new PrepareArgs(accept.seq(), accept.n())),
+                List.of())) {
+          require(promise > sent || drawn.get(promise), "promise missing", promise);
+        }
+      }
+    }
+  }
+
+  private static boolean isFault(TraceEvent event) {
+    return Origins.isCrashOrRestart(event)
+        || event instanceof TraceEvent.Partition
+        || event instanceof TraceEvent.Heal
+        || event instanceof TraceEvent.Deaf;
+  }
+}
