@@ -35,6 +35,8 @@ public final class RingSlide {
   /** The size, in pixels, that the wide layout is designed for. It is scaled to the real frame. */
   private static final Box WIDE_SIZE = new Box(0, 0, 1200, 470);
 
+  private static final Box SPARSE_WIDE_SIZE = new Box(0, 0, 980, 380);
+
   /**
    * The size of the tall layout. Scaled to a phone's 358 by 400 pixels, its smallest font is 11
    * pixels high.
@@ -181,7 +183,7 @@ public final class RingSlide {
       DrawingOptions frame, TextMeasure measure, CitedMessages cited, List<Flight> flights) {
     PlaybackMoment now = cited.now();
     boolean tall = frame.width() < MIN_WIDE_ASPECT_RATIO * frame.height();
-    Box baseSize = tall ? TALL_SIZE : WIDE_SIZE;
+    Box baseSize = tall ? TALL_SIZE : wideSize();
     double scale = Math.min(frame.width() / baseSize.width(), frame.height() / baseSize.height());
     double width = frame.width() / scale;
     double height = frame.height() / scale;
@@ -216,6 +218,11 @@ public final class RingSlide {
         messages,
         ring,
         scale);
+  }
+
+  /** Three nodes leave room for larger labels. */
+  private Box wideSize() {
+    return run.laneNames().size() <= 3 ? SPARSE_WIDE_SIZE : WIDE_SIZE;
   }
 
   private List<NodeState> nodeStatesAfter(int event) {
