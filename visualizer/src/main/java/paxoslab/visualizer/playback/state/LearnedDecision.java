@@ -13,9 +13,9 @@ import paxoslab.visualizer.playback.Timeline;
  * @param lane the peer
  * @param value the chosen value
  */
-record LearnedDecision(int lane, int instance, Object value) {
+public record LearnedDecision(int lane, int instance, Object value) {
   /** The decision that an event shows its peer to know, whether or not it is new. */
-  static Optional<LearnedDecision> at(Timeline timeline, int index) {
+  public static Optional<LearnedDecision> at(Timeline timeline, int index) {
     TraceEvent event = timeline.event(index);
     if (event instanceof TraceEvent.Result result && result.isChosen() && result.value() != null) {
       return Optional.of(new LearnedDecision(result.peer(), result.seq(), result.value()));
