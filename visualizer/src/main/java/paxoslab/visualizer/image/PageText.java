@@ -155,8 +155,8 @@ final class PageText {
     for (Snippet.Row row : snippet.rows()) {
       html.append(row.gap() ? "<li><b>…</b></li>" : "");
       String style = row.marked() ? markedClass : "";
-      String format = "<li class=\"%s\"><b>%d</b><code style=\"--in:%dch\">%s</code></li>";
-      html.append(format.formatted(style, row.number(), row.indent(), escape(row.text())));
+      String format = "<li class=\"%s\"><b>%s</b><code style=\"--in:%dch\">%s</code></li>";
+      html.append(format.formatted(style, row.label(), row.indent(), escape(row.text())));
     }
     return html + "</ol>";
   }

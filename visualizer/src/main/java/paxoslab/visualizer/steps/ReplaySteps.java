@@ -18,9 +18,7 @@ import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.narration.Slide;
-import paxoslab.visualizer.playback.source.Blame;
 import paxoslab.visualizer.playback.source.RunSources;
-import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.playback.state.Acceptors;
 
 /**
@@ -96,34 +94,7 @@ final class ReplaySteps implements Steps {
   private void addClosingSteps(Finding violation, RunSources code) {
     Step verdict = violationStep(violation);
     closingSteps.add(verdict);
-    code.bugLines()
-        .forEach(
-            (file, lines) -> {
-              String caption = "Lines that the seeded bug adds or changes in " + file;
-              closingSteps.add(codeStep(verdict, violation, caption, lines));
-            });
-
-    // Show a blamed line only from a student's code, so as not to reveal the reference solution.
-    Blame blame = Blame.of(violation, run, code).orElse(null);
-    if (blame != null
-        && code.isStudents()
-        && !blame.changed()
-        && code.text(blame.firstLine()).isPresent()) {
-      String caption = verdict.text().sentence() + ". " + blame.tag() + " " + blame.location();
-
-      closingSteps.add(codeStep(verdict, violation, caption, Snippet.around(code, blame)));
-    }
-  }
-
-  /**
-   * Returns a step at the same event as {@code verdict} that shows source lines instead of the
-   * diagram.
-   */
-  private static Step codeStep(Step verdict, Finding violation, String caption, Snippet lines) {
-    Slide text =
-        new Slide(caption, Slide.Kind.STATEMENT, violation, List.of(), /* correctChoice= */ 0);
-    return new Step(
-        verdict.index(), verdict.index(), verdict.events(), text, Content.Run.PROOF, lines);
+    closingSteps.addAll(CodeSteps.after(verdict, violation, run, code));
   }
 
   @Override

@@ -84,8 +84,9 @@ class SeededBugExportTest {
   }
 
   @Test
-  void stepsQuoteOnlyTheChangedLine() throws IOException {
-    assertThat(quotedInSteps(runOf(bug.apply(reference)))).containsExactly(bugLine);
+  void stepsQuoteOnlyTheRemovedAndTheAddedLine() throws IOException {
+    assertThat(quotedInSteps(runOf(bug.apply(reference))))
+        .containsExactly(bug.edits().get(0).find().strip(), bugLine);
   }
 
   @Test
@@ -114,7 +115,8 @@ class SeededBugExportTest {
     Map<String, String> earlier = new TreeMap<>(bug.apply(reference));
     earlier.put(FILE, earlier.get(FILE).replace("promised", "highest"));
 
-    assertThat(quotedInSteps(runOf(earlier))).isSubsetOf(bugLine);
+    assertThat(quotedInSteps(runOf(earlier)))
+        .isSubsetOf(bug.edits().get(0).find().strip(), bugLine);
   }
 
   @ParameterizedTest
@@ -124,5 +126,28 @@ class SeededBugExportTest {
     RunSources code = RunSources.find(run.trace().header());
 
     assertThat(Blame.of(run.trace().findings().get(0), run, code).orElseThrow().text()).isEmpty();
+  }
+
+  @Test
+  void aMovedSeededBugStaysHiddenWhenAnOptionNamesIt() throws IOException {
+    Path moved = FaultsCommand.write(directory.resolve("moved"), bug.apply(reference));
+    RunSources code =
+        RunSources.find(runOf("deleted/faults/" + NAME).trace().header(), moved.toString());
+
+    assertThat(code.isStudents()).isFalse();
+    assertThat(code.bugLines()).containsOnlyKeys(FILE);
+  }
+
+  @Test
+  void movedCodeHasItsSlideWithTheOptionAndAnExplanationWithout() throws IOException {
+    Path moved = FaultsCommand.write(directory.resolve("moved"), reference);
+    Timeline run = runOf("deleted/solution");
+    Steps found =
+        Steps.of(run, LectureStops.NONE, RunSources.find(run.trace().header(), moved.toString()));
+    Steps lost = Steps.of(run, LectureStops.NONE, RunSources.find(run.trace().header()));
+
+    assertThat(found.get(found.size() - 1).code().rows())
+        .anyMatch(row -> row.marked() && row.text().contains("new AcceptReply(true"));
+    assertThat(lost.get(lost.size() - 1).text().sentence()).contains(FILE, "--solution");
   }
 }

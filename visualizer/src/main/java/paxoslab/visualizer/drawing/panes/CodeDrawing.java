@@ -52,8 +52,13 @@ public final class CodeDrawing {
             0,
             theme.faint(theme.violation(), 0.22));
       }
-      sketch.words(left, baseline, String.valueOf(row.number()), font, theme.muted());
-      sketch.words(left + indent(row) * fontSize, baseline, row.text(), font, theme.text());
+      sketch.words(left, baseline, row.label(), font, theme.muted());
+      sketch.words(
+          left + indent(row) * fontSize,
+          baseline,
+          row.text(),
+          font,
+          row.isRemoved() ? theme.second() : theme.text());
     }
   }
 

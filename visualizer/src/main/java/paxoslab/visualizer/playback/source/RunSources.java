@@ -3,8 +3,10 @@ package paxoslab.visualizer.playback.source;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
@@ -23,24 +25,38 @@ import paxoslab.wire.Place;
  * @param changed true if the sources have changed since the run
  * @param isReference true for the reference solution, which students must not see, even if it has a
  *     seeded (deliberate) bug
- * @param bugLines by file name, the lines that a seeded bug adds or changes, which students may see
+ * @param bugLines by file name, the lines that a seeded bug adds and removes
+ * @param missing true if the run names sources that can't be found
  */
 public record RunSources(
     Map<String, List<String>> files,
     boolean changed,
     boolean isReference,
-    Map<String, Snippet> bugLines) {
+    Map<String, Snippet> bugLines,
+    boolean missing) {
   public static final RunSources NONE = new RunSources(Map.of(), false, false);
 
   /** Sources without a seeded bug. */
   public RunSources(Map<String, List<String>> files, boolean changed, boolean isReference) {
-    this(files, changed, isReference, Map.of());
+    this(files, changed, isReference, Map.of(), /* missing= */ false);
   }
 
   /** Looks for the sources that a run names. */
   public static RunSources find(Header header) {
+    return read(header, header.solution());
+  }
+
+  /** The same, but if they have moved or changed, takes those that {@code --solution} names. */
+  public static RunSources find(Header header, @Nullable String solutionOption) {
+    RunSources recorded = find(header);
+    if (solutionOption == null || !(recorded.missing || recorded.changed)) {
+      return recorded;
+    }
+    return read(header, solutionOption);
+  }
+
+  private static RunSources read(Header header, @Nullable String solution) {
     Path root = ProjectRoot.ofProcess();
-    String solution = header.solution();
     if (solution == null) {
       Labs.tryLoadForDisplay(header, root);
       return NONE;
@@ -51,7 +67,11 @@ public record RunSources(
     try {
       // When servers run on another solution's peers, only the servers are the student's.
       SolutionName solutionName = SolutionName.parse(solution);
-      bug = SeededBugLines.nameIn(solutionName.servers());
+      // A moved copy of the reference with a seeded bug must stay hidden.
+      String recorded = Objects.requireNonNullElse(header.solution(), solution);
+      bug =
+          SeededBugLines.nameIn(SolutionName.parse(recorded).servers())
+              .or(() -> SeededBugLines.nameIn(solutionName.servers()));
       sources =
           header.lab().isEmpty()
               ? SolutionFinder.sources(solutionName.servers(), root)
@@ -59,7 +79,7 @@ public record RunSources(
                   .sources(solutionName.servers(), solutionName.base() == null, root);
     } catch (SolutionException e) {
       // A run can be viewed without its sources.
-      return new RunSources(Map.of(), false, bug.isPresent());
+      return new RunSources(Map.of(), false, bug.isPresent(), Map.of(), /* missing= */ true);
     }
     Map<String, List<String>> files = new TreeMap<>();
     sources.files().forEach((name, text) -> files.put(name, text.lines().toList()));
@@ -71,7 +91,8 @@ public record RunSources(
           files,
           changed,
           true,
-          changed ? Map.of() : SeededBugLines.find(bug.get(), sources, lab, root));
+          changed ? Map.of() : SeededBugLines.find(bug.get(), sources, lab, root),
+          /* missing= */ false);
     }
     return new RunSources(files, changed, !sources.packageName().startsWith("paxoslab.student"));
   }
@@ -89,6 +110,11 @@ public record RunSources(
 
   /** The sources that an export may contain. Students may get it, so it must omit the reference. */
   public RunSources withoutReference() {
-    return isReference ? new RunSources(Map.of(), changed, true, bugLines) : this;
+    if (!isReference) {
+      return this;
+    }
+    Map<String, Snippet> addedLines = new TreeMap<>(bugLines);
+    addedLines.replaceAll((file, lines) -> lines.withoutRemovedText());
+    return new RunSources(Map.of(), changed, true, addedLines, missing);
   }
 }

@@ -35,7 +35,7 @@ final class SeededBugLines {
   }
 
   /**
-   * The lines that a bug adds or changes, by file name. A file is left out if the run used a
+   * The lines that a bug adds and removes, by file name. A file is left out if the run used a
    * different version of it, because the difference could reveal lines of an earlier reference
    * solution.
    *
@@ -63,16 +63,15 @@ final class SeededBugLines {
         (file, text) -> {
           String correct = reference.getOrDefault(file, "");
           if (!text.equals(correct) && text.equals(runSources.files().get(file))) {
-            List<String> all = text.lines().toList();
-            lines.put(file, Snippet.ofLines(all, addedLines(correct.lines().toList(), all)));
+            lines.put(file, difference(correct.lines().toList(), text.lines().toList()));
           }
         });
     lines.values().removeIf(snippet -> snippet.rows().isEmpty());
     return lines;
   }
 
-  /** The numbers of the new lines outside a longest common subsequence, ignoring indentation. */
-  private static List<Integer> addedLines(List<String> before, List<String> after) {
+  /** The lines outside a longest common subsequence, ignoring indentation. */
+  private static Snippet difference(List<String> before, List<String> after) {
     int[][] common = new int[before.size() + 1][after.size() + 1];
     for (int i = before.size() - 1; i >= 0; i--) {
       for (int j = after.size() - 1; j >= 0; j--) {
@@ -81,20 +80,37 @@ final class SeededBugLines {
             same ? common[i + 1][j + 1] + 1 : Math.max(common[i + 1][j], common[i][j + 1]);
       }
     }
-    List<Integer> added = new ArrayList<>();
+    List<Snippet.Row> rows = new ArrayList<>();
+    boolean gap = false;
     int i = 0;
     int j = 0;
-    while (j < after.size()) {
-      if (i < before.size() && before.get(i).strip().equals(after.get(j).strip())) {
+    while (i < before.size() || j < after.size()) {
+      if (i < before.size()
+          && j < after.size()
+          && before.get(i).strip().equals(after.get(j).strip())) {
         i++;
         j++;
-      } else if (common[i][j + 1] == common[i][j]) {
-        j++;
-        added.add(j);
-      } else {
-        i++;
+        gap = !rows.isEmpty();
+        continue;
+      }
+      boolean isAdded = i == before.size() || common[i + 1][j] < common[i][j];
+      String line = isAdded ? after.get(j++) : before.get(i++);
+      if (!line.isBlank()) {
+        rows.add(
+            new Snippet.Row(
+                isAdded ? j : Snippet.Row.REMOVED,
+                Snippet.indent(line),
+                line.strip(),
+                isAdded,
+                gap));
+        gap = false;
       }
     }
-    return added;
+    int minIndent = rows.stream().mapToInt(Snippet.Row::indent).min().orElse(0);
+    rows.replaceAll(
+        row ->
+            new Snippet.Row(
+                row.number(), row.indent() - minIndent, row.text(), row.marked(), row.gap()));
+    return new Snippet(rows);
   }
 }

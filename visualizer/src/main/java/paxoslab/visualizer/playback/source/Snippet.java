@@ -51,7 +51,19 @@ public record Snippet(List<Row> rows) {
    *     value
    * @param gap true if statements before it are omitted
    */
-  public record Row(int number, int indent, String text, boolean marked, boolean gap) {}
+  public record Row(int number, int indent, String text, boolean marked, boolean gap) {
+    /** The number of a line that a seeded bug removes. */
+    static final int REMOVED = 0;
+
+    public boolean isRemoved() {
+      return number == REMOVED;
+    }
+
+    /** The text in the margin. */
+    public String label() {
+      return isRemoved() ? "was" : String.valueOf(number);
+    }
+  }
 
   /** A statement whose lines, {@code first} to {@code last}, are joined into one text. */
   record Statement(int first, int last, int indent, String text) {
@@ -201,7 +213,7 @@ public record Snippet(List<Row> rows) {
     return new Snippet(List.copyOf(rows));
   }
 
-  private static int indent(String line) {
+  static int indent(String line) {
     String spaces = line.replace("\t", "    ");
     return spaces.length() - spaces.stripLeading().length();
   }
@@ -226,17 +238,22 @@ public record Snippet(List<Row> rows) {
     return new Snippet(rows);
   }
 
-  /** Only the lines with these ascending numbers, all marked. Blank ones are left out. */
-  static Snippet ofLines(List<String> file, List<Integer> numbers) {
-    List<Integer> shown =
-        numbers.stream().filter(number -> !file.get(number - 1).isBlank()).toList();
-    int minIndent = shown.stream().mapToInt(number -> indent(file.get(number - 1))).min().orElse(0);
-    List<Row> rows = new ArrayList<>();
-    for (int number : shown) {
-      String line = file.get(number - 1);
-      boolean gap = !rows.isEmpty() && !numbers.contains(number - 1);
-      rows.add(new Row(number, indent(line) - minIndent, line.strip(), /* marked= */ true, gap));
+  /** A copy that shows where lines were removed, but not what they said. */
+  Snippet withoutRemovedText() {
+    List<Row> kept = new ArrayList<>();
+    for (Row row : rows) {
+      if (!row.isRemoved()) {
+        kept.add(row);
+      } else if (kept.isEmpty() || row.gap() || !kept.get(kept.size() - 1).isRemoved()) {
+        kept.add(
+            new Row(
+                Row.REMOVED,
+                row.indent(),
+                "(removed code of the reference, which exports hide)",
+                /* marked= */ false,
+                row.gap()));
+      }
     }
-    return new Snippet(rows);
+    return new Snippet(kept);
   }
 }

@@ -1,0 +1,66 @@
+package paxoslab.visualizer.steps;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.narration.Slide;
+import paxoslab.visualizer.playback.source.Blame;
+import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.playback.source.Snippet;
+
+/** The steps after a violation, which show the source lines responsible or say why they can't. */
+final class CodeSteps {
+  private CodeSteps() {}
+
+  static List<Step> after(Step verdict, Finding violation, Timeline run, RunSources code) {
+    if (!code.bugLines().isEmpty()) {
+      return code.bugLines().entrySet().stream()
+          .map(
+              file ->
+                  step(verdict, "What the seeded bug changes in " + file.getKey(), file.getValue()))
+          .toList();
+    }
+    Blame blame = Blame.of(violation, run, code).orElse(null);
+    if (blame == null || code.equals(RunSources.NONE)) {
+      return List.of();
+    }
+    if (code.isStudents() && !blame.changed() && code.text(blame.firstLine()).isPresent()) {
+      String caption = verdict.text().sentence() + ". " + blame.tag() + " " + blame.location();
+      return List.of(step(verdict, caption, Snippet.around(code, blame)));
+    }
+    return List.of(
+        step(
+            verdict,
+            blame.firstLine() + " isn't shown, because " + obstacle(code, blame),
+            /* lines= */ null));
+  }
+
+  private static String obstacle(RunSources code, Blame blame) {
+    if (code.isReference()) {
+      return code.missing() || code.changed()
+          ? "the code that ran is gone. Record the run again."
+          : "it belongs to the reference solution";
+    } else if (code.missing()) {
+      return "the run's code wasn't found. Name it with --solution DIR.";
+    }
+    return blame.changed()
+        ? "the code has changed since this run"
+        : "the solution has no such line";
+  }
+
+  /** A step at the verdict's event. Without lines, it keeps the violation's diagram and proof. */
+  private static Step step(Step verdict, String caption, @Nullable Snippet lines) {
+    List<ProofPoint> proof = lines == null ? verdict.text().boxes() : List.of();
+    Slide text =
+        new Slide(
+            caption,
+            Slide.Kind.STATEMENT,
+            verdict.text().violation(),
+            proof,
+            /* correctChoice= */ 0);
+    return new Step(
+        verdict.index(), verdict.index(), verdict.events(), text, verdict.diagram(), lines);
+  }
+}
