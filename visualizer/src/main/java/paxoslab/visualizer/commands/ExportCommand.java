@@ -14,6 +14,7 @@ import paxoslab.cli.common.UserError;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.CourseException;
 import paxoslab.diagnose.Hints;
+import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceFormatException;
@@ -46,7 +47,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "The name of FILE chooses the format:",
-      "  .png .svg   an image of one event",
+      "  .png .svg   an image of one event, or the overview of a passing run",
       "  .gif        an animation of the run's steps",
       "  .html       a self-contained page that replays the run in any browser, and",
       "              asks the questions of a lecture on it",
@@ -62,7 +63,7 @@ import picocli.CommandLine.Spec;
       "",
       "A .gif has at most 300 steps, and an .html page 1,000 steps and 1,000 events.",
       "Of a longer run they show those around --at, else around the violation, else the",
-      "first; a line says which."
+      "first; the file says what it leaves out."
     })
 final class ExportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -96,7 +97,7 @@ final class ExportCommand implements Callable<Integer> {
       description =
           "Show the event with this number. If a lecture asks a question there, the answer is"
               + " hidden. Default: the end of the run's lecture, else the first violation, else the"
-              + " end of the run.")
+              + " overview of the run.")
   private int at = TraceEvent.NONE;
 
   @Option(
@@ -143,6 +144,12 @@ final class ExportCommand implements Callable<Integer> {
               + " course's setting.")
   private @Nullable Hints hints;
 
+  @Option(
+      names = "--solution",
+      paramLabel = "WHICH",
+      description = "The directory or archive with the run's code, if it has moved.")
+  private @Nullable String solution;
+
   @Override
   public Integer call() throws IOException {
     ExportKind kind = ExportKind.forFileName(to.toString()).orElse(null);
@@ -169,8 +176,12 @@ final class ExportCommand implements Callable<Integer> {
       Notes notes = Notes.of(trace, file.trace());
       notes.warnings(file.trace()).forEach(this::warn);
       refuseWhatIsNotThere(file.trace());
+      if (solution != null) {
+        // Fails with the usual message if there is no such solution.
+        Labs.sources(file.trace().header().lab(), solution, ProjectRoot.ofProcess());
+      }
       // First, as this loads the run's lab.
-      RunSources code = RunSources.find(file.trace().header());
+      RunSources code = RunSources.find(file.trace().header(), solution);
       Timeline run = new Timeline(file.trace(), notes);
       if (kind == ExportKind.HTML) {
         RecordedWhatIfs.of(run).problems().forEach(this::warn);

@@ -3,7 +3,6 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -22,11 +21,6 @@ import paxoslab.visualizer.playback.narration.Slide;
  * scale 1.
  */
 final class Headline extends DiagramPainter {
-  private static final double TITLE_BASELINE = 30;
-  private static final double SENTENCE_BASELINE = 72;
-  private static final double MAX_FONT_SIZE = 28;
-  private static final double MIN_FONT_SIZE = 16;
-
   /** Maximum number of boxes in a row; more would be too narrow for their text. */
   private static final int MAX_BOXES_PER_ROW = 4;
 
@@ -35,6 +29,8 @@ final class Headline extends DiagramPainter {
   private static final double DISC_RADIUS = 12.5;
   private static final double BOX_FONT_SIZE = 15;
   private static final double LINE_HEIGHT = 21;
+
+  private final Sketch header = TitleLines.atHeaderScale(sketch);
 
   Headline(Plan plan) {
     super(plan.atStep());
@@ -45,32 +41,24 @@ final class Headline extends DiagramPainter {
    *
    * @param slides the slides, of which one is shown at a time
    */
-  static double height(Sketch sketch, List<Slide> slides) {
+  static double height(Sketch image, List<Slide> slides) {
+    Sketch header = TitleLines.atHeaderScale(image);
     double bottom =
         slides.stream()
-            .flatMap(slide -> layOutBoxes(sketch, slide.boxes()).stream())
+            .flatMap(slide -> layOutBoxes(header, slide.boxes()).stream())
             .mapToDouble(Box::bottom)
             .max()
             .orElse(0);
-    return Math.max(bottom / sketch.px(1) + GAP, SENTENCE_BASELINE + LINE_HEIGHT + MIN_FONT_SIZE);
+    return Math.max(bottom + header.px(GAP), header.px(TitleLines.SENTENCE_BASELINE + LINE_HEIGHT))
+        / image.px(1);
   }
 
   void draw(Slide slide) {
-    drawTitleLine();
-
-    double left = sketch.px(DiagramSizes.LEFT_MARGIN);
-    boolean isViolation = slide.violation() != null;
-    double indent = isViolation ? sketch.px(38) : 0;
-    if (isViolation) {
-      sketch.triangle(new Point(left + sketch.px(13), sketch.px(SENTENCE_BASELINE - 9)), 14);
-    }
-    int ink = isViolation ? theme.violation() : theme.text();
-    drawSentence(slide.sentence(), left + indent, sketch.frame().width() - 2 * left - indent, ink);
-
+    new TitleLines(sketch).draw(timeline, slide, status());
     // While a proof is revealed step by step, lay out all of its boxes so that none moves later.
     List<Box> bounds =
         layOutBoxes(
-            sketch,
+            header,
             curtain.isOpen()
                 ? slide.boxes()
                 : ProofPoint.listFor(shownViolation().orElseThrow(), timeline));
@@ -79,8 +67,8 @@ final class Headline extends DiagramPainter {
     }
   }
 
-  /** Writes the run's title on the left, and the current event's id and time on the right. */
-  private void drawTitleLine() {
+  /** The current event's id and time, and whether others are left out. */
+  private String status() {
     List<String> remarks = new ArrayList<>();
     if (!plan.isSlide() && omitsMessagesOrTimers()) {
       remarks.add("selected events only");
@@ -89,18 +77,7 @@ final class Headline extends DiagramPainter {
     if (timeline.size() > 0 && !MissedDeadline.endsAt(plan.present(), timeline)) {
       remarks.add(describeCurrentEvent());
     }
-    String status = String.join(" · ", remarks);
-    Font font = plainFont(14);
-    double margin = sketch.px(DiagramSizes.LEFT_MARGIN);
-    double baseline = sketch.px(TITLE_BASELINE);
-    double statusLeft = sketch.frame().width() - margin - sketch.width(status, font);
-    sketch.words(statusLeft, baseline, status, font, theme.muted());
-
-    Header header = timeline.trace().header();
-    // For example, " · The test acts as s1, s2".
-    String scriptedServers = timeline.trace().played().map(" · "::concat).orElse("");
-    String title = (header.scenario() + "  " + header.title()).strip() + scriptedServers;
-    sketch.fitted(margin, baseline, statusLeft - margin - font.size(), title, font, theme.second());
+    return String.join(" · ", remarks);
   }
 
   private boolean omitsMessagesOrTimers() {
@@ -117,29 +94,13 @@ final class Headline extends DiagramPainter {
     return "event %d of %d, %s".formatted(id, timeline.event(timeline.size() - 1).id(), time);
   }
 
-  /** Writes the sentence on one line, shrinking the font as needed, or else on two. */
-  private void drawSentence(String text, double left, double room, int ink) {
-    Font font = boldFont(MAX_FONT_SIZE);
-    List<String> lines = sketch.lines(text, font, room);
-    for (double size = MAX_FONT_SIZE - 2; lines.size() > 1 && size >= MIN_FONT_SIZE; size -= 2) {
-      font = boldFont(size);
-      lines = sketch.lines(text, font, room);
-    }
-    // Two lines of the smallest letters just fit between the title and the boxes.
-    double baseline = sketch.px(SENTENCE_BASELINE) - (lines.size() > 1 ? font.size() * 1.05 : 0);
-    for (String line : lines.subList(0, Math.min(2, lines.size()))) {
-      sketch.words(left, baseline, line, font, ink);
-      baseline += font.size() * 1.25;
-    }
-  }
-
   // ---- boxes ----
 
-  private static List<String> wrapCaption(Sketch sketch, String text, double boxWidth) {
-    return sketch.lines(
+  private static List<String> wrapCaption(Sketch header, String text, double boxWidth) {
+    return header.lines(
         text,
-        sketch.font(BOX_FONT_SIZE, /* bold= */ false),
-        boxWidth - sketch.px(3 * PADDING + 2 * DISC_RADIUS));
+        header.font(BOX_FONT_SIZE, /* bold= */ false),
+        boxWidth - header.px(3 * PADDING + 2 * DISC_RADIUS));
   }
 
   /**
@@ -159,29 +120,29 @@ final class Headline extends DiagramPainter {
   }
 
   /** Returns the bounds of each box. All boxes in a row have the height of the tallest. */
-  private static List<Box> layOutBoxes(Sketch sketch, List<ProofPoint> boxes) {
+  private static List<Box> layOutBoxes(Sketch header, List<ProofPoint> boxes) {
     List<Box> bounds = new ArrayList<>();
-    double top = sketch.px(SENTENCE_BASELINE + GAP + 4);
+    double top = header.px(TitleLines.SENTENCE_BASELINE + GAP + 4);
     for (List<ProofPoint> row : rows(boxes)) {
       double width =
-          (sketch.frame().width()
-                  - sketch.px(2 * DiagramSizes.LEFT_MARGIN + GAP * (row.size() - 1)))
+          (header.frame().width()
+                  - header.px(2 * DiagramSizes.LEFT_MARGIN + GAP * (row.size() - 1)))
               / row.size();
       int lines =
           row.stream()
-              .mapToInt(box -> wrapCaption(sketch, box.caption(), width).size())
+              .mapToInt(box -> wrapCaption(header, box.caption(), width).size())
               .max()
               .orElse(1);
-      double height = sketch.px(lines * LINE_HEIGHT + PADDING * 1.4);
+      double height = header.px(lines * LINE_HEIGHT + PADDING * 1.4);
       for (int i = 0; i < row.size(); i++) {
         bounds.add(
             new Box(
-                sketch.px(DiagramSizes.LEFT_MARGIN) + i * (width + sketch.px(GAP)),
+                header.px(DiagramSizes.LEFT_MARGIN) + i * (width + header.px(GAP)),
                 top,
                 width,
                 height));
       }
-      top += height + sketch.px(GAP);
+      top += height + header.px(GAP);
     }
     return bounds;
   }
@@ -190,13 +151,13 @@ final class Headline extends DiagramPainter {
     ProofPoint point = slide.boxes().get(position);
     double middle = box.y() + box.height() / 2;
     boolean isCorrectAnswer = slide.correctChoice() == position + 1;
-    sketch.frame(
+    header.frame(
         box, isCorrectAnswer ? 3 : 1.5, SOLID, isCorrectAnswer ? theme.text() : theme.border());
 
-    Font font = plainFont(BOX_FONT_SIZE);
-    Point numberCentre = new Point(box.x() + sketch.px(PADDING + DISC_RADIUS), middle);
+    Font font = header.font(BOX_FONT_SIZE, /* bold= */ false);
+    Point numberCentre = new Point(box.x() + header.px(PADDING + DISC_RADIUS), middle);
     if (slide.kind() != Slide.Kind.STATEMENT) {
-      sketch.centred(numberCentre, point.number() + ".", font, theme.second());
+      header.centred(numberCentre, point.number() + ".", font, theme.second());
     } else if (point.number() > 0) {
       boolean isPartOfBug =
           curtain.isOpen()
@@ -206,14 +167,14 @@ final class Headline extends DiagramPainter {
                           ProofPoint.wrongStepFilter(violation, timeline).test(point.index()))
                   .isPresent();
       int discInk = isPartOfBug ? theme.violation() : theme.text();
-      sketch.disc(numberCentre, String.valueOf(point.number()), DISC_RADIUS, discInk);
+      header.disc(numberCentre, String.valueOf(point.number()), DISC_RADIUS, discInk);
     }
-    double left = box.x() + sketch.px(point.number() > 0 ? 2 * (DISC_RADIUS + PADDING) : PADDING);
-    List<String> lines = wrapCaption(sketch, point.caption(), box.width());
-    double baseline = middle - sketch.px(LINE_HEIGHT) * (lines.size() / 2.0 - 0.75);
+    double left = box.x() + header.px(point.number() > 0 ? 2 * (DISC_RADIUS + PADDING) : PADDING);
+    List<String> lines = wrapCaption(header, point.caption(), box.width());
+    double baseline = middle - header.px(LINE_HEIGHT) * (lines.size() / 2.0 - 0.75);
     for (String line : lines) {
-      sketch.words(left, baseline, line, font, theme.text());
-      baseline += sketch.px(LINE_HEIGHT);
+      header.words(left, baseline, line, font, theme.text());
+      baseline += header.px(LINE_HEIGHT);
     }
   }
 }

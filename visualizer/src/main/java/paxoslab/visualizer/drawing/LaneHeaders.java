@@ -49,7 +49,7 @@ final class LaneHeaders extends DiagramPainter {
   private static final double COLUMN_WIDTH = 72;
   private static final double KEY_COLUMN_WIDTH = 128;
   private static final double WIDTH_WITH_DISKS = 300;
-  private static final double LINE_HEIGHT = 19;
+  private static final double LINE_HEIGHT = HeadingRoom.LINE_HEIGHT;
 
   // The widths that the whole diagram needs before the headers may take more room.
   private static final double MIN_WIDTH_FOR_TABLE = 640;
@@ -67,8 +67,6 @@ final class LaneHeaders extends DiagramPainter {
 
   private static final double MIN_LANE_HEIGHT_FOR_DETAILS = 50;
   private static final double MIN_LANE_HEIGHT_ABOVE_VALUE_ROW = 64;
-
-  private static final int MIN_LANE_HEIGHT_ABOVE_HEADINGS = 70;
 
   /** How far a detail line may extend into the lanes, which start with free space. */
   private static final double LANE_OVERLAP = 16;
@@ -206,20 +204,18 @@ final class LaneHeaders extends DiagramPainter {
     double minFontSize = plan.isReplay() ? 8 : sketch.px(14);
     double fontSize = Math.min(sketch.px(20), Math.max(minFontSize, view.laneHeight()));
     double previousNameBottom = top;
-    boolean needsHeadings = true;
+    if (view.lanes().stream().anyMatch(this::showsState)) {
+      drawHeadings(view.y(view.lanes().get(0)) - sketch.px(HeadingRoom.BASELINE));
+      if (moment.legendNote() != null) {
+        addToLegend(moment.legendNote());
+      }
+    }
     for (int lane : view.lanes()) {
       double baseline = view.y(lane) + fontSize * 0.36;
       if (baseline - fontSize < previousNameBottom) {
         continue; // With this many lanes, not all names fit.
       }
       previousNameBottom = baseline - fontSize * 0.1;
-      if (needsHeadings && showsState(lane)) {
-        drawHeadings(baseline - Math.max(sketch.px(34), fontSize * 1.7));
-        if (moment.legendNote() != null) {
-          addToLegend(moment.legendNote());
-        }
-        needsHeadings = false;
-      }
       drawRow(lane, baseline, fontSize);
     }
   }
@@ -248,12 +244,10 @@ final class LaneHeaders extends DiagramPainter {
     return table.hasBallots() && Acceptors.of(timeline).manyInstances();
   }
 
-  private void drawHeadings(double preferredBaseline) {
+  private void drawHeadings(double baseline) {
     Font font = plainFont(14);
-    // Near the top edge, the headings move closer to their columns.
-    double baseline = Math.max(font.size(), preferredBaseline);
-    if (baseline > preferredBaseline + font.size() || hasOnlyStatuses()) {
-      return; // There is no room above the lanes, or no row has ballots.
+    if (hasOnlyStatuses()) {
+      return;
     }
     if (hasInstanceHeading()) {
       sketch.words(
@@ -273,8 +267,7 @@ final class LaneHeaders extends DiagramPainter {
     }
     // The state is inferred from messages or disk writes, so name its source above the headings.
     double above = baseline - sketch.px(LINE_HEIGHT);
-    double top = view.area().y() - sketch.px(DiagramSizes.TOP_MARGIN / (plan.isReplay() ? 2 : 4));
-    if (above - font.size() >= top && !(content instanceof Content.Lecture)) {
+    if (HeadingRoom.fitsSource(view) && !(content instanceof Content.Lecture)) {
       if (columnCount > 0 && sketch.width(table.source(), font) <= logsLeft - cellsLeft) {
         sketch.words(cellsLeft, above, table.source(), font, theme.muted());
       }
@@ -388,7 +381,7 @@ final class LaneHeaders extends DiagramPainter {
   private double bottomOfRow(int lane) {
     double bottom = view.y(lane) + view.laneHeight() / 2 + sketch.px(MAX_OVERHANG);
     double lastLaneOverhang = MAX_OVERHANG;
-    if (!plan.isWhatIf()) {
+    if (!plan.isWhatIf() && (plan.hasObject() || !plan.hasRuler())) {
       lastLaneOverhang = plan.hasRuler() ? 0 : -4;
     }
     return Math.min(bottom, view.area().bottom() + sketch.px(lastLaneOverhang));
@@ -403,11 +396,6 @@ final class LaneHeaders extends DiagramPainter {
     // A subtitle must not touch the heading of the row of values below the lanes.
     boolean hasValueRow = plan.hasObject();
     boolean crowded = hasValueRow && view.laneHeight() < sketch.px(MIN_LANE_HEIGHT_ABOVE_VALUE_ROW);
-    // Nor may a client's subtitle touch the instance's number above the first server.
-    crowded |=
-        timeline.isClient(lane)
-            && hasInstanceHeading()
-            && view.laneHeight() < sketch.px(MIN_LANE_HEIGHT_ABOVE_HEADINGS);
     if (group != null) {
       String servers = group.nodes().size() + " servers";
       sketch.fitted(left, nextBaseline, width - left, servers, font, theme.second());

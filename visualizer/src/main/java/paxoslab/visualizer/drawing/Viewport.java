@@ -27,6 +27,7 @@ import paxoslab.visualizer.playback.state.Roles;
  * @param folded the lanes that are left out
  * @param order the places of the lanes
  * @param rows their places where a group's servers share one; null if each has its own
+ * @param headroom the pixels above the area that are reserved for headings
  */
 record Viewport(
     Axis axis,
@@ -39,7 +40,8 @@ record Viewport(
     double pan,
     BitSet folded,
     LaneOrder order,
-    @Nullable GroupRows rows) {
+    @Nullable GroupRows rows,
+    double headroom) {
   /** The length of a message that never arrives, in columns. */
   static final double STUMP = 1.5;
 
@@ -61,7 +63,7 @@ record Viewport(
     double first = Math.max(0, Math.min(middle - shown / 2, columns - shown));
     BitSet none = new BitSet();
     LaneOrder order = LaneOrder.of(axis.timeline());
-    return new Viewport(axis, area, scale, readable, wide, least, first, 0, none, order, null);
+    return new Viewport(axis, area, scale, readable, wide, least, first, 0, none, order, null, 0);
   }
 
   Timeline timeline() {
@@ -80,7 +82,8 @@ record Viewport(
         pan,
         shared,
         places,
-        rows);
+        rows,
+        headroom);
   }
 
   /** The same view moved towards later events, as far as the run goes. */
@@ -92,7 +95,18 @@ record Viewport(
     double first = Math.max(0, Math.min(firstColumn + pixels / columnWidth, last));
     double moved = (first - firstColumn) * columnWidth;
     return new Viewport(
-        axis, area, scale, readable, columnWidth, leastZoom, first, moved, folded, order, rows);
+        axis,
+        area,
+        scale,
+        readable,
+        columnWidth,
+        leastZoom,
+        first,
+        moved,
+        folded,
+        order,
+        rows,
+        headroom);
   }
 
   Viewport without(List<Integer> lanes) {
@@ -116,6 +130,24 @@ record Viewport(
   /** The same run with so many more pixels before its first event. */
   Viewport leading(double pixels) {
     return pixels <= 0 ? this : along(axis.withLeadingRoom(pixels / columnWidth), 0);
+  }
+
+  /** The same view with so many pixels left free above the lanes. */
+  Viewport lowered(double pixels) {
+    Box lanes = new Box(area.x(), area.y() + pixels, area.width(), area.height() - pixels);
+    return new Viewport(
+        axis,
+        lanes,
+        scale,
+        readable,
+        columnWidth,
+        leastZoom,
+        firstColumn,
+        pan,
+        folded,
+        order,
+        rows,
+        pixels);
   }
 
   Viewport inPlainOrder() {

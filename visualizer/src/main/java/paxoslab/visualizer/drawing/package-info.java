@@ -6,8 +6,8 @@
  *
  * <p>Imports {@code diagnose}, {@code lab}, {@code rules}, {@code trace}, {@code
  * visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code visualizer.drawing.panes},
- * {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
- * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
+ * {@code visualizer.overview}, {@code visualizer.playback}, {@code visualizer.playback.file},
+ * {@code visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
  * visualizer.playback.selection}, {@code visualizer.playback.source}, {@code
  * visualizer.playback.state}, {@code wire}.
  *

@@ -1,8 +1,11 @@
 package paxoslab.visualizer.image;
 
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.LectureStops;
@@ -42,16 +45,54 @@ record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> trunca
         steps.firstStepFrom(options.range().excerpt(run, 1, options.at(), exportName).focus());
     int stepsBeforeFocus = (int) numbers.stream().filter(number -> number < focus).count();
     int first = Math.max(0, Math.min(stepsBeforeFocus - maxSteps / 2, numbers.size() - maxSteps));
+    List<Integer> kept = new ArrayList<>(numbers.subList(first, first + maxSteps));
+    List<Integer> before = numbers.subList(0, first);
+    if (first > 0 && steps.get(numbers.get(0)).isOverview()) {
+      kept.set(0, numbers.get(0));
+      before = numbers.subList(1, first + 1);
+    }
+    StringJoiner omitted = new StringJoiner(" and ");
+    for (List<Integer> part : List.of(before, numbers.subList(first + maxSteps, numbers.size()))) {
+      if (!part.isEmpty()) {
+        omitted.add(describe(part, steps, run));
+      }
+    }
     String notice =
         String.format(
             Locale.ROOT,
-            "steps %,d to %,d of %,d are shown: %s takes %,d; --from and --until choose others",
-            first + 1,
-            first + maxSteps,
-            numbers.size(),
+            "%s are left out, because %s takes %,d steps; --from and --until choose others",
+            omitted,
             exportName,
             maxSteps);
-    return new ExportedSteps(steps, numbers.subList(first, first + maxSteps), Optional.of(notice));
+    return new ExportedSteps(steps, kept, Optional.of(notice));
+  }
+
+  /** Such as {@code steps 301 to 950 (within instances 40 to 99, events 2210 to 7000)}. */
+  private static String describe(List<Integer> numbers, Steps steps, Timeline run) {
+    IntSummaryStatistics instances =
+        numbers.stream()
+            .mapToInt(steps::instance)
+            .filter(instance -> instance >= 0)
+            .summaryStatistics();
+    IntSummaryStatistics events =
+        numbers.stream()
+            .mapToInt(number -> run.event(steps.index(number)).id())
+            .summaryStatistics();
+    String subject =
+        (instances.getCount() == 0 ? "" : range("instance", instances) + ", ")
+            + range("event", events);
+    return String.format(
+        Locale.ROOT,
+        "steps %,d to %,d (within %s)",
+        numbers.get(0) + 1,
+        numbers.get(numbers.size() - 1) + 1,
+        subject);
+  }
+
+  private static String range(String noun, IntSummaryStatistics numbers) {
+    return numbers.getMin() == numbers.getMax()
+        ? noun + " " + numbers.getMin()
+        : noun + "s " + numbers.getMin() + " to " + numbers.getMax();
   }
 
   private static List<Integer> stepsWithin(Excerpt range, Steps steps) {

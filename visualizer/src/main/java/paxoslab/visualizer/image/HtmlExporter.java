@@ -16,6 +16,7 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.file.SavedPage;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.source.RunSources;
@@ -101,9 +102,14 @@ record HtmlExporter(
     frames.add(exportedSteps.numbers(), events.indexes(), percent);
     // A what-if shows how the run would continue if one message were lost, late or duplicated.
     List<PageWhatIfs.Offer> whatIfs = lecture ? PageWhatIfs.render(timeline, parts) : List.of();
+
+    Map<String, Object> data = scriptData(parts, frames, whatIfs, links);
+    data.put("overview", PageOverview.render(timeline, exportedSteps, parts));
     Map<String, String> texts =
         Map.ofEntries(
             Map.entry("@TITLE@", SvgPainter.escape(title())),
+            Map.entry(
+                "@OMITTED@", exportedSteps.truncationNotice().map(Wording::asHeadline).orElse("")),
             Map.entry("@THEME@", options.theme().name()),
             Map.entry("@WIDE@", Math.round(wide.width()) + " " + Math.round(wide.height())),
             Map.entry("@NARROW@", Math.round(NARROW_WIDTH) + " " + Math.round(narrow.height())),
@@ -115,9 +121,7 @@ record HtmlExporter(
             Map.entry("@FACES@", SvgPainter.FONT_FAMILIES),
             Map.entry("@INKS@", parts.colours.style(".dark{%s}.light{%s}\n")),
             // Escape "<", so that a student's text can't close the script element.
-            Map.entry(
-                "@PAGE@",
-                GSON.toJson(scriptData(parts, frames, whatIfs, links)).replace("<", "\\u003c")),
+            Map.entry("@PAGE@", GSON.toJson(data).replace("<", "\\u003c")),
             Map.entry("@TRACE@", SavedPage.element(timeline.trace(), code.isStudents())));
     return PageTemplates.fill("replay.html", texts);
   }

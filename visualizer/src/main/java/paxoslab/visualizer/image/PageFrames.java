@@ -236,15 +236,17 @@ final class PageFrames {
     if (!isSlide(type)) {
       html += PageText.rule(timeline, step.index());
     }
-    if (step.text().kind() == Slide.Kind.STATEMENT && step.code() == null) {
+    if (step.text().kind() == Slide.Kind.STATEMENT && step.code() == null && !step.isOverview()) {
       html += PageText.sourceLine(timeline, code, step.index());
     }
     return html + step.text().link().map(PageText::link).orElse("");
   }
 
-  /** Draws the wide and the narrow diagram. Both are empty if the step shows code instead. */
+  /**
+   * Draws the wide and the narrow diagram. Both are empty if the step shows code or the overview.
+   */
   private List<List<Integer>> drawDiagrams(Step step, FrameType type) {
-    if (step.code() != null) {
+    if (step.code() != null || step.isOverview()) {
       return List.of(List.of(), List.of());
     }
     // A diagram that was drawn for a note is specific to it, so the next event can't reuse it.

@@ -24,13 +24,14 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.image.EventRange.Excerpt;
+import paxoslab.visualizer.overview.RunOverview;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.source.Snippet;
-import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.steps.Step;
 
 /**
@@ -44,11 +45,13 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
 
   private static final int MOST_FRAMES = 300;
 
-  /** So much larger are the words of a lecture, in which everything has its place. */
-  private static final double FOR_A_CLASS = 1.2;
+  // The heights that an image needs at scale 1: around the lanes, for each, and for an object.
+  private static final double MARGINS_HEIGHT = 200;
+  private static final double LANE_HEIGHT = 36;
+  private static final double OBJECT_HEIGHT = 92;
 
-  /** With less of a picture's height for each lane, large words would belong to two of them. */
-  private static final double LANE = 110;
+  /** Idle clients are hidden, which usually leaves this many. */
+  private static final int USUAL_CLIENTS = 2;
 
   /** Mermaid refuses longer texts unless it is set up to take them. */
   private static final int MERMAID_TEXT = 50_000;
@@ -72,7 +75,8 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       case PNG -> WholeFile.write(file, out -> ImageIO.write(image(), "png", out));
       case SVG -> WholeFile.write(file, svg());
       case GIF -> {
-        ExportedSteps shown = ExportedSteps.select(timeline, code, options, MOST_FRAMES, "a GIF");
+        ExportedSteps shown =
+            ExportedSteps.select(timeline, code.withoutReference(), options, MOST_FRAMES, "a GIF");
         WholeFile.write(file, out -> frames(shown, out, percent));
         return shown.truncationNotice();
       }
@@ -125,6 +129,13 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
                   .steps()
                   .atEvent(options.range().excerpt(timeline, 1, options.at(), "a GIF").first()));
     }
+    if (shown.truncationNotice().isPresent()) {
+      Step last = steps.get(steps.size() - 1);
+      Slide notice = Slide.of(Wording.asHeadline(shown.truncationNotice().get()));
+      steps = new ArrayList<>(steps);
+      steps.add(
+          new Step(last.index(), last.shown(), last.events(), notice, last.diagram(), last.code()));
+    }
     Diagram diagram = new Diagram(timeline, ImagePainter.measure());
     List<Slide> texts = shown.steps().tallestTexts();
     BufferedImage[] samples = new BufferedImage[Math.min(PALETTE_SAMPLES, steps.size())];
@@ -144,6 +155,9 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
   }
 
   private BufferedImage image(Step step, Diagram diagram, List<Slide> others) {
+    if (step.isOverview()) {
+      return ImagePainter.paint(diagram.drawOverview(frame(), step.text()));
+    }
     List<Slide> texts = Stream.concat(others.stream(), Stream.of(step.text())).toList();
     Snippet code = step.code();
     return ImagePainter.paint(
@@ -171,16 +185,27 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       // These lectures come before the space-time diagram is explained.
       return new RingSlide(timeline, stops, stop, false).draw(size, measure);
     } else if (stops.notes().containsKey(stop)) {
-      double high = size.height() / size.scale() / timeline.laneNames().size();
-      boolean crowded = ShardHistory.of(timeline).isEmpty() && high < LANE;
-      return diagram.drawStop(crowded ? size : size.scaled(FOR_A_CLASS), stops, stop, asked);
+      return diagram.drawStop(size, stops, stop, asked);
+    } else if (!asked && timeline.trace().findings().isEmpty()) {
+      return diagram.drawOverview(size, Slide.of(RunOverview.of(timeline).summary()));
     }
     int end = Math.max(0, timeline.size() - 1);
     int usual = Findings.mainViolation(timeline.trace()).map(timeline::indexOf).orElse(end);
     return diagram.draw(size, asked ? timeline.indexAtOrBefore(options.at()) : usual);
   }
 
+  /** The type of a slide of the same size, as far as the lanes fit. */
   private DrawingOptions frame() {
-    return DrawingOptions.of(options.width(), options.height(), options.theme());
+    int servers = timeline.peerLanes().size();
+    int lanes = Math.min(timeline.laneNames().size(), servers + USUAL_CLIENTS);
+    double neededHeight =
+        MARGINS_HEIGHT + lanes * LANE_HEIGHT + (timeline.hasClients() ? OBJECT_HEIGHT : 0);
+    double screenScale =
+        Math.min(
+            (double) options.width() / SnapshotOptions.DEFAULT.width(),
+            (double) options.height() / SnapshotOptions.DEFAULT.height());
+    double scale = Math.min(DrawingOptions.SLIDE * screenScale, options.height() / neededHeight);
+    return new DrawingOptions(
+        options.width(), options.height(), options.theme(), Math.max(1, scale));
   }
 }

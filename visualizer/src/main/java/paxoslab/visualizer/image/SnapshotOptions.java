@@ -8,7 +8,7 @@ import paxoslab.visualizer.drawing.canvas.Theme;
  * The picture to make.
  *
  * @param at the id of the event to show; {@link TraceEvent#NONE} shows the first finding, or the
- *     end of a run without one
+ *     overview of a run without one
  * @param width in pixels, {@value DrawingOptions#MIN_WIDTH} to {@value #LARGEST}
  * @param height in pixels, {@value DrawingOptions#MIN_HEIGHT} to {@value #LARGEST}
  * @param range the events of what shows several

@@ -6,9 +6,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import paxoslab.course.grading.DiagramMaker;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.Diagram;
+import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.source.RunSources;
 
@@ -27,8 +29,12 @@ public final class SvgDiagrams implements DiagramMaker {
         Math.max(MIN_WIDTH, Math.min(MAX_WIDTH, 400 + trace.events().size() * PIXELS_PER_EVENT));
     int neededHeight = MARGINS + trace.header().nodes().size() * LANE_HEIGHT;
     int height = Math.max(DrawingOptions.MIN_HEIGHT, Math.min(MAX_HEIGHT, neededHeight));
-    SnapshotOptions options = new SnapshotOptions(TraceEvent.NONE, width, height, Theme.LIGHT);
-    return new RunExporter(new Timeline(trace), options).svg();
+    Timeline run = new Timeline(trace);
+    int index = Findings.mainViolation(trace).map(run::indexOf).orElse(Math.max(0, run.size() - 1));
+    Drawing diagram =
+        new Diagram(run, SvgPainter.measure())
+            .draw(DrawingOptions.of(width, height, Theme.LIGHT), index);
+    return SvgPainter.paint(diagram, run.title());
   }
 
   @Override

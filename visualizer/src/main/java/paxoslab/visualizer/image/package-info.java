@@ -7,9 +7,9 @@
  * <p>Imports {@code diagnose}, {@code cli.common}, {@code course.grading}, {@code trace}, {@code
  * trace.files}, {@code visualizer.branch}, {@code visualizer.cluster}, {@code visualizer.drawing},
  * {@code visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code
- * visualizer.playback}, {@code visualizer.playback.file}, {@code visualizer.playback.narration},
- * {@code visualizer.playback.source}, {@code visualizer.playback.state}, {@code visualizer.steps},
- * {@code wire}.
+ * visualizer.overview}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
+ * visualizer.playback.narration}, {@code visualizer.playback.source}, {@code
+ * visualizer.playback.state}, {@code visualizer.steps}, {@code wire}.
  *
  * <pre>{@code
  * new RunExporter(timeline, SnapshotOptions.DEFAULT).write(code, kind, file, percent -> {});

@@ -22,6 +22,11 @@ public record Step(
     Slide text,
     Content diagram,
     @Nullable Snippet code) {
+  /** True for the first step of a passing run. */
+  public boolean isOverview() {
+    return diagram.equals(Content.Run.OVERVIEW);
+  }
+
   /** True while its question waits for an answer. */
   public boolean asks() {
     return text.kind() == Slide.Kind.QUESTION;

@@ -34,7 +34,23 @@ public final class StepCursor {
   private void syncWithPlayhead() {
     if (current.index() != playhead.index()) {
       current = locatePlayhead();
+      if (current.isOverview()) {
+        // The user has picked the first event, which the overview doesn't show.
+        onStep = false;
+        number = 1;
+        current = steps.atEvent(playhead.index());
+      }
     }
+  }
+
+  /** A cursor on other steps of the run. If this one is on a step, it goes to the nearest one. */
+  public StepCursor on(Steps others) {
+    boolean wasOnStep = isOnStep();
+    StepCursor cursor = new StepCursor(others, playhead);
+    if (wasOnStep && (!cursor.onStep || (cursor.current.isOverview() && !current.isOverview()))) {
+      cursor.goTo(Math.min(Math.max(1, cursor.number), others.size() - 1));
+    }
+    return cursor;
   }
 
   public Steps steps() {

@@ -4,10 +4,10 @@
  * from its events.
  *
  * <p>Imports {@code debug}, {@code diagnose}, {@code trace}, {@code visualizer.drawing.canvas},
- * {@code visualizer.drawing.layout}, {@code visualizer.playback}, {@code visualizer.playback.file},
- * {@code visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
- * visualizer.playback.selection}, {@code visualizer.playback.source}, {@code
- * visualizer.playback.state}, {@code wire}.
+ * {@code visualizer.drawing.layout}, {@code visualizer.overview}, {@code visualizer.playback},
+ * {@code visualizer.playback.file}, {@code visualizer.playback.narration}, {@code
+ * visualizer.playback.protocol}, {@code visualizer.playback.selection}, {@code
+ * visualizer.playback.source}, {@code visualizer.playback.state}, {@code wire}.
  *
  * <pre>{@code
  * Steps steps = Steps.of(run, LectureStops.of(run), RunSources.NONE);

@@ -15,6 +15,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import javafx.application.Platform;
 import javafx.collections.FXCollections;
+import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
@@ -344,13 +345,13 @@ final class EventList extends BorderPane {
   /** Scrolls only if the row is out of sight, so that a clicked row stays under the mouse. */
   private void scrollToPlayhead() {
     if (list.lookup(".virtual-flow") instanceof VirtualFlow<?> flow) {
-      double visibleRows = list.getHeight() / list.getFixedCellSize();
-      double hiddenRows = list.getItems().size() - visibleRows;
-      if (hiddenRows > 0) {
-        double oldTopRow = Math.rint(flow.getPosition() * hiddenRows);
-        double newTopRow =
-            Math.max(playheadRow + 1 - visibleRows, Math.min(playheadRow, oldTopRow));
-        flow.setPosition(Math.min(1, newTopRow / hiddenRows));
+      // New rows have no cells until they are laid out, and that layout would undo the scrolling.
+      list.layout();
+      IndexedCell<?> top = flow.getFirstVisibleCell();
+      if (top != null) {
+        int visibleRows = Math.max(1, (int) Math.round(list.getHeight() / list.getFixedCellSize()));
+        list.scrollTo(
+            Math.max(playheadRow + 1 - visibleRows, Math.min(playheadRow, top.getIndex())));
       }
     }
   }

@@ -24,11 +24,11 @@ final class HelpPane extends StackPane {
   /** The shortcuts in named groups. At least three spaces separate a key from its description. */
   private static final String DIAGRAM_KEYS =
       """
-      Move
+      Move in the diagram
       Space             play or pause
       ← →               previous or next step; with ↑ ↓, instance
       Shift+← →         one event; with Alt instead, the same peer's
-      Home End          first or last step
+      Home End          first step (a passing run's overview); last step
       V  Shift+V        next or previous violation
       [  ]              slower or faster
 
@@ -68,7 +68,7 @@ final class HelpPane extends StackPane {
 
   private static final String CLUSTER_KEYS =
       """
-      Move
+      Move in the cluster
       Space             play or pause
       ← →               previous or next step; in a live run, message
       PageUp PageDown   previous step or headline; play up to the next
@@ -85,7 +85,7 @@ final class HelpPane extends StackPane {
       thin arrow        a heartbeat or a repetition, or its reply
       cross             lost, or nobody receives it
 
-      In a live run
+      Commands of a live run, only in the cluster
       R  E              send a request; type one
       0 to 9  ↑ ↓       select a server (or click it)
       Enter  Esc        open its card, or keep it open; close all cards

@@ -8,6 +8,7 @@ import javafx.scene.control.Control;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.view.run.OverviewControl;
 import paxoslab.visualizer.view.widgets.CopySupport;
 import paxoslab.visualizer.view.widgets.KeyPresses;
 import paxoslab.visualizer.view.widgets.MoveDirection;
@@ -93,11 +94,8 @@ final class KeyBindings {
             ? () -> player.goTo(player.index() + direction.sign())
             : () -> controls.handleArrowKey(direction);
       }
-      case DOWN, UP ->
-          key.getTarget() instanceof Control || player.cursor().steps().instances().isEmpty()
-              ? null
-              : () -> player.stepByInstance(key.getCode() == KeyCode.DOWN ? FORWARDS : BACKWARDS);
-      case HOME -> player::goToStart;
+      case DOWN, UP -> key.getTarget() instanceof Control ? null : verticalAction(key, window);
+      case HOME -> controls::goToStart;
       case END -> player::goToEnd;
       case PAGE_DOWN -> () -> controls.turnPage(FORWARDS);
       case PAGE_UP -> () -> controls.turnPage(BACKWARDS);
@@ -121,6 +119,18 @@ final class KeyBindings {
       case Q -> screens::toggleQuiz;
       default -> globalAction(key, window);
     };
+  }
+
+  /** Up and Down scroll a long overview, and otherwise move between Paxos instances. */
+  private static @Nullable Runnable verticalAction(KeyEvent key, LabPane window) {
+    MoveDirection direction = MoveDirection.forwardsIf(key.getCode() == KeyCode.DOWN);
+    OverviewControl overview = window.screens.overview();
+    if (!window.screens.showsWhatIf() && overview.canScroll()) {
+      return () -> overview.scrollPage(direction);
+    }
+    return window.player.cursor().steps().instances().isEmpty()
+        ? null
+        : () -> window.player.stepByInstance(direction);
   }
 
   /**

@@ -18,10 +18,12 @@ import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.diagnose.Hints;
+import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.run.OpenRun;
@@ -165,6 +167,11 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     opener.open(path, TraceEvent.NONE);
   }
 
+  @Override
+  public RunSources findSources(Header header) {
+    return RunSources.find(header, cluster.solutionName);
+  }
+
   /** The same, but a saved live cluster continues. */
   private void openOrContinue(Path path) {
     whenOpened = cluster::continueOpenRun;
@@ -187,7 +194,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     lecture.open(path);
     // A lecture begins at its beginning, a search for a mistake where it shows.
     boolean turned = anywhere && lecture.goToInitialStep(screens.isPresentationMode());
-    news.watch(path, run());
+    news.watch(path, run(), cluster.solutionName);
     switched();
     if ((turned && presented)
         || (!lecture.hasNoStops() && CourseLectures.contains(path, gallery))) {

@@ -11,8 +11,10 @@ import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.overview.OverviewTarget;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Playhead;
+import paxoslab.visualizer.steps.OverviewStep;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.run.OpenRun;
@@ -27,7 +29,7 @@ import paxoslab.visualizer.view.widgets.MoveDirection;
  * <p>The position has two levels. The run's {@link Playhead} points at one event of the trace. The
  * {@link StepCursor} points at a <i>step</i>, the group of events that one key press reveals, and
  * keeps itself in sync with the playhead. By default, the steps cover only the main parts of a run:
- * a lecture's notes, the events that lead to a violation, or a digest of a passing run.
+ * a lecture's notes, the events that lead to a violation, or a passing run without its repetitions.
  *
  * <p>Every move ends with a callback that redraws the window.
  */
@@ -115,7 +117,10 @@ final class PlaybackController implements Playback {
     Steps previous = cursor().steps();
     showsAll = !showsAll;
     if (steps() != previous) {
-      cursor = null;
+      cursor = cursor().on(steps());
+    }
+    if (showsAll && cursor().current().isOverview()) {
+      cursor().move(/* forwards= */ true);
     }
     onMoved.run();
   }
@@ -215,6 +220,16 @@ final class PlaybackController implements Playback {
 
   void goToStep(int number) {
     move(playhead -> cursor().goTo(number));
+  }
+
+  /** Replays the part of the run that the user has chosen in the overview. */
+  void goToPart(OverviewTarget part) {
+    goToStep(OverviewStep.links(cursor().steps()).applyAsInt(part));
+  }
+
+  /** True if the first step is an overview, and another step is shown. */
+  boolean canReturnToOverview() {
+    return !cursor().current().isOverview() && cursor().steps().get(0).isOverview();
   }
 
   /** Goes to the first step of the next or previous Paxos instance. */

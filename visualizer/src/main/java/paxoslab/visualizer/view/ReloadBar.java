@@ -44,7 +44,12 @@ final class ReloadBar extends HBox {
 
   /** The files of a run as they were when it was opened. */
   private record WatchedFiles(
-      Path trace, Header header, RunSources code, FileStamp traceStamp, FileStamp resultsStamp) {
+      Path trace,
+      Header header,
+      @Nullable String solutionOption,
+      RunSources code,
+      FileStamp traceStamp,
+      FileStamp resultsStamp) {
     FileChange detectChange() {
       if (!Files.exists(trace)) {
         return FileChange.DELETED;
@@ -54,7 +59,8 @@ final class ReloadBar extends HBox {
         return FileChange.TESTED;
       }
       boolean edited =
-          !code.files().isEmpty() && !RunSources.find(header).files().equals(code.files());
+          !code.files().isEmpty()
+              && !RunSources.find(header, solutionOption).files().equals(code.files());
       return edited ? FileChange.EDITED : FileChange.NONE;
     }
   }
@@ -86,12 +92,13 @@ final class ReloadBar extends HBox {
     return new FileStamp(file.toFile().lastModified(), file.toFile().length());
   }
 
-  void watch(Path trace, OpenRun run) {
+  void watch(Path trace, OpenRun run, @Nullable String solutionOption) {
     stop();
     watched =
         new WatchedFiles(
             trace,
             run.timeline().trace().header(),
+            solutionOption,
             run.code(),
             stamp(trace),
             stamp(resultsFile(trace)));

@@ -10,6 +10,7 @@ import paxoslab.visualizer.playback.narration.Quiz;
 import paxoslab.visualizer.view.cluster.ClusterView;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.run.OpenRun;
+import paxoslab.visualizer.view.run.OverviewControl;
 import paxoslab.visualizer.view.whatif.WhatIfController;
 import paxoslab.visualizer.view.widgets.Styles;
 import paxoslab.visualizer.view.widgets.Toast;
@@ -219,6 +220,11 @@ final class ScreenSwitcher extends StackPane {
     if (current() == desk) {
       action.accept(desk);
     }
+  }
+
+  /** The overview of the main screen. */
+  OverviewControl overview() {
+    return presentationMode ? slide.overview : desk.diagram.overview;
   }
 
   void openSearch() {

@@ -22,7 +22,7 @@ import paxoslab.visualizer.view.widgets.Styles;
 
 /**
  * The top row of a {@link SlideView}. From left to right, it has the run's title, a colour legend
- * of the Paxos phases, a link to the next lecture, hints for two keys, and the progress through the
+ * of the Paxos phases, a link to the next lecture, hints for keys, and the progress through the
  * run.
  */
 final class SlideHeader extends HBox {
@@ -36,6 +36,7 @@ final class SlideHeader extends HBox {
   private final HBox phaseLegend = Styles.styled(new HBox(), "phases");
   private final Hyperlink nextLectureLink = new Hyperlink();
   private final Label clusterHint = Styles.label("K: cluster", "quiet");
+  private final Label overviewHint = Styles.label("Home: overview", "quiet", "what-if");
   private final Label whatIfHint;
 
   /** Shows the progress outside a lecture, such as "step 20 of 95". */
@@ -52,6 +53,8 @@ final class SlideHeader extends HBox {
     nextLectureLink.setFocusTraversable(false);
     whatIfHint.setMinWidth(USE_PREF_SIZE);
     clusterHint.setMinWidth(USE_PREF_SIZE);
+    overviewHint.setMinWidth(USE_PREF_SIZE);
+    overviewHint.setOnMouseClicked(e -> player.goToStart());
     positionLabel.setMinWidth(USE_PREF_SIZE);
     getChildren()
         .addAll(
@@ -59,6 +62,7 @@ final class SlideHeader extends HBox {
             phaseLegend,
             Styles.spacer(),
             nextLectureLink,
+            overviewHint,
             clusterHint,
             whatIfHint,
             positionLabel,
@@ -126,6 +130,7 @@ final class SlideHeader extends HBox {
         cursor.isOnStep()
             ? instanceKeys + cursor.steps().describePosition(cursor.number())
             : "event " + run.event(eventIndex).id());
+    Styles.setShown(overviewHint, player.canReturnToOverview());
     Styles.setShown(positionLabel, !isLecture());
 
     stopDots.getChildren().clear();

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Findings;
@@ -15,6 +16,7 @@ import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.run.OpenRun;
 
@@ -43,6 +45,9 @@ final class TraceOpener {
      * requested.
      */
     void onFileOpened(Path path, boolean atDefaultEvent);
+
+    /** Looks for a run's code, on any thread. */
+    RunSources findSources(Header header);
 
     void showNotice(String text);
 
@@ -107,9 +112,11 @@ final class TraceOpener {
     try {
       TraceFile file =
           TraceFile.open(path, (events, bytesRead) -> reportProgress(request, events, bytesRead));
-      OpenRun screen = OpenRun.of(new Timeline(file.trace(), readNotes(path, file.trace())));
+      RunSources code = window.findSources(file.trace().header());
+      OpenRun screen = OpenRun.of(new Timeline(file.trace(), readNotes(path, file.trace())), code);
       // Fill the cache of steps here, because for a long run that is too slow for the UI thread.
-      Steps.of(screen.timeline(), LectureStops.of(screen.timeline()), screen.quotableSources());
+      Steps.of(screen.timeline(), LectureStops.of(screen.timeline()), screen.quotableSources())
+          .get(0);
       onUiThreadUnlessCancelled(request, () -> showRun(request, file, screen));
     } catch (CancellationException e) {
       // stop() has already reported this.

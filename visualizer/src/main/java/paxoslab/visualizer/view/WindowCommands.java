@@ -106,6 +106,14 @@ record WindowCommands(LabPane window, RunFiles files) {
 
   // ---- navigation ----
 
+  /** Goes to the first step. If that is the overview, ends a zoom that would hide it. */
+  void goToStart() {
+    window.player.goToStart();
+    if (!window.screens.showsWhatIf() && window.player.cursor().current().isOverview()) {
+      window.screens.desk.diagram.zoomTo(1);
+    }
+  }
+
   /**
    * Handles the left or right arrow key: moves by one event in a what-if, and otherwise by one
    * step.

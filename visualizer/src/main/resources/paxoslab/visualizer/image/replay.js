@@ -8,17 +8,18 @@ const isLecture = page.slides.length > 0;
 const instances = stops.filter(stop => steps[stop].instance >= 0
   && stop === stops.find(first => steps[first].instance === steps[stop].instance));
 const pictures = [element("diagram"), element("columns")];
-const side = element("side"), fates = element("fates"), slider = element("slider");
-const USUAL_PAUSE = 900, MAX_TICKS = 60, MEASURED_STEPS = 60;
+const side = element("side"), fates = element("fates"), slider = element("slider"), scroller = element("sheets");
+const USUAL_PAUSE = 900, MAX_TICKS = 60, MEASURED_STEPS = 60, SCROLL_PER_SHEET = 100;
 // The reader's choice on each slide. The browser's history keeps it through a reload.
 const chosen = history.state ?? {};
-let step = page.first, timer = 0, animation = 0, pause = USUAL_PAUSE;
+let step = page.first, timer = 0, animation = 0, pause = USUAL_PAUSE, overviewScroll = 0;
 
 // The message whose what-if covers the slide, if one does.
 let offer;
 
 const nextStop = () => stops.find(stop => steps[stop].number >= steps[step].number && stop !== step);
 const previousStop = () => stops.findLast(stop => steps[stop].number < steps[step].number);
+const hasOverview = page.overview.length > 0, onOverview = () => hasOverview && step === stops[0];
 const position = stop => `${100 * stop / Math.max(1, stops.length - 1)}%`;
 
 function address(i) {
@@ -50,7 +51,34 @@ function draw(drawings, messages) {
 function endFilm() {
   cancelAnimationFrame(animation);
   animation = 0;
-  draw(steps[step].drawings, steps[step].messages);
+  document.body.classList.toggle("overview", onOverview());
+  if (onOverview()) drawOverview();
+  else draw(steps[step].drawings, steps[step].messages);
+}
+
+function drawOverview() {
+  const visible = pictures.findIndex(picture => getComputedStyle(picture).display !== "none");
+  const sheets = page.overview[visible], picture = pictures[visible];
+  const {shapes, links} = sheets[Math.min(sheets.length - 1, Math.round(overviewScroll / SCROLL_PER_SHEET))];
+  scroller.style.setProperty("--scroll", `${(sheets.length - 1) * SCROLL_PER_SHEET}px`);
+  if (scroller.scrollTop !== overviewScroll) scroller.scrollTop = overviewScroll;
+  picture.firstChild.innerHTML = shapes.map(mark => page.marks[mark]).join("");
+  picture.lastChild.replaceChildren(...links.map(overviewLink));
+}
+
+function overviewLink({box: [x, y, width, height], title, step: number, event}) {
+  const create = name => document.createElementNS(pictures[0].namespaceURI, name);
+  const link = create("rect"), stop = stops.find(frame => steps[frame].number === number);
+  Object.entries({x, y, width, height, role: "button", tabindex: 0}).forEach(pair => link.setAttribute(...pair));
+  link.appendChild(create("title")).textContent = title;
+  link.classList.toggle("omitted", stop === undefined);
+  link.onclick = click => {
+    click?.stopPropagation();
+    if (stop !== undefined) return show(stop);
+    element("fields").textContent = `This page leaves that part out. To see it, export the run with --at ${event}.`;
+    element("message").showModal();
+  };
+  return link;
 }
 
 function playFilm({rate, frames}) {
@@ -110,10 +138,10 @@ function show(wanted) {
   const losesFocus = document.activeElement.closest("main");
   step = Math.max(0, Math.min(last, wanted));
   const now = steps[step];
-  endFilm();
   offer = undefined;
   fates.replaceChildren();
   showTexts(now);
+  endFilm();
   const mine = side.querySelectorAll(".choice")[chosen[now.slide]];
   mine?.classList.add("mine");
   mine?.firstChild.append(" (your choice)");
@@ -131,6 +159,7 @@ function showControls() {
   whatIf.hidden = page.whatIfs.length < (offer ? 2 : 1);
   whatIf.textContent = offer ? "Another message" : "What if?";
   whatIf.classList.toggle("named", !offer && kind !== "QUESTION" && page.whatIfs.some(({note}) => note === id));
+  element("to-overview").hidden = !hasOverview || onOverview();
   element("new-run").hidden = slide !== 1 || !page.previous || offer !== undefined;
   slider.value = Math.max(0, stops.indexOf(stops.includes(step) ? step : previousStop()));
   cursor.style.left = position(slider.value);
@@ -273,6 +302,7 @@ function actionOf({key, shiftKey}) {
   const focused = document.activeElement;
   if (key === " " || key === "Enter") {
     if (focused.dataset.fields) return () => showFields(focused);
+    if (focused.matches(".overview rect")) return focused.onclick;
     if (focused.matches("button, a")) return null;
   } else if (key === "Escape") {
     return offer ? backward : null;
@@ -283,6 +313,8 @@ function actionOf({key, shiftKey}) {
     return choice ? () => choose(choice) : shortcuts[key.toLowerCase()];
   } else if (focused.matches(".code, select")) {
     return null;
+  } else if (onOverview() && (key === "ArrowDown" || key === "ArrowUp")) {
+    return () => scroller.scrollBy(0, key === "ArrowDown" ? SCROLL_PER_SHEET : -SCROLL_PER_SHEET);
   }
   return (shiftKey ? eventKeys : keys)[key];
 }
@@ -306,7 +338,13 @@ element("open-menu").onclick = () => element("menu").showModal();
 element("outline").onclick = () => element("menu").close();
 element("message").addEventListener("click", ({target}) => target === element("message") && target.close());
 element("show-events").onclick = ({target}) => target.setAttribute("aria-expanded", !element("events").toggleAttribute("hidden"));
-element("picture").onclick = ({target}) => target.dataset.fields ? showFields(target) : offer || forward();
+element("picture").onclick = ({target}) => target.dataset.fields ? showFields(target) : offer || onOverview() || forward();
+element("to-overview").onclick = keys.Home;
+scroller.onscroll = () => {
+  if (!onOverview()) return;
+  overviewScroll = scroller.scrollTop;
+  drawOverview();
+};
 side.addEventListener("click", ({target}) => target.tagName === "BUTTON" && choose(target));
 slider.oninput = () => show(stops[slider.value] ?? step);
 window.onhashchange = showAddress;
@@ -328,7 +366,10 @@ document.documentElement.className = setting("theme") ?? (matchMedia("(prefers-c
 showAddress();
 if (!isLecture) {
   reserveRoom();
-  window.onresize = reserveRoom;
+  window.onresize = () => {
+    reserveRoom();
+    endFilm();
+  };
 }
 // A lecture that is embedded in another page must not take its focus.
 if (isLecture && window === top) {

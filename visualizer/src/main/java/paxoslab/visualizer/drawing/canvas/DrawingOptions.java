@@ -19,6 +19,9 @@ public record DrawingOptions(
   /** The scale for a room: larger texts, readable from the back row. */
   public static final double PRESENT = 2;
 
+  /** The scale of a slide on a screen of 1920 by 1080. */
+  public static final double SLIDE = 2.25;
+
   /** A picture of this height has the texts of a desk. */
   private static final double DESK = 900;
 

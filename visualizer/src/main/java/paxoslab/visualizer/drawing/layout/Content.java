@@ -50,6 +50,8 @@ public sealed interface Content {
   /** A run's events that have an effect. Those after the current one are faint. */
   enum Run implements Content {
     WHOLE,
+    /** The overview, which replaces the lanes. */
+    OVERVIEW,
     /** Only the events that prove the run's violation. */
     PROOF
   }

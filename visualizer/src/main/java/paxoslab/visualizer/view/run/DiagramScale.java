@@ -22,6 +22,7 @@ public final class DiagramScale {
   public static final double MANUAL_RUN_WIDTH = 1150;
 
   private static final double WHOLE_RUN_HEIGHT = 510;
+  private static final double OVERVIEW_HEIGHT = 400;
 
   /** The height of each diagram when two clusters are shown one above the other. */
   private static final double COMPARED_CLUSTER_HEIGHT = 260;
@@ -54,6 +55,9 @@ public final class DiagramScale {
   private static double neededHeight(Content content, Timeline run) {
     if (content.equals(Content.Run.WHOLE)) {
       return WHOLE_RUN_HEIGHT;
+    }
+    if (content.equals(Content.Run.OVERVIEW)) {
+      return OVERVIEW_HEIGHT;
     }
     int servers = run.peerLanes().size();
     if (content instanceof Content.WhatIf whatIf) {

@@ -26,6 +26,7 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.panes.CodeDrawing;
+import paxoslab.visualizer.overview.RunOverview;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -61,6 +62,12 @@ public final class LanesView extends CanvasView {
   /** The scrolled pixels that double the zoom. One notch of a mouse wheel scrolls about 40. */
   private static final double SCROLL_TO_DOUBLE = 80;
 
+  /** Fingers can't return to a zoom of exactly 1, so a zoom this close to it counts as 1. */
+  private static final double ZOOM_SNAP = 0.08;
+
+  public final OverviewControl overview =
+      new OverviewControl(this, this::showsOverview, this::frame);
+
   private final Tooltip tooltip = new Tooltip();
   private Content content = Content.Run.PROOF;
 
@@ -73,6 +80,10 @@ public final class LanesView extends CanvasView {
   private @Nullable Snippet codeSnippet;
 
   private double zoom = 1;
+
+  /** The zoom before snapping, in which the small factors of a gesture add up. */
+  private double gestureZoom = 1;
+
   private DoubleConsumer zoomListener = newZoom -> {};
   private OpenRun run = OpenRun.NONE;
 
@@ -138,6 +149,9 @@ public final class LanesView extends CanvasView {
     setOnMousePressed(mouse -> lastDragX = mouse.getX());
     setOnMouseDragged(
         mouse -> {
+          if (mouse.isSynthesized()) {
+            return; // A finger on a touch screen also sends scroll events.
+          }
           setCursor(Cursor.CLOSED_HAND);
           panBy(lastDragX - mouse.getX());
           lastDragX = mouse.getX();
@@ -164,8 +178,10 @@ public final class LanesView extends CanvasView {
     }
     run = newRun;
     currentIndex = newRun::index;
+    overview.show(newRun.timeline());
     content = Content.Run.PROOF;
     zoom = 1;
+    gestureZoom = 1;
     pan = 0;
     Optional<String> hiddenMessagesLabel = Protocol.of(newRun.timeline()).hiddenMessagesName();
     Styles.setShown(serverMessagesButton, hiddenMessagesLabel.isPresent());
@@ -177,8 +193,14 @@ public final class LanesView extends CanvasView {
     return diagram().layOut(frame(), currentIndex.getAsInt(), content(), highlightedEvents);
   }
 
+  private boolean showsOverview() {
+    return content().equals(Content.Run.OVERVIEW);
+  }
+
   private Drawing draw(DrawingOptions frame) {
-    if (codeSnippet != null) {
+    if (showsOverview()) {
+      return overview.draw();
+    } else if (codeSnippet != null) {
       return CodeDrawing.render(codeSnippet, frame, CanvasPainter.measure());
     }
     DiagramLayout layout = currentLayout();
@@ -250,12 +272,15 @@ public final class LanesView extends CanvasView {
   /** Doubles the horizontal zoom for 1, and halves it for -1. Zero resets it. */
   public void zoom(int doublings) {
     pan = 0;
+    gestureZoom = zoom;
     zoomBy(doublings == 0 ? 1 / zoom : Math.pow(2, doublings));
   }
 
   private void zoomBy(double factor) {
-    zoomTo(diagram().zoom(frame(), factor));
+    double wanted = diagram().zoom(frame().zoomed(gestureZoom), factor);
+    zoomTo(Math.abs(wanted - 1) < ZOOM_SNAP ? 1 : wanted);
     zoomListener.accept(zoom);
+    gestureZoom = wanted;
   }
 
   /** Reports each zoom that the user chooses with a key or a gesture. */
@@ -267,11 +292,15 @@ public final class LanesView extends CanvasView {
   public void zoomTo(double newZoom) {
     pan *= newZoom / zoom;
     zoom = newZoom;
+    gestureZoom = newZoom;
     repaint();
   }
 
   /** Returns the part of the run that is drawn. */
   public Content content() {
+    if (content.equals(Content.Run.OVERVIEW)) {
+      return zoom == 1 ? content : Content.Run.WHOLE;
+    }
     // The excerpt that a step shows has a fixed layout, so zooming or adding the servers' messages
     // switches to the whole run.
     boolean hasFixedLayout = !(content instanceof Content.Run) && !isWhatIf();
@@ -305,7 +334,13 @@ public final class LanesView extends CanvasView {
     currentIndex = step::shown;
     codeSnippet = step.code();
 
-    if (wholeRun) {
+    Styles.setShown(
+        serverMessagesButton, !step.isOverview() && !serverMessagesButton.getText().isEmpty());
+    if (step.isOverview() && !content.equals(step.diagram())) {
+      setTooltipText(null);
+      zoomTo(1);
+    }
+    if (wholeRun && !step.isOverview()) {
       content = Content.Run.WHOLE;
     } else if (!staysInProof) {
       content = step.diagram();
@@ -326,7 +361,7 @@ public final class LanesView extends CanvasView {
 
   /** The event at a point; for a message, its arrival or loss. */
   public OptionalInt eventAt(double x, double y) {
-    if (codeSnippet != null) {
+    if (codeSnippet != null || showsOverview()) {
       return OptionalInt.empty();
     }
     return arrowAt(x, y)
@@ -411,7 +446,10 @@ public final class LanesView extends CanvasView {
     pan = pannedAtIndex == currentIndex.getAsInt() ? pan : 0;
     super.repaint();
     if (run != OpenRun.NONE) {
-      setAccessibleText(ACCESSIBLE_NAME + ". " + run.caption());
+      setAccessibleText(
+          showsOverview()
+              ? RunOverview.of(run.timeline()).summary()
+              : ACCESSIBLE_NAME + ". " + run.caption());
     }
   }
 }

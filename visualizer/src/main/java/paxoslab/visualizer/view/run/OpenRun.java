@@ -46,7 +46,7 @@ public record OpenRun(
     return sameHeader ? of(next, code) : of(next);
   }
 
-  private static OpenRun of(Timeline timeline, RunSources code) {
+  public static OpenRun of(Timeline timeline, RunSources code) {
     return of(timeline, code, /* showsBlamedLine= */ true);
   }
 

@@ -14,9 +14,14 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import paxoslab.trace.Trace;
+import paxoslab.visualizer.cluster.RingSlide;
 import paxoslab.visualizer.drawing.Diagram;
+import paxoslab.visualizer.drawing.canvas.Drawing;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -24,6 +29,7 @@ import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.run.RunTitles;
+import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -38,6 +44,12 @@ record RunCards(Consumer<Path> open, Executor background) {
 
   /** The minimum width of a banner's text, as a fraction of the banner's width. */
   private static final double BANNER_TEXT_WIDTH_RATIO = 0.265;
+
+  private static final double MIN_FONT_SIZE = 9;
+
+  // A narrower card of a failed test needs its width for the headline.
+  private static final double MIN_WIDTH_FOR_THUMBNAIL = 700;
+  private static final double MIN_WIDTH_FOR_BUTTON = 460;
 
   private enum CardKind {
     LECTURE,
@@ -80,6 +92,25 @@ record RunCards(Consumer<Path> open, Executor background) {
     return card;
   }
 
+  /** Draws a lecture in the view in which it opens. */
+  private static Drawing drawThumbnail(Timeline run, Diagram diagram, DrawingOptions frame) {
+    LectureStops stops = LectureStops.of(run);
+    if (stops.notes().isEmpty() || stops.view(0) != Note.View.CLUSTER) {
+      return diagram.drawSmall(frame);
+    }
+    // The middle of a lecture has messages in flight, and doesn't give away the ending.
+    int slide = List.copyOf(stops.notes().keySet()).get(stops.notes().size() / 2);
+    Drawing ring =
+        new RingSlide(run, stops, slide, /* questionIsOpen= */ false)
+            .draw(frame, CanvasPainter.measure());
+    List<Mark> legible =
+        ring.marks().stream()
+            .filter(
+                mark -> !(mark instanceof Mark.Words words && words.font().size() < MIN_FONT_SIZE))
+            .toList();
+    return new Drawing(ring.width(), ring.height(), ring.ground(), legible);
+  }
+
   Node failureCard(FailedTest failure) {
     CanvasView thumbnail = new CanvasView("A diagram of " + RunTitles.withId(failure.header()));
     Label verdict = Styles.wrappingLabel("Reading the run …", "verdict");
@@ -89,6 +120,15 @@ record RunCards(Consumer<Path> open, Executor background) {
     Label openLabel = Styles.label("See why ▸", "primary");
     openLabel.setMinWidth(Region.USE_PREF_SIZE);
     HBox card = Styles.growing(new HBox(thumbnail, Styles.growing(textPane), openLabel));
+    card.widthProperty()
+        .addListener(
+            (property, oldValue, width) ->
+                Platform.runLater(
+                    () -> {
+                      Styles.setShown(thumbnail, width.doubleValue() >= MIN_WIDTH_FOR_THUMBNAIL);
+                      Styles.setShown(openLabel, width.doubleValue() >= MIN_WIDTH_FOR_BUTTON);
+                    }));
+    card.setMinWidth(0);
     background.execute(() -> load(failure.trace(), thumbnail, verdict, CardKind.FAILED_TEST));
     String name = "See what went wrong in " + RunTitles.withId(failure.header());
     return Styles.clickable(card, name, () -> open.accept(failure.trace()), "card", "mistake");
@@ -109,7 +149,7 @@ record RunCards(Consumer<Path> open, Executor background) {
       String bugPrefix = run.trace().failure().isPresent() ? "Buggy code. " : "";
       Platform.runLater(
           () -> {
-            thumbnail.setPainter(diagram::drawSmall);
+            thumbnail.setPainter(frame -> drawThumbnail(run, diagram, frame));
             if (!summary.isEmpty()) {
               label.setText(isLecture ? bugPrefix + summary : summary);
             } else if (isLecture) {

@@ -234,9 +234,11 @@ public final class StartView extends BorderPane {
       String filePrefix =
           Collections.frequency(titles, title) > 1 ? trace.getFileName() + "  " : "";
       Runnable open = () -> runCards.open().accept(trace);
-      recentRuns
-          .getChildren()
-          .add(Styles.button(Icon.PLAY, filePrefix + title, "Open " + trace, open, "row"));
+      Button button = Styles.button(Icon.PLAY, filePrefix + title, "Open " + trace, open, "row");
+      button.setMinWidth(0);
+      button.setWrapText(true);
+      button.setMinHeight(USE_PREF_SIZE);
+      recentRuns.getChildren().add(button);
     }
     if (!traces.isEmpty()) {
       userRunsPane.getChildren().add(recentRuns);

@@ -1,0 +1,77 @@
+package paxoslab.visualizer.drawing;
+
+import java.util.List;
+import paxoslab.trace.Header;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.Sketch;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.Slide;
+
+/**
+ * Writes the run's title and a slide's sentence above an image. Constants are pixels at scale 1.
+ */
+final class TitleLines {
+  static final double SENTENCE_BASELINE = 72;
+  private static final double TITLE_BASELINE = 30;
+  private static final double MAX_FONT_SIZE = 28;
+  private static final double MAX_WRAPPED_FONT_SIZE = 18;
+  private static final double MIN_FONT_SIZE = 8;
+
+  /** As on a slide, a header grows only this much with the diagram's labels. */
+  private static final double HEADER_GROWTH = 0.5;
+
+  private final Sketch sketch;
+
+  TitleLines(Sketch image) {
+    sketch = atHeaderScale(image);
+  }
+
+  /** The same image, for drawing its header. */
+  static Sketch atHeaderScale(Sketch image) {
+    double scale = 1 + (image.px(1) - 1) * HEADER_GROWTH;
+    return new Sketch(
+        image.frame().scaled(scale / image.px(1)), image.measure(), image.marks(), image.isDown());
+  }
+
+  /** Draws both lines, with {@code status} right of the title. */
+  void draw(Timeline run, Slide slide, String status) {
+    Theme theme = sketch.theme();
+    Mark.Font font = sketch.font(14, /* bold= */ false);
+    double margin = sketch.px(DiagramSizes.LEFT_MARGIN);
+    double baseline = sketch.px(TITLE_BASELINE);
+    double statusLeft = sketch.frame().width() - margin - sketch.width(status, font);
+    sketch.words(statusLeft, baseline, status, font, theme.muted());
+    Header header = run.trace().header();
+    // For example, " · The test acts as s1, s2".
+    String scriptedServers = run.trace().played().map(" · "::concat).orElse("");
+    String title = (header.scenario() + "  " + header.title()).strip() + scriptedServers;
+    sketch.fitted(margin, baseline, statusLeft - margin - font.size(), title, font, theme.second());
+
+    if (slide.violation() == null) {
+      drawSentence(slide.sentence(), margin, theme.text());
+    } else {
+      sketch.triangle(new Point(margin + sketch.px(13), sketch.px(SENTENCE_BASELINE - 9)), 14);
+      drawSentence(slide.sentence(), margin + sketch.px(38), theme.violation());
+    }
+  }
+
+  /** Shrinks the font until the sentence fits between the title and the boxes. */
+  private void drawSentence(String text, double left, int ink) {
+    double room = sketch.frame().width() - left - sketch.px(DiagramSizes.LEFT_MARGIN);
+    double size = MAX_FONT_SIZE;
+    while (size > MIN_FONT_SIZE
+        && sketch.lines(text, sketch.font(size, /* bold= */ true), room).size() * size
+            > 2 * MAX_WRAPPED_FONT_SIZE) {
+      size -= 2;
+    }
+    Mark.Font font = sketch.font(size, /* bold= */ true);
+    List<String> lines = sketch.lines(text, font, room);
+    double baseline = sketch.px(SENTENCE_BASELINE) - (lines.size() - 1) * font.size();
+    for (String line : lines) {
+      sketch.words(left, baseline, line, font, ink);
+      baseline += font.size() * 1.25;
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package paxoslab.visualizer.overview;
+
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.RunPalette;
+import paxoslab.visualizer.drawing.canvas.Sketch;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.overview.RowItem.Kind;
+
+/** Draws the bars and symbols of the overview. Constants are pixels at scale 1. */
+record ItemPainter(Sketch sketch, RunPalette palette) {
+  private static final double MAX_BAR_HEIGHT = 26;
+  private static final double MIN_BAR_WIDTH = 2;
+  private static final double LABEL_SIZE = 13;
+  private static final double PADDING = 4;
+
+  /** Draws a period across a box, or a moment at its centre. */
+  void draw(RowItem item, Box box) {
+    Theme theme = sketch.theme();
+    Point centre = new Point(box.x() + box.width() / 2, box.y() + box.height() / 2);
+    Box bar = bar(box);
+    switch (item.kind()) {
+      case START -> sketch.box(Box.around(centre, sketch.px(10), sketch.px(10)), 1.5, theme.text());
+      case UNLEARNED ->
+          sketch.box(Box.around(centre, box.width(), sketch.px(6)), 0, theme.prepare());
+      case KEPT ->
+          sketch.box(
+              Box.around(centre, box.width(), sketch.px(1.5)),
+              0,
+              theme.faint(theme.decided(), 0.55));
+      case LEARNED -> sketch.diamond(centre, sketch.px(7.5), theme.decided());
+      case LEARNED_LATER -> sketch.diamond(centre, sketch.px(4.5), theme.decided());
+      case FORGOTTEN_BY_SOME -> ring(centre, 3);
+      case FORGOTTEN -> ring(centre, 6);
+      case REPLY -> sketch.box(Box.around(centre, sketch.px(2), sketch.px(10)), 0, theme.second());
+      case LEADER -> sketch.box(bar, 3, theme.words(palette.termInk(item.epoch())));
+      case FOLLOWER -> sketch.box(bar, 3, theme.faint(palette.termInk(item.epoch()), 0.22));
+      case OPERATION, PARTITION -> sketch.box(bar, 3, theme.lane());
+      case UNFINISHED -> outline(bar, theme.now(), 4);
+      case CRASHED -> outline(bar, theme.ground(), 0);
+      case PAUSED -> outline(bar, theme.ground(), 1.5);
+      case DEAF -> outline(bar, theme.ground(), 7);
+    }
+  }
+
+  /** Leaves a gap before the next bar, and keeps even an instant visible. */
+  private Box bar(Box box) {
+    double height = Math.min(sketch.px(MAX_BAR_HEIGHT), box.height() - sketch.px(4));
+    double width = Math.max(sketch.px(MIN_BAR_WIDTH), box.width() - sketch.px(1.5));
+    return new Box(box.x(), box.y() + (box.height() - height) / 2, width, height);
+  }
+
+  private void ring(Point centre, double radius) {
+    sketch.add(new Mark.Disc(centre, sketch.px(radius), sketch.theme().ground()));
+    sketch.add(new Mark.Ring(centre, sketch.px(radius), sketch.px(1.5), sketch.theme().second()));
+  }
+
+  private void outline(Box bar, int fill, double dash) {
+    sketch.box(bar, 0, fill);
+    sketch.frame(bar, 1.2, dash, sketch.theme().second());
+  }
+
+  /** Writes the longest of an item's labels that fits into a box, if any does. */
+  void label(RowItem item, Box box) {
+    boolean leads = item.kind() == Kind.LEADER;
+    Mark.Font font = sketch.font(LABEL_SIZE, leads);
+    double room = box.width() - sketch.px(2 * PADDING);
+    for (String label : item.labels()) {
+      if (room > 0 && sketch.width(label, font) <= room) {
+        double baseline = box.y() + box.height() / 2 + 0.35 * font.size();
+        int ink = leads ? sketch.theme().ground() : sketch.theme().text();
+        sketch.words(box.x() + sketch.px(PADDING), baseline, label, font, ink);
+        return;
+      }
+    }
+  }
+}

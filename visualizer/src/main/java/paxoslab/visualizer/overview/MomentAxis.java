@@ -1,0 +1,109 @@
+package paxoslab.visualizer.overview;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import paxoslab.visualizer.playback.Timeline;
+
+/**
+ * The time axis of the rows on the screen. A decision takes milliseconds and a partition a minute,
+ * so the axis gives equal room to the gaps between the moments at which something begins or ends.
+ * Faults get more room, for their labels.
+ */
+final class MomentAxis {
+  /** Up to this many moments, minor items have their own places. */
+  private static final int MAX_UNCROWDED_MOMENTS = 16;
+
+  /** The most that one fault adds to the axis, as a fraction of its length without faults. */
+  private static final double MAX_FAULT_SHARE = 0.3;
+
+  private static final double ALL_FAULTS_SHARE = 1.5;
+
+  private final Timeline run;
+  private final long[] times;
+  private final double[] positions;
+
+  MomentAxis(RunOverview overview, List<OverviewRow> rows, double left, double right) {
+    run = overview.run;
+    List<RowItem> items = new ArrayList<>();
+    rows.forEach(row -> items.addAll(row.items()));
+    overview.faults.forEach(row -> items.addAll(row.items()));
+    long[] all = moments(items.stream());
+    times =
+        all.length <= MAX_UNCROWDED_MOMENTS
+            ? all
+            : moments(items.stream().filter(item -> !item.kind().isMinor()));
+
+    double[] gaps = gapWidths(items.stream().filter(item -> item.kind().isFault()).toList());
+    double total = Arrays.stream(gaps).sum();
+    positions = new double[times.length];
+    positions[0] = left;
+    for (int i = 0; i < gaps.length; i++) {
+      positions[i + 1] = positions[i] + (right - left) * gaps[i] / total;
+    }
+  }
+
+  private long[] moments(Stream<RowItem> items) {
+    IntStream events = items.flatMapToInt(item -> IntStream.of(item.start(), item.end()));
+    return IntStream.concat(events, IntStream.of(0, run.size() - 1))
+        .mapToLong(run::time)
+        .sorted()
+        .distinct()
+        .toArray();
+  }
+
+  private double[] gapWidths(List<RowItem> faults) {
+    double[] gaps = new double[times.length - 1];
+    Arrays.fill(gaps, 1);
+    double faultWidth = gaps.length * Math.min(MAX_FAULT_SHARE, ALL_FAULTS_SHARE / faults.size());
+    for (RowItem fault : faults) {
+      int first = Arrays.binarySearch(times, run.time(fault.start()));
+      int end = Arrays.binarySearch(times, run.time(fault.end()));
+      for (int i = first; i < end; i++) {
+        gaps[i] = Math.max(gaps[i], faultWidth / (end - first));
+      }
+    }
+    return gaps;
+  }
+
+  /** The x coordinate of an event. Between two moments, time is to scale. */
+  double x(int index) {
+    long time = run.time(index);
+    int found = Arrays.binarySearch(times, time);
+    if (found >= 0) {
+      return positions[found];
+    }
+    int before = -found - 2;
+    double fraction = (double) (time - times[before]) / (times[before + 1] - times[before]);
+    return positions[before] + fraction * (positions[before + 1] - positions[before]);
+  }
+
+  /** The first events of the moments, thinned out to a minimum distance in pixels. */
+  List<Integer> eventsApart(double distance) {
+    List<Integer> events = new ArrayList<>();
+    double free = positions[0];
+    for (int i = 0; i < times.length; i++) {
+      if (positions[i] >= free) {
+        events.add(firstEventAt(times[i]));
+        free = positions[i] + distance;
+      }
+    }
+    return events;
+  }
+
+  private int firstEventAt(long time) {
+    int low = 0;
+    int high = run.size() - 1;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (run.time(middle) < time) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+}

@@ -1,0 +1,89 @@
+package paxoslab.visualizer.overview;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.overview.RowItem.Kind;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.state.TimelineOperation;
+import paxoslab.wire.Value;
+
+/** Builds a row for each server with its roles, and for each client that has operations. */
+final class NodeRows {
+  private NodeRows() {}
+
+  static List<OverviewRow> of(Timeline run, FaultPeriods faults) {
+    Map<Integer, List<RowItem>> itemsByLane = new TreeMap<>();
+    for (int lane : run.peerLanes()) {
+      itemsByLane.put(lane, roles(run, lane));
+    }
+    for (TimelineOperation operation : Operations.of(run).all()) {
+      itemsByLane
+          .computeIfAbsent(operation.client(), any -> new ArrayList<>())
+          .add(bar(operation, run));
+    }
+    if (Roles.of(run).epochName().isEmpty()) {
+      // Where there are no roles, the replies show which server does the work.
+      for (int index = 0; index < run.size(); index++) {
+        if (run.answersClient(index)) {
+          itemsByLane
+              .computeIfAbsent(run.lane(index), any -> new ArrayList<>())
+              .add(RowItem.moment(Kind.REPLY, index));
+        }
+      }
+    }
+    List<OverviewRow> rows = new ArrayList<>();
+    itemsByLane.forEach(
+        (lane, items) -> {
+          items.addAll(faults.ofNode(lane));
+          rows.add(new OverviewRow(run.laneName(lane), -1, items, List.of()));
+        });
+    return rows;
+  }
+
+  private static RowItem bar(TimelineOperation operation, Timeline run) {
+    String call = operation.text(Wording.LABEL_VALUE);
+    if (operation.isPending()) {
+      return RowItem.period(
+          Kind.UNFINISHED, operation.call(), run.size() - 1, call, operation.verb());
+    }
+    Value result = ((TraceEvent.Result) run.event(operation.result())).value();
+    String withResult = call;
+    if (result instanceof Value.Text text) {
+      withResult += " → " + Wording.quotedEnd(text.text(), Wording.LABEL_VALUE);
+    } else if (result != null) {
+      withResult += " → " + Wording.value(result, Wording.LABEL_VALUE);
+    }
+    return RowItem.period(
+        Kind.OPERATION, operation.call(), operation.result(), withResult, call, operation.verb());
+  }
+
+  private static List<RowItem> roles(Timeline run, int lane) {
+    Roles roles = Roles.of(run);
+    List<Integer> changes = roles.changes(lane);
+    List<RowItem> items = new ArrayList<>();
+    for (int i = 0; i < changes.size(); i++) {
+      int start = changes.get(i);
+      int next = i + 1 < changes.size() ? changes.get(i + 1) : run.size();
+      Roles.Role role = roles.at(start, lane);
+      if (role.epoch() < 0) {
+        continue;
+      }
+      String epoch = role.epochName() + " " + role.epoch();
+      String title = roles.title(next - 1, lane);
+      List<String> labels = new ArrayList<>();
+      if (!title.isEmpty()) {
+        labels.add(role.leads() ? role.leaderTitle() : title + " in " + epoch);
+      }
+      labels.addAll(List.of(epoch, String.valueOf(role.epoch())));
+      Kind kind = role.leads() ? Kind.LEADER : Kind.FOLLOWER;
+      items.add(new RowItem(kind, start, Math.min(next, run.size() - 1), role.epoch(), labels));
+    }
+    return items;
+  }
+}

@@ -1,0 +1,56 @@
+package paxoslab.visualizer.overview;
+
+import java.util.List;
+
+/**
+ * A period or a moment in a row of the overview.
+ *
+ * @param start the index of the event that begins it
+ * @param end the index of the event that ends it, or of the run's last event
+ * @param epoch the term, view or ballot whose colour it has; -1 for none
+ * @param labels alternative texts, the longest first
+ */
+record RowItem(Kind kind, int start, int end, int epoch, List<String> labels) {
+  /** The kinds, in the order in which they are painted. */
+  enum Kind {
+    PARTITION("partition"),
+    FOLLOWER("not leading"),
+    LEADER("leading"),
+    DEAF("deaf"),
+    PAUSED("paused"),
+    CRASHED("crashed"),
+    OPERATION("operation"),
+    UNFINISHED("unfinished"),
+    REPLY("reply to a client"),
+    KEPT("kept"),
+    UNLEARNED("not yet learned"),
+    START("start"),
+    LEARNED_LATER("others learn"),
+    LEARNED("first peer learns"),
+    FORGOTTEN_BY_SOME("first peer forgets"),
+    FORGOTTEN("forgotten by all");
+
+    final String legend;
+
+    Kind(String legend) {
+      this.legend = legend;
+    }
+
+    boolean isFault() {
+      return this == PARTITION || this == DEAF || this == PAUSED || this == CRASHED;
+    }
+
+    /** True if a crowded axis keeps no room for it. */
+    boolean isMinor() {
+      return this == FOLLOWER || this == REPLY || this == LEARNED_LATER;
+    }
+  }
+
+  static RowItem period(Kind kind, int start, int end, String... labels) {
+    return new RowItem(kind, start, end, -1, List.of(labels));
+  }
+
+  static RowItem moment(Kind kind, int index, String... labels) {
+    return period(kind, index, index, labels);
+  }
+}

@@ -1,0 +1,79 @@
+package paxoslab.visualizer.overview;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import paxoslab.visualizer.overview.RowItem.Kind;
+import paxoslab.visualizer.playback.Timeline;
+
+/** The facts that the overview of a run shows, whatever the size of the screen. */
+public final class RunOverview {
+  final Timeline run;
+  final List<OverviewRow> rows;
+
+  /** The rows of faults, which stay at the top and shade the other rows. */
+  final List<OverviewRow> faults;
+
+  /** True if the rows are Paxos instances; false if they are nodes. */
+  final boolean hasInstances;
+
+  /** The headings of the columns right of the time axis. */
+  final List<String> headings;
+
+  /** The number of items of each kind that occurs in {@link #rows}. */
+  final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
+
+  public static RunOverview of(Timeline run) {
+    return run.cached(RunOverview.class, () -> new RunOverview(run));
+  }
+
+  private RunOverview(Timeline run) {
+    this.run = run;
+    List<OverviewRow> instances = run.isPaxosAlone() ? new InstanceRows(run).rows() : List.of();
+    FaultPeriods periods = new FaultPeriods(run);
+    hasInstances = !instances.isEmpty();
+    rows = hasInstances ? instances : NodeRows.of(run, periods);
+    headings = hasInstances ? InstanceRows.HEADINGS : List.of();
+    // A node's own row shows its crashes and pauses.
+    faults =
+        hasInstances
+            ? periods.rows(Kind.PARTITION, Kind.CRASHED, Kind.PAUSED, Kind.DEAF)
+            : periods.rows(Kind.PARTITION);
+    for (OverviewRow row : rows) {
+      row.items().forEach(item -> counts.merge(item.kind(), 1, Integer::sum));
+    }
+  }
+
+  public int rowCount() {
+    return rows.size();
+  }
+
+  /** A headline such as {@code Overview: 3 peers, 6 instances, 5 learned}. */
+  public String summary() {
+    List<String> facts = new ArrayList<>();
+    int servers = run.peerLanes().size();
+    facts.add(counted(servers, run.isPaxosAlone() ? "peer" : "server"));
+    if (hasInstances) {
+      facts.add(counted(rows.size(), "instance"));
+      addCount(facts, Kind.LEARNED, "learned");
+      addCount(facts, Kind.FORGOTTEN, Kind.FORGOTTEN.legend);
+    } else if (rows.size() > servers) {
+      facts.add(counted(rows.size() - servers, "client"));
+      facts.add(counted(counts.getOrDefault(Kind.OPERATION, 0), "completed operation"));
+      addCount(facts, Kind.UNFINISHED, Kind.UNFINISHED.legend);
+    }
+    return "Overview: " + String.join(", ", facts);
+  }
+
+  private void addCount(List<String> facts, Kind kind, String adjective) {
+    if (counts.containsKey(kind)) {
+      facts.add(String.format(Locale.ROOT, "%,d %s", counts.get(kind), adjective));
+    }
+  }
+
+  private static String counted(int count, String noun) {
+    return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
+  }
+}

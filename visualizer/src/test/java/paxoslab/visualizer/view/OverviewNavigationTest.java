@@ -1,0 +1,99 @@
+package paxoslab.visualizer.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import javafx.scene.Node;
+import javafx.scene.control.ListView;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseEvent;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.overview.OverviewTarget;
+import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.sample.Samples;
+import paxoslab.visualizer.sample.TraceBuilder;
+import paxoslab.visualizer.steps.StepCursor;
+
+@Tag("slow")
+class OverviewNavigationTest {
+  @TempDir Path folder;
+
+  private static Node canvas(LabPane pane) {
+    return pane.screen().lookup(".picture");
+  }
+
+  private static OverviewTarget clickLastPart(LabPane pane) {
+    Toolkit.layout(pane);
+    List<OverviewTarget> parts = pane.screens.overview().layout().targets();
+    OverviewTarget part = parts.get(parts.size() - 1);
+    Toolkit.mouse(canvas(pane), MouseEvent.MOUSE_CLICKED, part.box().x() + 2, part.box().y() + 2);
+    return part;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aClickReplaysAScrolledInstanceAndHomeReturnsToItsRow(boolean presenting) throws Exception {
+    TraceBuilder trace = new TraceBuilder("T", "test", 3);
+    IntStream.range(0, 100).forEach(seq -> trace.after(1_000).start(seq % 3, seq, "x"));
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          if (presenting) {
+            pane.screens.togglePresent();
+          }
+          Toolkit.show(pane, trace.build());
+          Toolkit.scroll(canvas(pane), 100, 100, -600, false);
+          int scrolled = pane.screens.overview().layout().firstRow();
+          Toolkit.press(canvas(pane), KeyCode.DOWN);
+          assertThat(scrolled).isPositive().isLessThan(pane.screens.overview().layout().firstRow());
+
+          OverviewTarget row = clickLastPart(pane);
+          StepCursor cursor = pane.player.cursor();
+          int first = cursor.number();
+          assertThat(cursor.steps().instances()).containsEntry(first, row.instance());
+          Toolkit.press(canvas(pane), KeyCode.PAGE_DOWN);
+          assertThat(cursor.number()).isEqualTo(first + 1);
+
+          Toolkit.press(canvas(pane), KeyCode.HOME);
+          assertThat(cursor.current().isOverview()).isTrue();
+          assertThat(clickLastPart(pane)).isEqualTo(row);
+        });
+  }
+
+  @Test
+  void aClickOnAnOperationContinuesFromItsCall() throws Exception {
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          Toolkit.show(
+              pane, TraceFile.open(Toolkit.GALLERY.resolve("14-another-server.jsonl")).trace());
+          int call = clickLastPart(pane).index();
+
+          assertThat(pane.run().timeline().event(call)).isInstanceOf(TraceEvent.Call.class);
+          assertThat(pane.player.cursor().current().events()).contains(call);
+        });
+  }
+
+  @Test
+  void theListKeepsTheCurrentStepWhenAllStepsAreShown() throws Exception {
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          Toolkit.show(pane, Samples.brokenPromise());
+          pane.player.goToStep(3);
+          Toolkit.press(canvas(pane), KeyCode.E);
+
+          ListView<?> list = (ListView<?>) pane.lookup(".events .list-view");
+          assertThat(list.getSelectionModel().getSelectedIndex())
+              .isPositive()
+              .isEqualTo(pane.player.cursor().number());
+        });
+  }
+}
