@@ -253,7 +253,8 @@ public final class Brief {
     return resemblesBallot(value) ? "value " + value : value;
   }
 
-  private static boolean resemblesBallot(String value) {
+  /** True for a formatted value that begins like a number. */
+  public static boolean resemblesBallot(String value) {
     return !value.isEmpty() && (Character.isDigit(value.charAt(0)) || value.charAt(0) == '-');
   }
 }

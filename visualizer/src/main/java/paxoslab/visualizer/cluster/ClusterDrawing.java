@@ -114,6 +114,10 @@ public final class ClusterDrawing {
     this.violation = violationAt(run, now).orElse(null);
   }
 
+  private int followedInstance() {
+    return step != null && run.isPaxosAlone() ? instance : -1;
+  }
+
   private List<NodeState> nodeStates() {
     return IntStream.range(0, run.laneNames().size())
         .mapToObj(lane -> Protocol.of(run).node(now.index(), lane, instance))
@@ -204,7 +208,7 @@ public final class ClusterDrawing {
     double height = frame.height() / scale;
     double ringRight = RING_FRACTION * width;
 
-    StatePanel state = new StatePanel(run, now, nodes, fields, pen);
+    StatePanel state = new StatePanel(run, now, followedInstance(), nodes, fields, pen);
     double ringHeight = height - captionHeight - majorityCaptionsHeight();
     Ring ring = new Ring(run, new Box(MARGIN, captionHeight, ringRight - MARGIN, ringHeight));
     MessageMarks messages = drawRing(pen, ring, state, overlay);
@@ -282,7 +286,7 @@ public final class ClusterDrawing {
     if (majorityCaptionsHeight() > 0) {
       int lastRevealed = questionIsOpen ? MajorityMarks.BEFORE_FIRST_EVENT : now.index();
       MajorityMarks majorities = new MajorityMarks(run, now.index(), lastRevealed, nodes);
-      if (step != null && instance >= 0 && run.isPaxosAlone()) {
+      if (followedInstance() >= 0) {
         majorities.showOnly(instance, now.index());
       }
       majorities.drawBands(ring, pen);

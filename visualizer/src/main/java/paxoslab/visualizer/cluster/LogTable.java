@@ -10,6 +10,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.wire.Brief;
 
 /**
  * Draws the servers' logs as a table, with a row for each server and a column for each of the
@@ -53,6 +54,8 @@ final class LogTable {
   private boolean drewTick;
   private boolean drewBareNumber;
 
+  private int followedPosition = Integer.MAX_VALUE;
+
   /** A table that marks no majorities. */
   LogTable(Timeline run, List<NodeState> nodes, LogTerms vocabulary, Pen pen) {
     this(run, nodes, vocabulary, pen, MajorityMarks.none(run, nodes));
@@ -65,6 +68,12 @@ final class LogTable {
     this.vocabulary = vocabulary;
     this.pen = pen;
     this.majorities = majorities;
+  }
+
+  /** Keeps a position in sight although the logs go on; -1 for none. */
+  LogTable following(int position) {
+    followedPosition = position < 0 ? Integer.MAX_VALUE : position;
+    return this;
   }
 
   /** True if the run decides a single value, so that the table needs no position numbers. */
@@ -106,7 +115,7 @@ final class LogTable {
       int lane = servers.get(i);
       boolean startsGroup = i == 0 || !run.group(lane).equals(run.group(servers.get(i - 1)));
       if (startsGroup) {
-        firstPosition = Math.max(0, longestLogInGroup(lane) - columns);
+        firstPosition = Math.max(0, Math.min(followedPosition, longestLogInGroup(lane) - columns));
         drawHeader(lane, new Box(left, y, cellWidth, HEADER_HEIGHT), firstPosition, columns);
         y += HEADER_HEIGHT;
       }
@@ -283,7 +292,8 @@ final class LogTable {
               Pen.RIGHT);
     } else if (epoch >= 0) {
       Font numberFont = new Font(Math.min(17, large.size()), /* bold= */ false);
-      right -= pen.text(String.valueOf(epoch), new Point(right, y), numberFont, ink, Pen.RIGHT);
+      String number = (Brief.resemblesBallot(text) ? "at " : "") + epoch;
+      right -= pen.text(number, new Point(right, y), numberFont, ink, Pen.RIGHT);
       drewBareNumber = true;
     }
     double room = right - box.x() - 4;

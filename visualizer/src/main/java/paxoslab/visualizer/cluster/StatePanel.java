@@ -30,6 +30,9 @@ final class StatePanel {
 
   private final Timeline run;
 
+  /** The Paxos instance that a replay follows, or -1. */
+  private final int followedInstance;
+
   /** The lanes (node indexes) of each replica group's servers. */
   private final List<List<Integer>> groups;
 
@@ -43,7 +46,14 @@ final class StatePanel {
 
   final CardMarks cards;
 
-  StatePanel(Timeline run, PlaybackMoment now, List<NodeState> nodes, RunFields fields, Pen pen) {
+  StatePanel(
+      Timeline run,
+      PlaybackMoment now,
+      int followedInstance,
+      List<NodeState> nodes,
+      RunFields fields,
+      Pen pen) {
+    this.followedInstance = followedInstance;
     this.run = run;
     this.groups =
         List.copyOf(
@@ -190,6 +200,7 @@ final class StatePanel {
       tableHeight /= hasFields ? 2 : 1;
       top =
           new LogTable(run, nodes, log, pen)
+              .following(followedInstance)
               .draw(new Box(area.x(), top, area.width(), tableHeight), /* maxRowHeight= */ 42);
     }
     if (hasFields) {

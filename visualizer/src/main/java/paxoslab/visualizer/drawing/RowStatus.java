@@ -49,8 +49,8 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
       // The check visits the peers in order, and stops at the first leak.
       return Optional.of(new RowStatus("not checked", theme.muted()));
     }
-    if (plan.isReplay()
-        && timeline.isPaxosAlone()
+    if ((plan.isReplay() || plan.reveal() != null)
+        && plan.holdings().hasBallots()
         && instance < ForgettingTracker.of(timeline).min(index, lane)) {
       return Optional.of(new RowStatus("forgotten", theme.muted()));
     }

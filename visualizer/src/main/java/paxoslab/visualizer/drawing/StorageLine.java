@@ -1,12 +1,16 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.StateTable;
@@ -45,6 +49,12 @@ record StorageLine(@Nullable String tag, String text, boolean bold, boolean mute
 
     Protocol protocol = Protocol.of(timeline);
     for (ReconstructedDisks.Entry entry : ReconstructedDisks.of(timeline).at(index, lane)) {
+      if (plan.isReplay()
+          && timeline.isPaxosAlone()
+          && !filesOfInstances(timeline)
+              .contains(List.<Object>of(table.instance(), entry.name()))) {
+        continue;
+      }
       boolean changed = entry.changedAt() >= plan.present();
       TraceEvent.Disk unsynced = entry.unsynced();
       if (isListed(plan, table, entry.durable())) {
@@ -62,6 +72,25 @@ record StorageLine(@Nullable String tag, String text, boolean bold, boolean mute
     }
     lines.removeIf(line -> line.text().isEmpty());
     return lines;
+  }
+
+  /**
+   * The pairs of an instance and a file that a peer writes for it. The replay of an instance lists
+   * no other files, because it doesn't draw what changes them.
+   */
+  private static Set<List<Object>> filesOfInstances(Timeline run) {
+    return run.cached(
+        StorageLine.class,
+        () -> {
+          Set<List<Object>> files = new HashSet<>();
+          for (int index = 0; index < run.size(); index++) {
+            if (run.event(index) instanceof TraceEvent.Disk disk && disk.name() != null) {
+              files.add(
+                  List.of(Acceptors.of(run).instance(Origins.stimulus(run, index)), disk.name()));
+            }
+          }
+          return files;
+        });
   }
 
   /**

@@ -237,7 +237,7 @@ final class FailureStory {
     }
     ActionGroup step = steps.get(stepNumber);
     int next = steps.get(stepNumber + 1).actions().get(0).firstEvent();
-    int last = step.index();
+    int last = Math.max(step.index(), Math.min(run.lastOfStep(step.index()), next - 1));
     for (Arrow arrow : step.layer().arrows()) {
       if (isEndDrawn(arrow) && arrow.end() < next) {
         last = Math.max(last, Math.min(run.lastOfStep(arrow.end()), next - 1));

@@ -40,6 +40,9 @@ final class StepPages {
   /** Enough for such a ballot among five peers. */
   private static final int MAX_ARROWS = 26;
 
+  /** With more peers, a page still has room for three requests and replies with each. */
+  private static final int ARROWS_PER_PEER = 6;
+
   /** The number of steps after a gap, whose label needs room. */
   private static final int MAX_GAPS = 2;
 
@@ -50,6 +53,7 @@ final class StepPages {
   private final Chapter chapter;
   private final List<ActionGroup> steps;
   private final AwaitedMessages awaited;
+  private final int maxArrows;
 
   /** The chapter's messages, by the indexes of both their ends. */
   private final NavigableMap<Integer, List<Arrow>> arrowsByEvent = new TreeMap<>();
@@ -70,7 +74,10 @@ final class StepPages {
     this.run = run;
     this.chapter = chapter;
     this.steps = chapter.steps();
-    this.awaited = new AwaitedMessages(run, chapter.arrows());
+    this.maxArrows =
+        Math.max(
+            MAX_ARROWS, run.isPaxosAlone() ? ARROWS_PER_PEER * (run.peerLanes().size() - 1) : 0);
+    List<Arrow> awaitable = new ArrayList<>(chapter.arrows());
     for (Arrow arrow : chapter.arrows()) {
       for (int index : new int[] {arrow.start(), Math.max(arrow.start(), arrow.end())}) {
         arrowsByEvent.computeIfAbsent(index, any -> new ArrayList<>(1)).add(arrow);
@@ -78,18 +85,22 @@ final class StepPages {
     }
     for (Attempt attempt : chapter.omitted().values()) {
       for (Arrow message : attempt.messages()) {
-        if (attempt.kind() != Attempt.Kind.HEARTBEAT
-            && message.kind() == Arrow.Kind.REQUEST
-            && message.isHeard()) {
+        if (attempt.kind() == Attempt.Kind.HEARTBEAT || !message.isHeard()) {
+          continue;
+        }
+        if (message.kind() == Arrow.Kind.REPLY) {
+          awaitable.add(message); // It may prompt a retry that is drawn.
+        } else {
           impliedArrivals.put(message.end(), new Implied(attempt.start(), message));
         }
       }
     }
     for (Arrow vote : chapter.ownVotes()) {
       if (vote.kind() == Arrow.Kind.REQUEST && vote.isHeard()) {
-        impliedArrivals.put(vote.end(), new Implied(vote.start(), vote));
+        impliedArrivals.put(vote.end(), new Implied(run.firstOfStep(vote.start()), vote));
       }
     }
+    this.awaited = new AwaitedMessages(run, awaitable);
     pageStarts.set(0);
   }
 
@@ -103,7 +114,7 @@ final class StepPages {
       if (step > first) {
         // A fuller page is worth a few cut messages.
         double fullness =
-            Math.max((double) arrows.size() / MAX_ARROWS, (double) (step - first) / MAX_STEPS);
+            Math.max((double) arrows.size() / maxArrows, (double) (step - first) / MAX_STEPS);
         double cost = costOfTurningAt(step, arrows) - REACTION_COST * fullness;
         if (cost <= lowestCost) {
           best = step;
@@ -113,7 +124,7 @@ final class StepPages {
       during(arrowsByEvent, step, step + 1).forEach(arrows::addAll);
       gaps += during(chapter.omitted(), step, step + 1).isEmpty() ? 0 : 1;
       if (step > first
-          && (arrows.size() > MAX_ARROWS || gaps > MAX_GAPS || step - first >= MAX_STEPS)) {
+          && (arrows.size() > maxArrows || gaps > MAX_GAPS || step - first >= MAX_STEPS)) {
         return best;
       }
     }
@@ -202,7 +213,7 @@ final class StepPages {
     List<Gap> gaps = Gap.of(during(chapter.omitted(), first, end), placed);
     Layer earlier =
         new Layer(
-            page.arrows().stream().filter(arrow -> arrow.start() <= index).toList(),
+            page.arrows().stream().filter(arrow -> isVisible(arrow, firstEvent, index)).toList(),
             page.points().stream().filter(point -> point <= index).toList());
     Map<Integer, Integer> numbers = new LinkedHashMap<>();
     for (ActionGroup step : steps.subList(first, end)) {
@@ -220,6 +231,13 @@ final class StepPages {
         numbers,
         instance,
         /* asks= */ false);
+  }
+
+  /** A message from the edge appears when it ends, unless it is late and so worth remembering. */
+  private boolean isVisible(Arrow arrow, int firstEvent, int index) {
+    return arrow.start() >= firstEvent
+        ? arrow.start() <= index
+        : arrow.end() <= index || MessageActions.isLate(arrow, run);
   }
 
   /** All pages have the same lanes: the servers, and the clients that do anything in the run. */

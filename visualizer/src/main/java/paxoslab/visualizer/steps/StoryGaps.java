@@ -13,6 +13,7 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.EventSelection;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.StateTable;
@@ -61,6 +62,11 @@ record StoryGaps(Timeline run, BitSet drawnEvents, List<Arrow> arrows, int insta
 
   private boolean changesPaxosState(StateTable table, int index) {
     TraceEvent event = run.event(index);
+    if (run.isPaxosAlone()
+        && event instanceof TraceEvent.Result result
+        && result.op().equals("min")) {
+      return result.number() > Math.max(0, ForgettingTracker.of(run).min(index - 1, result.peer()));
+    }
     return run.isPaxos()
         && (event instanceof TraceEvent.Reply || event instanceof TraceEvent.Result)
         && !run.isClient(event.peer())

@@ -265,7 +265,7 @@ final class ReplayAudit {
       if (run.event(stimulus) instanceof TraceEvent.DeliverReply reply
           && reply.from() != reply.to()
           && isFollowed(stimulus)) {
-        require(drawn.get(stimulus) || !page.gaps().isEmpty(), "awaited reply missing", stimulus);
+        require(drawn.get(stimulus), "awaited reply missing", stimulus);
       }
       if (run.carries(sent) instanceof AcceptArgs accept) {
         for (int promise :

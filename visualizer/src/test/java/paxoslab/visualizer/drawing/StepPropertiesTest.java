@@ -115,7 +115,8 @@ class StepPropertiesTest {
         "U07",
         "B02",
         "F22",
-        "F19b"
+        "F19b",
+        "N13"
       })
   void runsWithLateRepliesAndManyInstancesReplay(String name) throws IOException {
     check(
@@ -164,7 +165,9 @@ class StepPropertiesTest {
       list = IntStream.range(0, steps.size()).mapToObj(steps::get).toList();
       assertThat(pictures.problems(list)).as(run.title()).isEmpty();
     }
-    assertThat(new StepOrderAudit(trace, list).problems()).as(run.title()).isEmpty();
+    assertThat(new StepOrderAudit(trace, list, steps.instance(1)).problems())
+        .as(run.title())
+        .isEmpty();
     for (int index : sample(IntStream.range(0, run.size()).boxed().toList(), SINGLE_EVENTS)) {
       assertThat(pictures.problems(List.of(steps.atEvent(index)))).as(run.title()).isEmpty();
     }

@@ -55,18 +55,4 @@ public record ProofRetries(Timeline run) {
     }
     return undrawn;
   }
-
-  /** The events of the attempt that sends a request, and of the last attempt of its series. */
-  BitSet withLastRetry(int send) {
-    BitSet events = new BitSet();
-    for (List<Attempt> series : Attempt.series(Round.group(run.arrows(), run), run)) {
-      for (Attempt attempt : series) {
-        if (attempt.requests().stream().anyMatch(request -> request.start() == send)) {
-          attempt.messages().forEach(message -> message.addTo(events));
-          series.get(series.size() - 1).messages().forEach(message -> message.addTo(events));
-        }
-      }
-    }
-    return events;
-  }
 }

@@ -8,8 +8,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import paxoslab.api.PrepareArgs;
-import paxoslab.rules.HostRules;
-import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -63,10 +61,7 @@ final class ViolationDiagramEvents {
 
   /** Completes the candidates in order, and returns the first that fits, or else the last. */
   BitSet select(List<BitSet> candidates) {
-    int strayRequest = strayRequest();
-    if (strayRequest >= 0) {
-      return leakedTask(strayRequest);
-    }
+
     BitSet events = new BitSet();
     for (BitSet candidate : candidates) {
       events = complete(candidate);
@@ -74,44 +69,6 @@ final class ViolationDiagramEvents {
         break;
       }
     }
-    return events;
-  }
-
-  /**
-   * A task leak in an old trace has no evidence, but a warning may name a request that a peer still
-   * sends. Returns the index of that request, or -1.
-   */
-  private int strayRequest() {
-    if (!violation.rule().equals(HostRules.TASK_LEAK.id()) || !violation.evidence().isEmpty()) {
-      return -1;
-    }
-    return run.trace().findings().stream()
-        .filter(warning -> warning.rule().equals(Rules.QUIET_WHEN_DONE.id()))
-        .mapToInt(warning -> run.indexOf(warning.at()))
-        .filter(index -> run.carries(index) != null)
-        .findFirst()
-        .orElse(-1);
-  }
-
-  /**
-   * A stray request with its proposal, the end of its instance at that peer, and its last retry.
-   */
-  private BitSet leakedTask(int request) {
-    BitSet events = new ProofRetries(run).withLastRetry(request);
-    int instance = Acceptors.of(run).instance(request);
-    run
-        .where(
-            event ->
-                event instanceof TraceEvent.Result result
-                    && result.peer() == run.lane(request)
-                    && ForgettingTracker.isMinAboveZero(result)
-                    && result.number() > instance)
-        .stream()
-        .findFirst()
-        .ifPresent(events::set);
-    addProposals(events);
-    addNetworkFaults(events);
-    events.set(run.indexOf(violation));
     return events;
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.visualizer.playback.Replies;
@@ -62,5 +63,14 @@ class MessageLabelTest {
   private static LabReply reply(String name, Object value) {
     Value.Field field = new Value.Field(name, new Value.Scalar(value));
     return new LabReply(new Value.Struct("LabelTestReply", List.of(field)));
+  }
+
+  @Test
+  void aNumericValueNeverDirectlyFollowsItsBallot() {
+    Value number = new Value.Scalar(111);
+    for (Record message :
+        List.of(new AcceptArgs(0, 6, number), new PrepareReply(true, 9, 6, number))) {
+      assertThat(MessageLabel.of(message).text()).containsPattern("6\\W+[a-z]+ 111");
+    }
   }
 }
