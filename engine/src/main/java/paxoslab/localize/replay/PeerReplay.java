@@ -1,5 +1,6 @@
 package paxoslab.localize.replay;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -267,6 +268,25 @@ public final class PeerReplay {
   public List<Effect> lastTurnEffects(List<IsolatedPeer.Turn> turns) {
     List<List<Effect>> effects = replay(turns);
     return effects.isEmpty() ? List.of() : effects.get(effects.size() - 1);
+  }
+
+  /**
+   * An instance's status after these turns. With many instances, a run polls only some after each
+   * turn, so it may notice a change late.
+   */
+  public Optional<Effect.StatusIs> statusAfter(List<IsolatedPeer.Turn> before, int seq) {
+    List<IsolatedPeer.Turn> turns = new ArrayList<>(before);
+    long nowMicros = before.get(before.size() - 1).nowMicros();
+    turns.add(new IsolatedPeer.Turn(nowMicros, new Stimulus.Ask(Stimulus.Scope.EVERYTHING)));
+    Effect.StatusIs latest = null;
+    for (List<Effect> effects : replayUntilFault(turns)) {
+      for (Effect effect : effects) {
+        if (effect instanceof Effect.StatusIs status && status.seq() == seq) {
+          latest = status;
+        }
+      }
+    }
+    return Optional.ofNullable(latest);
   }
 
   /** True if the peer sends a request of one of these types. */
