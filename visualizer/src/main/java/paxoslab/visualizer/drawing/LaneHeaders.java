@@ -13,6 +13,7 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.HeadingRoom;
 import paxoslab.visualizer.drawing.layout.TableMoment;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -246,7 +247,7 @@ final class LaneHeaders extends DiagramPainter {
 
   private void drawHeadings(double baseline) {
     Font font = plainFont(14);
-    if (hasOnlyStatuses()) {
+    if (hasOnlyStatuses() || !view.headingRoom().fitsHeadings()) {
       return;
     }
     if (hasInstanceHeading()) {
@@ -267,7 +268,7 @@ final class LaneHeaders extends DiagramPainter {
     }
     // The state is inferred from messages or disk writes, so name its source above the headings.
     double above = baseline - sketch.px(LINE_HEIGHT);
-    if (HeadingRoom.fitsSource(view) && !(content instanceof Content.Lecture)) {
+    if (view.headingRoom().fitsSource() && !(content instanceof Content.Lecture)) {
       if (columnCount > 0 && sketch.width(table.source(), font) <= logsLeft - cellsLeft) {
         sketch.words(cellsLeft, above, table.source(), font, theme.muted());
       }

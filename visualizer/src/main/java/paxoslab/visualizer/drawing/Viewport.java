@@ -10,6 +10,8 @@ import paxoslab.trace.Header;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.layout.Axis;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.HeadingRoom;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
@@ -132,8 +134,16 @@ record Viewport(
     return pixels <= 0 ? this : along(axis.withLeadingRoom(pixels / columnWidth), 0);
   }
 
-  /** The same view with so many pixels left free above the lanes. */
-  Viewport lowered(double pixels) {
+  HeadingRoom headingRoom() {
+    return new HeadingRoom(headroom / scale, laneHeight() / scale, lanes().size());
+  }
+
+  /** The same view with room for the table's headings, given the pixels that are free above it. */
+  Viewport belowHeadings(double margin, Content content) {
+    double pixels =
+        scale
+            * new HeadingRoom(margin / scale, laneHeight() / scale, lanes().size())
+                .shortfall(content);
     Box lanes = new Box(area.x(), area.y() + pixels, area.width(), area.height() - pixels);
     return new Viewport(
         axis,
@@ -147,7 +157,7 @@ record Viewport(
         folded,
         order,
         rows,
-        pixels);
+        margin + pixels);
   }
 
   Viewport inPlainOrder() {

@@ -47,7 +47,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
 
   // The heights that an image needs at scale 1: around the lanes, for each, and for an object.
   private static final double MARGINS_HEIGHT = 200;
-  private static final double LANE_HEIGHT = 36;
+  private static final double LANE_HEIGHT = 42;
   private static final double OBJECT_HEIGHT = 92;
 
   /** Idle clients are hidden, which usually leaves this many. */

@@ -30,11 +30,16 @@ final class CodeSteps {
       String caption = verdict.text().sentence() + ". " + blame.tag() + " " + blame.location();
       return List.of(step(verdict, caption, Snippet.around(code, blame)));
     }
-    return List.of(
-        step(
-            verdict,
-            blame.firstLine() + " isn't shown, because " + obstacle(code, blame),
-            /* lines= */ null));
+    String reason = ", because " + obstacle(code, blame);
+    if (blame.text().isEmpty()) {
+      return List.of(step(verdict, blame.firstLine() + " isn't shown" + reason, /* lines= */ null));
+    }
+    Snippet.Row recorded =
+        new Snippet.Row(
+            blame.firstLine().line(), 0, blame.text(), /* marked= */ true, /* gap= */ false);
+    String caption =
+        blame.tag() + " " + blame.firstLine() + ". Only the recorded line is shown" + reason;
+    return List.of(step(verdict, caption, new Snippet(List.of(recorded))));
   }
 
   private static String obstacle(RunSources code, Blame blame) {

@@ -50,6 +50,9 @@ import paxoslab.visualizer.view.widgets.Styles;
 final class EventList extends BorderPane {
   private static final double VERTICAL_PADDING = 8;
 
+  /** Below this screen height, the diagram needs most of the room. */
+  static final double LOW_SCREEN_HEIGHT = 540;
+
   /** From this screen height on, the list has taller rows and one more of them. */
   private static final double TALL_SCREEN_HEIGHT = 800;
 
@@ -132,8 +135,11 @@ final class EventList extends BorderPane {
 
   /** Chooses the number and the height of the rows for a screen's height. */
   void fitTo(double screenHeight) {
-    int rows =
-        (screenHeight < TALL_SCREEN_HEIGHT ? 4 : 5) + (isSearchOpen() ? EXTRA_SEARCH_ROWS : 0);
+    int rows = screenHeight < TALL_SCREEN_HEIGHT ? 4 : 5;
+    if (screenHeight < LOW_SCREEN_HEIGHT) {
+      rows = 2;
+    }
+    rows += isSearchOpen() ? EXTRA_SEARCH_ROWS : 0;
     // Without a fixed size, scrolling measures all rows above.
     list.setFixedCellSize(screenHeight < TALL_SCREEN_HEIGHT ? 24 : 30);
     setPrefHeight(rows * list.getFixedCellSize() + VERTICAL_PADDING);

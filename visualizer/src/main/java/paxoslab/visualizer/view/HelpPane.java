@@ -37,7 +37,7 @@ final class HelpPane extends StackPane {
       D                 the code: lines, variables, tasks, output
       Tab  Enter        the next control; press it, or a row of the debugger
       ↑ ↓  → ←          in the debugger, after Tab: a row; open or close it
-      E  A  R           more events; the servers' messages; the violated rule
+      E  A  R           more events; servers' messages; the rule
       F  click          dim all but an event's causes and effects
       O                 from a client's operation to its instance, or back
       /                 search; Enter and Shift+Enter: next, previous
@@ -53,7 +53,7 @@ final class HelpPane extends StackPane {
       Try it
       W                 what if a message came now, later or never?
       L                 play by hand: start a run, or continue it
-      1 to 5  Tab       choose what happens to a message; next message
+      1 to 5  Tab       choose a message's fate; next message
       5 6 7  Enter      by hand: a peer's ballot; deliver all its messages
       S  J              by hand: propose any value; next timeout
       Ctrl+Z Ctrl+S     undo, save
@@ -155,7 +155,7 @@ final class HelpPane extends StackPane {
       String[] parts = lines.get(i).split(" {3,}", 2);
       Label key = Styles.label(parts[0], "code");
       key.setMinWidth(USE_PREF_SIZE);
-      group.addRow(i, key, Styles.label(parts[1], "second"));
+      group.addRow(i, key, Styles.wrappingLabel(parts[1], "second"));
     }
     return group;
   }

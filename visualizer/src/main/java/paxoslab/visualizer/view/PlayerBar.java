@@ -35,6 +35,8 @@ final class PlayerBar extends HBox {
   /** That of the screen that is shown. */
   private Playback playback;
 
+  private boolean followsInstances;
+
   PlayerBar(PlaybackController player, Runnable focusRun) {
     this.player = player;
     this.playback = player;
@@ -43,6 +45,7 @@ final class PlayerBar extends HBox {
     play = button(Icon.PLAY, "Play", "Play or pause (Space)", () -> playback.playOrPause());
     play.getStyleClass().add("now");
     track.setOnMousePressed(e -> playback.seek(SliderTrack.positionAt(e.getX(), track.getWidth())));
+    track.setPrefWidth(0);
     track.setOnMouseDragged(track.getOnMousePressed());
     // The track must keep its length while it is dragged.
     place.setStyle("-fx-min-width: 13em; -fx-alignment: center-right;");
@@ -60,7 +63,7 @@ final class PlayerBar extends HBox {
     Button next = button(Icon.NEXT, "", "Next step (Right)", () -> playback.stepOnce(true));
     Button last = button(Icon.LAST, "", "Last step (End)", () -> playback.seek(1));
     getChildren().addAll(first, back, play, next, last, track, instance, place, speed);
-    widthProperty().addListener((o, was, is) -> Styles.setShown(speed, is.doubleValue() >= NARROW));
+    widthProperty().addListener((o, was, is) -> showWhatFits());
   }
 
   /** The factor by which playing is faster than usual. */
@@ -88,11 +91,17 @@ final class PlayerBar extends HBox {
     place.setText(slider.label());
     play.setText(shown.isPlaying() ? "Pause" : "Play");
     play.setGraphic(shown.isPlaying() ? pauseIcon : playIcon);
-    Styles.setShown(instance, shown == player && !player.cursor().steps().instances().isEmpty());
-    if (instance.isVisible()) {
+    followsInstances = shown == player && !player.cursor().steps().instances().isEmpty();
+    showWhatFits();
+    if (followsInstances) {
       int followed = player.cursor().steps().instance(player.cursor().number());
       instance.setText(followed < 0 ? "↑↓ instances" : "↑↓ instance " + followed);
     }
+  }
+
+  private void showWhatFits() {
+    Styles.setShown(speed, getWidth() >= NARROW);
+    Styles.setShown(instance, followsInstances && getWidth() >= NARROW);
   }
 
   private void listInstances() {

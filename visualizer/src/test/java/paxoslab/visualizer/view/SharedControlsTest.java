@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.sample.Samples;
+import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.Steps;
 
 /** The slider, the list of steps and the caption, which work alike on every screen. */
@@ -39,8 +40,11 @@ class SharedControlsTest {
   private void assertShows(int step) {
     Toolkit.layout(pane);
     assertThat(pane.player.cursor().number()).isEqualTo(step);
+    // The ring has no code, so it stays on the violation.
+    boolean isAfterRing = pane.cluster.isShown() && steps.get(step).text().violation() != null;
+    Step captioned = isAfterRing ? steps.atEvent(steps.index(step)) : steps.get(step);
     assertThat(((Text) pane.screen().lookup(".sentence")).getText().replace('\u00a0', ' '))
-        .isEqualTo(steps.get(step).text().sentence());
+        .isEqualTo(captioned.text().sentence());
   }
 
   private void dragOverAllSteps() {

@@ -6,8 +6,7 @@ import paxoslab.visualizer.playback.Timeline;
 
 /**
  * Chooses how much to enlarge a space-time diagram's text and symbols so that it fills the
- * available space. All sizes here are the pixels that a diagram needs at scale 1, which has the
- * smallest font.
+ * available space. All sizes here are the pixels that a diagram needs at scale 1.
  */
 public final class DiagramScale {
   /** The width of a diagram, including the table of server state beside it. */
@@ -38,18 +37,37 @@ public final class DiagramScale {
    */
   private static final int CLIENT_ROWS = 3;
 
+  private static final double TIGHT_LANE_HEIGHT = 28;
+
+  /** The row of an object is this many tight lanes higher than the others. */
+  private static final int OBJECT_EXTRA_ROWS = 2;
+
+  private static final double MIN_SCALE = 0.6;
+
   /** A whole run is enlarged less than an excerpt, so that more events fit. */
   private static final double MAX_WHOLE_RUN_SCALE = 1.35;
 
   private DiagramScale() {}
 
-  /** Returns the largest allowed scale at which the content fits, but at least 1. */
+  /** Returns the largest allowed scale at which the content fits. */
   static double toFit(Content content, Timeline run, double width, double height) {
     double maxScale =
         content.equals(Content.Run.WHOLE) ? MAX_WHOLE_RUN_SCALE : DrawingOptions.PRESENT;
     double fittingScale =
         Math.min(height / neededHeight(content, run), width / neededWidth(content));
-    return Math.max(1, Math.min(maxScale, fittingScale));
+    return Math.max(minScale(content, run, height), Math.min(maxScale, fittingScale));
+  }
+
+  /** Small type is better than lanes that overlap. An overview scrolls instead. */
+  private static double minScale(Content content, Timeline run, double height) {
+    if (content instanceof Content.WhatIf || content.equals(Content.Run.OVERVIEW)) {
+      return 1;
+    }
+    int rows = run.peerLanes().size() + (run.hasClients() ? CLIENT_ROWS + OBJECT_EXTRA_ROWS : 0);
+    if (content instanceof Content.Replay page) {
+      rows = page.lanes().size();
+    }
+    return Math.max(MIN_SCALE, Math.min(1, height / (STEP_MARGINS + TIGHT_LANE_HEIGHT * rows)));
   }
 
   private static double neededHeight(Content content, Timeline run) {

@@ -1,4 +1,4 @@
-package paxoslab.visualizer.drawing;
+package paxoslab.visualizer.drawing.panes;
 
 import java.util.List;
 import paxoslab.trace.Header;
@@ -12,9 +12,10 @@ import paxoslab.visualizer.playback.narration.Slide;
 /**
  * Writes the run's title and a slide's sentence above an image. Constants are pixels at scale 1.
  */
-final class TitleLines {
-  static final double SENTENCE_BASELINE = 72;
+public final class TitleLines {
+  public static final double SENTENCE_BASELINE = 72;
   private static final double TITLE_BASELINE = 30;
+  private static final double MARGIN = 24;
   private static final double MAX_FONT_SIZE = 28;
   private static final double MAX_WRAPPED_FONT_SIZE = 18;
   private static final double MIN_FONT_SIZE = 8;
@@ -24,22 +25,22 @@ final class TitleLines {
 
   private final Sketch sketch;
 
-  TitleLines(Sketch image) {
+  public TitleLines(Sketch image) {
     sketch = atHeaderScale(image);
   }
 
   /** The same image, for drawing its header. */
-  static Sketch atHeaderScale(Sketch image) {
+  public static Sketch atHeaderScale(Sketch image) {
     double scale = 1 + (image.px(1) - 1) * HEADER_GROWTH;
     return new Sketch(
         image.frame().scaled(scale / image.px(1)), image.measure(), image.marks(), image.isDown());
   }
 
   /** Draws both lines, with {@code status} right of the title. */
-  void draw(Timeline run, Slide slide, String status) {
+  public void draw(Timeline run, Slide slide, String status) {
     Theme theme = sketch.theme();
     Mark.Font font = sketch.font(14, /* bold= */ false);
-    double margin = sketch.px(DiagramSizes.LEFT_MARGIN);
+    double margin = sketch.px(MARGIN);
     double baseline = sketch.px(TITLE_BASELINE);
     double statusLeft = sketch.frame().width() - margin - sketch.width(status, font);
     sketch.words(statusLeft, baseline, status, font, theme.muted());
@@ -59,7 +60,7 @@ final class TitleLines {
 
   /** Shrinks the font until the sentence fits between the title and the boxes. */
   private void drawSentence(String text, double left, int ink) {
-    double room = sketch.frame().width() - left - sketch.px(DiagramSizes.LEFT_MARGIN);
+    double room = sketch.frame().width() - left - sketch.px(MARGIN);
     double size = MAX_FONT_SIZE;
     while (size > MIN_FONT_SIZE
         && sketch.lines(text, sketch.font(size, /* bold= */ true), room).size() * size
