@@ -258,7 +258,7 @@ final class Legend extends DiagramPainter {
   }
 
   private Font font() {
-    return new Font(TEXT * Math.max(1, unit), false);
+    return new Font(TEXT * Math.max(Math.min(1, sketch.px(1)), unit), false);
   }
 
   private double width() {

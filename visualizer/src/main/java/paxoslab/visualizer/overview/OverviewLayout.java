@@ -25,8 +25,11 @@ public final class OverviewLayout {
   private static final double RULER_HEIGHT = 28;
   private static final double MIN_INSTANCE_HEIGHT = 30;
   private static final double MIN_NODE_HEIGHT = 22;
-  private static final double MAX_ROW_HEIGHT = 52;
+  private static final double MAX_ROW_HEIGHT = 64;
   private static final double MIN_TARGET_WIDTH = 6;
+
+  /** The room for the names of the peers that learn at the run's end. */
+  private static final double LAST_NAMES_WIDTH = 48;
 
   /** A narrower frame has smaller margins, and no room for the last column. */
   private static final double NARROW_WIDTH = 560;
@@ -99,9 +102,15 @@ public final class OverviewLayout {
       columns.add(0, new Box(right - width, rowsTop, width, count * rowHeight));
       right -= width + gap;
     }
+    if (overview.hasInstances && !isNarrow) {
+      right -= sketch.px(LAST_NAMES_WIDTH);
+    }
     double left = margin + namesWidth() + gap;
     plot = new Box(left, rowsTop, Math.max(1, right - left), count * rowHeight);
-    axis = new MomentAxis(overview, rows, plot.x(), plot.right());
+    // On an axis for thousands of instances, each would be a dot.
+    axis =
+        new MomentAxis(
+            overview, overview.hasInstances ? rows : overview.rows, plot.x(), plot.right());
   }
 
   private DrawingOptions shrunk(DrawingOptions frame, double top) {

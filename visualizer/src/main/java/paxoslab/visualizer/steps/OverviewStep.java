@@ -32,8 +32,8 @@ public final class OverviewStep {
   /** Maps each part of the overview to the number of the step at which its replay begins. */
   public static ToIntFunction<OverviewTarget> links(Steps steps) {
     Map<Integer, Integer> stepByInstance = new HashMap<>();
-    steps.instances().forEach((number, instance) -> stepByInstance.putIfAbsent(instance, number));
-    stepByInstance.remove(-1);
+    steps.instances().forEach((number, instance) -> stepByInstance.put(instance, number));
+
     return target -> {
       Integer first = stepByInstance.get(target.instance());
       int number = first == null ? steps.firstStepFrom(target.index()) : first;

@@ -1,8 +1,7 @@
 package paxoslab.visualizer.view;
 
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.NavigableMap;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
@@ -21,6 +20,7 @@ final class PlayerBar extends HBox {
   private static final List<String> SPEEDS =
       List.of("0.25×", "0.5×", "1×", "2×", "4×", "8×", "16×");
   private static final double NARROW = 900;
+  private static final int MAX_LISTED = 20;
 
   private final Button play;
   private final CanvasView track = Styles.growing(new CanvasView("The steps of the run"));
@@ -104,26 +104,27 @@ final class PlayerBar extends HBox {
     Styles.setShown(instance, followsInstances && getWidth() >= NARROW);
   }
 
+  /** Lists the instances around the current one. The overview leads to all of them. */
   private void listInstances() {
     instance.getItems().clear();
-    Set<Integer> listed = new HashSet<>();
-    player
-        .cursor()
-        .steps()
-        .instances()
-        .forEach(
-            (step, seq) -> {
-              if (seq >= 0 && listed.add(seq)) {
-                instance
-                    .getItems()
-                    .add(
-                        Styles.menuItem(
-                            "instance " + seq,
-                            () -> {
-                              player.goToStep(step);
-                              focusRun.run();
-                            }));
-              }
-            });
+    if (player.canReturnToOverview()) {
+      addMenuItem("overview (Home)", 0);
+    }
+    NavigableMap<Integer, Integer> instances = player.cursor().steps().instances();
+    int earlier = instances.headMap(player.cursor().number()).size();
+    int skipped = Math.min(earlier - MAX_LISTED / 2, instances.size() - MAX_LISTED);
+    instances.entrySet().stream()
+        .skip(Math.max(0, skipped))
+        .limit(MAX_LISTED)
+        .forEach(first -> addMenuItem("instance " + first.getValue(), first.getKey()));
+  }
+
+  private void addMenuItem(String text, int step) {
+    Runnable goToStep =
+        () -> {
+          player.goToStep(step);
+          focusRun.run();
+        };
+    instance.getItems().add(Styles.menuItem(text, goToStep));
   }
 }

@@ -5,8 +5,7 @@ const page = JSON.parse(element("page").textContent);
 const steps = page.steps, last = steps.length - 1;
 const stops = page.stops;
 const isLecture = page.slides.length > 0;
-const instances = stops.filter(stop => steps[stop].instance >= 0
-  && stop === stops.find(first => steps[first].instance === steps[stop].instance));
+const instances = stops.filter((stop, i) => steps[stop].instance >= 0 && steps[stop].instance !== steps[stops[i - 1]]?.instance);
 const pictures = [element("diagram"), element("columns")];
 const side = element("side"), fates = element("fates"), slider = element("slider"), scroller = element("sheets");
 const USUAL_PAUSE = 900, MAX_TICKS = 60, MEASURED_STEPS = 60, SCROLL_PER_SHEET = 100;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,7 @@ import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.StoreSample;
+import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.visualizer.steps.Steps;
 
 /** The page that replays a run, in a real browser where there is one. */
@@ -339,5 +341,47 @@ class ReplayPageTest {
     Files.writeString(notes, json.formatted("javascript:x"));
     assertThatThrownBy(() -> Notes.of(directory.resolve("run.jsonl")))
         .hasMessageContaining("https://");
+  }
+
+  @Test
+  void theOverviewScrollsLeadsToAnInstanceAndReturnsWithHome() throws Exception {
+    TraceBuilder builder = new TraceBuilder("T", "test", 3);
+    IntStream.range(0, 60).forEach(seq -> builder.after(1_000).start(0, seq, "v" + seq));
+    String clickLastRow =
+        "[...document.querySelectorAll('.overview rect[role]')].at(-1).dispatchEvent(new MouseEvent('click', {bubbles: true}));";
+
+    List<String> screens =
+        domsAfter(
+            builder.build(),
+            "",
+            "",
+            "scroller.scrollTop = 1e6; scroller.onscroll();" + clickLastRow,
+            press("Home"),
+            clickLastRow);
+
+    assertThat(caption(screens.get(1))).contains("v59").isEqualTo(caption(screens.get(3)));
+    assertThat(caption(screens.get(2))).contains("60 instances").isEqualTo(caption(screens.get(0)));
+  }
+
+  @Test
+  void aShortenedPageKeepsItsOverviewAndNamesTheOmittedInstances() throws IOException {
+    TraceBuilder builder = new TraceBuilder("T", "test", 3);
+    List<Integer> starts =
+        IntStream.range(0, 30).mapToObj(seq -> builder.after(1_000).start(0, seq, "x")).toList();
+    Timeline many = new Timeline(builder.build());
+    SnapshotOptions options = new SnapshotOptions(starts.get(15), 1280, 720, Theme.DARK);
+
+    ExportedSteps kept = ExportedSteps.select(many, RunSources.NONE, options, 4, "a page");
+    HtmlExporter page =
+        new HtmlExporter(
+            many,
+            RunSources.NONE,
+            kept,
+            EventRange.ALL.excerpt(many, 1, options.at(), "a page"),
+            options);
+
+    assertThat(kept.numbers()).map(kept.steps()::instance).containsExactly(-1, 14, 15, 16);
+    assertThat(page.page(LectureLinks.NONE, percent -> {}))
+        .contains("instances 0 to 13", "instances 17 to 29");
   }
 }
