@@ -1,8 +1,7 @@
 package paxoslab.visualizer.view;
 
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.NavigableMap;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
@@ -21,6 +20,7 @@ final class PlayerBar extends HBox {
   private static final List<String> SPEEDS =
       List.of("0.25×", "0.5×", "1×", "2×", "4×", "8×", "16×");
   private static final double NARROW = 900;
+  private static final int MAX_LISTED = 20;
 
   private final Button play;
   private final CanvasView track = Styles.growing(new CanvasView("The steps of the run"));
@@ -35,6 +35,8 @@ final class PlayerBar extends HBox {
   /** That of the screen that is shown. */
   private Playback playback;
 
+  private boolean followsInstances;
+
   PlayerBar(PlaybackController player, Runnable focusRun) {
     this.player = player;
     this.playback = player;
@@ -43,6 +45,7 @@ final class PlayerBar extends HBox {
     play = button(Icon.PLAY, "Play", "Play or pause (Space)", () -> playback.playOrPause());
     play.getStyleClass().add("now");
     track.setOnMousePressed(e -> playback.seek(SliderTrack.positionAt(e.getX(), track.getWidth())));
+    track.setPrefWidth(0);
     track.setOnMouseDragged(track.getOnMousePressed());
     // The track must keep its length while it is dragged.
     place.setStyle("-fx-min-width: 13em; -fx-alignment: center-right;");
@@ -60,7 +63,7 @@ final class PlayerBar extends HBox {
     Button next = button(Icon.NEXT, "", "Next step (Right)", () -> playback.stepOnce(true));
     Button last = button(Icon.LAST, "", "Last step (End)", () -> playback.seek(1));
     getChildren().addAll(first, back, play, next, last, track, instance, place, speed);
-    widthProperty().addListener((o, was, is) -> Styles.setShown(speed, is.doubleValue() >= NARROW));
+    widthProperty().addListener((o, was, is) -> showWhatFits());
   }
 
   /** The factor by which playing is faster than usual. */
@@ -88,33 +91,40 @@ final class PlayerBar extends HBox {
     place.setText(slider.label());
     play.setText(shown.isPlaying() ? "Pause" : "Play");
     play.setGraphic(shown.isPlaying() ? pauseIcon : playIcon);
-    Styles.setShown(instance, shown == player && !player.cursor().steps().instances().isEmpty());
-    if (instance.isVisible()) {
+    followsInstances = shown == player && !player.cursor().steps().instances().isEmpty();
+    showWhatFits();
+    if (followsInstances) {
       int followed = player.cursor().steps().instance(player.cursor().number());
       instance.setText(followed < 0 ? "↑↓ instances" : "↑↓ instance " + followed);
     }
   }
 
+  private void showWhatFits() {
+    Styles.setShown(speed, getWidth() >= NARROW);
+    Styles.setShown(instance, followsInstances && getWidth() >= NARROW);
+  }
+
+  /** Lists the instances around the current one. The overview leads to all of them. */
   private void listInstances() {
     instance.getItems().clear();
-    Set<Integer> listed = new HashSet<>();
-    player
-        .cursor()
-        .steps()
-        .instances()
-        .forEach(
-            (step, seq) -> {
-              if (seq >= 0 && listed.add(seq)) {
-                instance
-                    .getItems()
-                    .add(
-                        Styles.menuItem(
-                            "instance " + seq,
-                            () -> {
-                              player.goToStep(step);
-                              focusRun.run();
-                            }));
-              }
-            });
+    if (player.canReturnToOverview()) {
+      addMenuItem("overview (Home)", 0);
+    }
+    NavigableMap<Integer, Integer> instances = player.cursor().steps().instances();
+    int earlier = instances.headMap(player.cursor().number()).size();
+    int skipped = Math.min(earlier - MAX_LISTED / 2, instances.size() - MAX_LISTED);
+    instances.entrySet().stream()
+        .skip(Math.max(0, skipped))
+        .limit(MAX_LISTED)
+        .forEach(first -> addMenuItem("instance " + first.getValue(), first.getKey()));
+  }
+
+  private void addMenuItem(String text, int step) {
+    Runnable goToStep =
+        () -> {
+          player.goToStep(step);
+          focusRun.run();
+        };
+    instance.getItems().add(Styles.menuItem(text, goToStep));
   }
 }
