@@ -12,7 +12,6 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.playback.Findings;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.ObjectHistory.Version;
 import paxoslab.visualizer.playback.state.Operations;
@@ -85,10 +84,7 @@ final class ObjectValueMarks extends DiagramPainter {
    */
   private String heading() {
     // A bare key may read as a word of the heading.
-    String object =
-        timeline.isPaxos()
-            ? "key " + Wording.quoted(history.name(), Wording.LABEL_VALUE)
-            : history.name();
+    String object = timeline.isPaxos() ? "key ‘" + history.name() + "’" : history.name();
     String name = object.isEmpty() ? "value" : object;
     Finding violation = Findings.mainViolation(timeline.trace()).orElse(null);
     if (violation == null) {

@@ -326,7 +326,8 @@ class LabPictureTest {
     int ask = b.asks(1, "get", 0, "k", null);
     int last = ask;
     for (int i = 0; i < 12; i++) {
-      last = b.after(1_000).send(1, 0, new GetArgs("k", "c0", 1), ask);
+      // The requests differ, so that all are drawn and the disc is near the end of the bar.
+      last = b.after(1_000).send(1, 0, new GetArgs("k" + i, "c0", 1), ask);
       b.after(1_000).deliver(last);
     }
     b.finding("kv-progress", last, 1, "Late.", List.of(last), new Finding.Step(last, "c0 asks"));

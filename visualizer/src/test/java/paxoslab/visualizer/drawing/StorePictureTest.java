@@ -61,7 +61,7 @@ class StorePictureTest {
     Drawing drawing = draw(run, run.size() - 1);
     assertThat(texts(drawing))
         .contains("append(k, \"a\")", "append(k, \"b\")", "get(k)")
-        .contains("k", "\"\"", "\"a\"", "\"ab\"")
+        .contains("key ‘k’", "\"\"", "\"a\"", "\"ab\"")
         .doesNotContain("promised", "accepted");
     assertThat(red(drawing)).isZero();
   }
@@ -83,7 +83,7 @@ class StorePictureTest {
   @Test
   void aValueThatOnlyTheLogShowsIsNotSaidToBeApplied() {
     Timeline run = new Timeline(StoreSample.healthy());
-    assertThat(texts(draw(run, run.size() - 1))).contains("k, from the log");
+    assertThat(texts(draw(run, run.size() - 1))).contains("key ‘k’ (log)");
   }
 
   @Test
@@ -115,7 +115,7 @@ class StorePictureTest {
     DrawingOptions frame = new DrawingOptions(1280, 500, THEME, 1.5);
     Content none = new Content.Lecture(new BitSet(), Set.of(), null, true, false);
     assertThat(texts(new Diagram(run, MEASURE).layOutSlide(frame, 0, none, true, null).drawing()))
-        .contains("k");
+        .contains("key ‘k’");
   }
 
   @Test

@@ -119,9 +119,7 @@ public sealed interface StateTable {
 
     @Override
     public List<String> headings() {
-      return keys.stream()
-          .map(key -> "key " + Wording.quoted(key, Wording.LABEL_VALUE) + " (log)")
-          .toList();
+      return keys.stream().map(key -> "key ‘" + key + "’ (log)").toList();
     }
 
     @Override

@@ -34,11 +34,14 @@ class StepPlaybackTest {
   private static final TextMeasure MEASURE = (text, font) -> text.length() * font.size() * 0.55;
 
   @ParameterizedTest
-  @ValueSource(strings = {"B02", "B05", "F01-1", "F19b"})
+  @ValueSource(
+      strings = {
+        "visualizer/src/test/resources/steps/B02",
+        "visualizer/src/test/resources/steps/B05",
+        "engine/src/test/released/cc2603f9b/traces/F03-1"
+      })
   void bothShowTheSamePromises(String name) throws IOException {
-    Path file =
-        ProjectRoot.ofProcess()
-            .resolve("visualizer/src/test/resources/steps/" + name + ".jsonl.gz");
+    Path file = ProjectRoot.ofProcess().resolve(name + ".jsonl.gz");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     StepCursor cursor =
         new StepCursor(Steps.of(run, LectureStops.NONE, RunSources.NONE), new Playhead(run));

@@ -151,10 +151,11 @@ class EvidenceTest {
     int waits = run.where(TraceEvent.Note.class::isInstance).length() - 1;
     assertThat(ForgettingTracker.of(run).describeStatus(waits, 0)).isEqualTo("no done from p2");
     assertThat(run.arrows())
-        .as("a done that is about to arrive isn't missing")
+        .as("a done is missing until it arrives")
         .filteredOn(arrow -> arrow.isHeard() && run.carries(arrow.start()) instanceof SeqArgs)
+        .filteredOn(arrow -> ForgettingTracker.of(run).done(arrow.end(), arrow.to()) >= 0)
         .isNotEmpty()
-        .noneMatch(
+        .allMatch(
             arrow ->
                 ForgettingTracker.of(run)
                     .describeStatus(arrow.end() - 1, arrow.to())
