@@ -1,9 +1,11 @@
 package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -63,6 +65,9 @@ final class ReplaySteps implements Steps {
   /** Maps each step at which the replay turns to another Paxos instance to that instance. */
   private final NavigableMap<Integer, Integer> instances = new TreeMap<>();
 
+  private final Map<Integer, Integer> firstStepByInstance = new HashMap<>();
+  private final NavigableMap<Integer, Integer> firstStepByEvent = new TreeMap<>();
+
   ReplaySteps(Timeline run, RunSources code) {
     this(run, run.cached(Chapter.class, () -> Chapter.allOf(run)), /* story= */ null, code);
   }
@@ -79,6 +84,7 @@ final class ReplaySteps implements Steps {
       chapters.put(groups.size() + 1, chapter);
       if (chapter.instance() >= 0) {
         instances.put(groups.size() + 1, chapter.instance());
+        firstStepByInstance.put(chapter.instance(), groups.size() + 1);
       }
       groups.addAll(chapter.steps());
     }
@@ -87,6 +93,9 @@ final class ReplaySteps implements Steps {
     }
     this.startIndex =
         groups.isEmpty() || story == null ? 0 : groups.get(0).actions().get(0).firstEvent() - 1;
+    for (int number = 0; number < size(); number++) {
+      firstStepByEvent.putIfAbsent(index(number), number);
+    }
   }
 
   private Step violationStep(Finding violation) {
@@ -207,12 +216,9 @@ final class ReplaySteps implements Steps {
   private int stepWithPageOf(int index) {
     int instance = Acceptors.of(run).instance(index);
     int number = firstStepFrom(index);
-    for (Map.Entry<Integer, Chapter> chapter : chapters.entrySet()) {
-      if (instance >= 0
-          && chapter.getValue().instance() == instance
-          && instance(number) != instance) {
-        number = chapter.getKey() + chapter.getValue().steps().size() - 1;
-      }
+    Integer first = firstStepByInstance.get(instance);
+    if (first != null && instance(number) != instance) {
+      number = Objects.requireNonNullElse(chapters.higherKey(first), size()) - 1;
     }
     return Math.max(1, Math.min(number, groups.size()));
   }
@@ -233,19 +239,18 @@ final class ReplaySteps implements Steps {
     // Steps that are ordered by instance aren't in time order. Prefer the next step of the event's
     // own instance, and fall back on the step that comes soonest after the event.
     int instance = instances.isEmpty() ? -1 : Acceptors.of(run).instance(index);
-    int nearest = size();
-    for (int number = 0; number < size(); number++) {
-      if (index(number) < index) {
-        continue;
-      }
-      if (instances.isEmpty() || (instance >= 0 && instance(number) == instance)) {
-        return number;
-      }
-      if (nearest == size() || index(number) < index(nearest)) {
-        nearest = number;
+    Integer first = firstStepByInstance.get(instance);
+    if (instances.isEmpty() || first != null) {
+      for (int number = first == null ? 0 : first;
+          number < size() && instance(number) == instance;
+          number++) {
+        if (index(number) >= index) {
+          return number;
+        }
       }
     }
-    return nearest;
+    Map.Entry<Integer, Integer> soonest = firstStepByEvent.ceilingEntry(index);
+    return soonest == null ? size() : soonest.getValue();
   }
 
   @Override
