@@ -132,6 +132,9 @@ final class PageText {
 
   /** An event's source line, if it is known. */
   static String sourceLine(Timeline timeline, RunSources code, int index) {
+    if (code.files().isEmpty()) {
+      return "";
+    }
     Finding violation = Evidence.latestViolation(timeline, index).orElse(null);
     String violationLine =
         violation != null && timeline.indexOf(violation) == index ? violation.line() : null;
