@@ -57,6 +57,7 @@ public final class WindowBench implements Workload {
       Timeline run = new Timeline(TraceFile.open(trace).trace());
       Diagram diagram = new Diagram(run, ImagePainter.measure());
       Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
+      steps.get(0); // The overview is part of opening.
       String label = String.format("opening %,d events", events);
       return List.of(
           opening.figure(label, opening.cpuSeconds(), "CPU-s", "2"),

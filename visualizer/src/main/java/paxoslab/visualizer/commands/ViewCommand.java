@@ -76,7 +76,7 @@ final class ViewCommand implements Callable<Integer> {
       names = "--solution",
       paramLabel = "WHICH",
       description =
-          "The solution that the debugger, \"what if\", --live and --cluster run:"
+          "The solution for code slides, the debugger, \"what if\", --live and --cluster:"
               + " skeleton[[, reference]], a directory or an archive; default: the recorded one,"
               + " or else skeleton[[ (for --cluster the reference, while that is the stub)]].")
   private @Nullable String solution;

@@ -112,6 +112,14 @@ public record EventRange(int from, int until) {
    *     truncated
    */
   record Excerpt(int first, int end, int focus, Optional<String> truncationNotice) {
+    /** Tells the file's readers which events it has, if some didn't fit. */
+    Optional<String> omission(Timeline run) {
+      return truncationNotice.map(
+          any ->
+              "Single events outside %d to %d are left out."
+                  .formatted(run.event(first).id(), run.event(end - 1).id()));
+    }
+
     List<Integer> indexes() {
       return IntStream.range(first, end).boxed().toList();
     }

@@ -18,9 +18,14 @@ import paxoslab.visualizer.steps.Steps;
  *
  * @param steps all steps of the replay
  * @param numbers the numbers of the steps to export
- * @param truncationNotice a notice for the user if some steps in the requested range don't fit
+ * @param omission tells the file's readers which steps of the requested range don't fit
  */
-record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> truncationNotice) {
+record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> omission) {
+  /** The omission, with advice for the user who exports. */
+  Optional<String> truncationNotice() {
+    return omission.map(text -> text + "; --from and --until choose others");
+  }
+
   /**
    * Selects the steps in the options' range. If there are too many, it keeps those around the focus
    * event that {@link EventRange#excerpt} chooses.
@@ -60,7 +65,7 @@ record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> trunca
     String notice =
         String.format(
             Locale.ROOT,
-            "%s are left out, because %s takes %,d steps; --from and --until choose others",
+            "%s are left out, because %s takes %,d steps",
             omitted,
             exportName,
             maxSteps);

@@ -108,10 +108,8 @@ record HtmlExporter(
     Map<String, String> texts =
         Map.ofEntries(
             Map.entry("@TITLE@", SvgPainter.escape(title())),
-            Map.entry(
-                "@OMITTED@", exportedSteps.truncationNotice().map(Wording::asHeadline).orElse("")),
-            Map.entry(
-                "@EVENTS@", events.truncationNotice().map("With Shift, only "::concat).orElse("")),
+            Map.entry("@OMITTED@", exportedSteps.omission().map(Wording::asHeadline).orElse("")),
+            Map.entry("@EVENTS@", events.omission(timeline).orElse("")),
             Map.entry("@THEME@", options.theme().name()),
             Map.entry("@WIDE@", Math.round(wide.width()) + " " + Math.round(wide.height())),
             Map.entry("@NARROW@", Math.round(NARROW_WIDTH) + " " + Math.round(narrow.height())),

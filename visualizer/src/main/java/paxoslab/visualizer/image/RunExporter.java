@@ -129,9 +129,9 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
                   .steps()
                   .atEvent(options.range().excerpt(timeline, 1, options.at(), "a GIF").first()));
     }
-    if (shown.truncationNotice().isPresent()) {
+    if (shown.omission().isPresent()) {
       Step last = steps.get(steps.size() - 1);
-      Slide notice = Slide.of(Wording.asHeadline(shown.truncationNotice().get()));
+      Slide notice = Slide.of(Wording.asHeadline(shown.omission().get()));
       steps = new ArrayList<>(steps);
       steps.add(
           new Step(last.index(), last.shown(), last.events(), notice, last.diagram(), last.code()));

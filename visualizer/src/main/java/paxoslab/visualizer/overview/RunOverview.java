@@ -50,7 +50,7 @@ public final class RunOverview {
     return rows.size();
   }
 
-  /** A headline such as {@code Overview: 3 peers, 6 instances, 5 learned}. */
+  /** A headline such as {@code The whole run: 3 peers, 6 instances, 5 learned}. */
   public String summary() {
     List<String> facts = new ArrayList<>();
     int servers = run.peerLanes().size();
@@ -64,7 +64,7 @@ public final class RunOverview {
       facts.add(counted(counts.getOrDefault(Kind.OPERATION, 0), "completed operation"));
       addCount(facts, Kind.UNFINISHED, Kind.UNFINISHED.legend);
     }
-    return "Overview: " + String.join(", ", facts);
+    return "The whole run: " + String.join(", ", facts);
   }
 
   private void addCount(List<String> facts, Kind kind, String adjective) {

@@ -47,8 +47,8 @@ public final class StepCursor {
   public StepCursor on(Steps others) {
     boolean wasOnStep = isOnStep();
     StepCursor cursor = new StepCursor(others, playhead);
-    if (wasOnStep && (!cursor.onStep || (cursor.current.isOverview() && !current.isOverview()))) {
-      cursor.goTo(Math.min(Math.max(1, cursor.number), others.size() - 1));
+    if (wasOnStep && !cursor.onStep) {
+      cursor.goTo(Math.min(cursor.number, others.size() - 1));
     }
     return cursor;
   }

@@ -98,6 +98,9 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
       return;
     }
     int eventId = run.playhead().event().map(TraceEvent::id).orElse(TraceEvent.NONE);
+    if (!window.branches.isShown() && window.player.cursor().current().isOverview()) {
+      eventId = TraceEvent.NONE;
+    }
     SnapshotOptions defaults = SnapshotOptions.DEFAULT;
     SnapshotOptions options =
         new SnapshotOptions(eventId, defaults.width(), defaults.height(), window.theme());

@@ -327,6 +327,7 @@ public final class LanesView extends CanvasView {
    * @param wholeRun true to draw the whole run, instead of the excerpt that belongs to the step
    */
   public void show(StepCursor cursor, boolean wholeRun) {
+    overview.clearHover();
     Step step = cursor.current();
     // If the user clicks an event in the diagram that proves a violation, keep that diagram.
     boolean staysInProof =

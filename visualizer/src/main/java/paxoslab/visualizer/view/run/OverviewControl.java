@@ -68,6 +68,11 @@ public final class OverviewControl {
     hover(null);
   }
 
+  /** Removes the glow and the tooltip, which a key or a resize would leave in the wrong place. */
+  public void clearHover() {
+    hover(null);
+  }
+
   public OverviewLayout layout() {
     DrawingOptions options = frame.get();
     int firstRow = (int) Math.round(scrolledRows);
