@@ -422,7 +422,7 @@ final class LaneHeaders extends DiagramPainter {
   private void drawInstanceOutcome(int lane, @Nullable RowStatus status, double subtitleBaseline) {
     AcceptorState state = Acceptors.of(timeline).at(latestIndex(), instance, lane);
     boolean isLearnedOrForgotten =
-        state.chosen() != null || (state.fate() == Fate.FORGOTTEN && status == null);
+        status == null && (state.chosen() != null || state.fate() == Fate.FORGOTTEN);
     boolean tableSpansInstances =
         table instanceof StateTable.DoneAndMin && Acceptors.of(timeline).manyInstances();
     boolean comparesRuns = plan.isOutcome();

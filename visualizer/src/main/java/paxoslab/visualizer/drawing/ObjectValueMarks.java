@@ -83,8 +83,7 @@ final class ObjectValueMarks extends DiagramPainter {
    * inferred.
    */
   private String heading() {
-    // A bare key may read as a word of the heading.
-    String object = timeline.isPaxos() ? "key ‘" + history.name() + "’" : history.name();
+    String object = protocol.objectLabel(history.name());
     String name = object.isEmpty() ? "value" : object;
     Finding violation = Findings.mainViolation(timeline.trace()).orElse(null);
     if (violation == null) {

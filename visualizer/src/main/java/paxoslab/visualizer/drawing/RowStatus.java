@@ -79,7 +79,7 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
   /** The line below a peer's cells, which says what keeps it from forgetting; may be empty. */
   static String detail(Plan plan, int index, int instance, int lane) {
     Timeline timeline = plan.timeline();
-    if (!plan.isReplay() || !timeline.isPaxosAlone()) {
+    if (!plan.isReplay() || !Protocol.of(timeline).hasIndependentInstances()) {
       return ForgettingTracker.of(timeline).describeStatus(index, lane);
     }
     if (Protocol.of(timeline).isDown(index, lane)) {

@@ -50,7 +50,7 @@ record StorageLine(@Nullable String tag, String text, boolean bold, boolean mute
     Protocol protocol = Protocol.of(timeline);
     for (ReconstructedDisks.Entry entry : ReconstructedDisks.of(timeline).at(index, lane)) {
       if (plan.isReplay()
-          && timeline.isPaxosAlone()
+          && Protocol.of(timeline).hasIndependentInstances()
           && !filesOfInstances(timeline)
               .contains(List.<Object>of(table.instance(), entry.name()))) {
         continue;

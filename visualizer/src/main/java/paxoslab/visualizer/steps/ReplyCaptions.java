@@ -90,8 +90,14 @@ record ReplyCaptions(Timeline run) {
     MessageLabel asked = MessageLabel.of(request(reply), run);
     String request =
         reply.phase() == Phase.ACCEPT ? asked.name() : quotedLabel(request(reply), run);
-    return "responds to %s %s with ‘%s’%s"
-        .formatted(requester, request, MessageLabel.of(reply, run).text(), loss);
+    return "responds to %s %s with %s%s"
+        .formatted(
+            requester,
+            request,
+            reply.phase() == Phase.OTHER
+                ? quotedLabel(reply, run)
+                : "‘" + MessageLabel.of(reply, run).text() + "’",
+            loss);
   }
 
   private Arrow request(Arrow reply) {

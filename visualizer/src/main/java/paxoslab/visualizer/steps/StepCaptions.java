@@ -82,8 +82,10 @@ record StepCaptions(Timeline run) {
       text.append(undecidedSuffix(action, diagram.instance()));
     }
     List<String> prefixes = new ArrayList<>();
-    if (step.subjectInstance(run) >= 0 && Acceptors.of(run).manyInstances()) {
-      prefixes.add("Instance " + step.subjectInstance(run));
+    int instance =
+        diagram instanceof Content.Replay ? diagram.instance() : step.subjectInstance(run);
+    if (instance >= 0 && Acceptors.of(run).manyInstances()) {
+      prefixes.add("Instance " + instance);
     }
     long waitedMicros = run.time(step.index()) - run.time(Math.max(0, previousIndex));
     if (previousIndex < 0) {

@@ -162,17 +162,18 @@ final class StepPages {
       points.addAll(step.layer().points());
     }
     int before = chapter.indexBefore(first);
+    for (Implied implied : during(impliedArrivals, first, end)) {
+      if (implied.markedAt <= before) {
+        arrows.add(implied.request);
+      }
+    }
     points.forEach(point -> arrows.addAll(awaited.at(point)));
     for (Arrow arrow : List.copyOf(arrows)) {
       if (arrow.start() > before) {
         arrows.addAll(awaited.at(arrow.start()));
       }
     }
-    for (Implied implied : during(impliedArrivals, first, end)) {
-      if (implied.markedAt <= before) {
-        arrows.add(implied.request);
-      }
-    }
+
     if (!run.isPaxos()) {
       // A candidate's term rises at its timeout, before it has saved that and sends its requests.
       for (int index = before + 1; index <= chapter.indexBefore(end); index++) {

@@ -136,10 +136,10 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
    */
   private AcceptorState acceptorState(int index, int instance, int lane) {
     AcceptorState state = Acceptors.of(run).at(index, instance, lane);
-    if (state.fate() != null) {
-      return state;
-    } else if (instance < ForgettingTracker.of(run).min(index, lane)) {
+    if (instance < ForgettingTracker.of(run).min(index, lane)) {
       return state.answered(Fate.FORGOTTEN, null);
+    } else if (state.fate() != null) {
+      return state;
     }
     for (int reply : decisionAcks.getOrDefault(new PeerInstance(lane, instance), List.of())) {
       if (reply <= index

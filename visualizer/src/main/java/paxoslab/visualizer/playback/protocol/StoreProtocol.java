@@ -10,6 +10,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.StateTable;
@@ -74,5 +75,10 @@ final class StoreProtocol extends PaxosProtocol {
   @Override
   public boolean overlapsPartitionLabel(int index) {
     return run.event(index) instanceof TraceEvent.Drop;
+  }
+
+  @Override
+  public String objectLabel(String name) {
+    return Wording.key(name);
   }
 }

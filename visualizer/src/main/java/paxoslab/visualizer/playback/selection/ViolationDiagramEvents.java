@@ -174,7 +174,7 @@ final class ViolationDiagramEvents {
       int cause = Origins.trigger(run, index);
       if (cause >= 0 && run.event(cause) instanceof TraceEvent.Call) {
         events.set(cause);
-      } else if (run.isPaxosAlone()) {
+      } else if (Protocol.of(run).hasIndependentInstances()) {
         run.last(
                 index,
                 run.lane(index),

@@ -119,7 +119,7 @@ public sealed interface StateTable {
 
     @Override
     public List<String> headings() {
-      return keys.stream().map(key -> "key ‘" + key + "’ (log)").toList();
+      return keys.stream().map(key -> Wording.key(key) + " (log)").toList();
     }
 
     @Override
