@@ -68,13 +68,16 @@ public final class Origins {
   /**
    * The index of the event to which a node reacts at an event, or else that event's own. It differs
    * from the {@link #trigger} for a reply, whose cause is its request even if the handler has
-   * waited, and where a node passes a message to another task through a timer without delay.
+   * waited, and where a node passes a message to another task through a timer without delay. A
+   * scripted server records no causes at all.
    */
   public static int stimulus(Timeline timeline, int index) {
     int trigger = trigger(timeline, index);
     boolean mayHaveWaited =
         timeline.event(index) instanceof TraceEvent.Reply
-            || (trigger >= 0 && timeline.event(trigger) instanceof TraceEvent.Timer);
+            || (trigger < 0
+                ? timeline.event(index) instanceof TraceEvent.Send
+                : timeline.event(trigger) instanceof TraceEvent.Timer);
     int arrival = timeline.cached(Origins.class, () -> lastArrivals(timeline))[index];
     if (mayHaveWaited && arrival >= 0 && timeline.time(arrival) == timeline.time(index)) {
       return arrival;

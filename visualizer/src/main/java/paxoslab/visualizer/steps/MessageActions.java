@@ -19,6 +19,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.CountedVotes;
 import paxoslab.visualizer.playback.selection.Round;
+import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
  * Turns rounds of messages into the {@link Action}s of a replay. A round has one action for its
@@ -43,6 +44,8 @@ final class MessageActions {
   /** The events to which those are reactions. */
   private final Set<Integer> stimuli = new HashSet<>();
 
+  private final Map<Integer, NavigableSet<Integer>> replyArrivals = new HashMap<>();
+
   MessageActions(Timeline run, List<Round> rounds, List<Action> nodeActions) {
     this.run = run;
 
@@ -51,6 +54,9 @@ final class MessageActions {
       for (Arrow message : round.messages()) {
         if (!message.loopback() || round.requests().size() == 1) {
           recordActivity(message.start());
+          if (message.kind() == Arrow.Kind.REPLY && message.isHeard()) {
+            replyArrivals.computeIfAbsent(message.to(), any -> new TreeSet<>()).add(message.end());
+          }
         }
       }
     }
@@ -155,7 +161,7 @@ final class MessageActions {
 
   /**
    * Adds replies, and requests that are dropped in flight, in batches. A batch ends when the
-   * requester acts, or before a wait.
+   * requester acts or gets a reply in another round, or before a wait.
    */
   private void addReplies(Round round, List<Arrow> outcomes) {
     int requester = round.first().from();
@@ -179,7 +185,10 @@ final class MessageActions {
 
   private boolean endsBatch(int requester, int end, int nextEnd) {
     Integer acts = activity.getOrDefault(requester, Collections.emptyNavigableSet()).ceiling(end);
+    Integer hears =
+        replyArrivals.getOrDefault(requester, Collections.emptyNavigableSet()).higher(end);
     return (acts != null && acts < nextEnd)
+        || (hears != null && hears < nextEnd)
         || run.time(nextEnd) - run.time(end) >= Pause.MIN_MICROS;
   }
 
@@ -198,7 +207,11 @@ final class MessageActions {
         steps.add(minor.index());
       }
     }
-    // Without a later step, the state table would never show such a vote.
+    // Without a later step, the state table would never show a final write or own vote.
+    int lastChange = ServerTable.of(run).changes().length() - 1;
+    if (lastChange >= 0 && steps.ceiling(lastChange) == null) {
+      actions.add(Action.at(Action.Kind.EVENT, lastChange, run));
+    }
     for (Arrow vote : ownVotes) {
       if (vote.kind() == Arrow.Kind.REPLY && vote.start() > steps.last()) {
         actions.add(action(Action.Kind.REPLY_SENT, vote.start(), vote.from(), List.of(vote)));

@@ -78,7 +78,16 @@ final class Repetitions {
       markRequest(start);
     } else if (run.event(stimulus) instanceof TraceEvent.Deliver && answered.add(stimulus)) {
       markCauses(start);
+    } else if (run.event(stimulus) instanceof TraceEvent.DeliverReply
+        && belongsToHeartbeat(stimulus)
+        && !belongsToHeartbeat(start)) {
+      markRequest(stimulus);
     }
+  }
+
+  private boolean belongsToHeartbeat(int index) {
+    return run.matter().requestMessage(index) instanceof Record request
+        && ServerTable.ofReplication(run).isHeartbeat(request);
   }
 
   private boolean changesAcceptedValue(Arrow reply) {

@@ -346,7 +346,10 @@ record StepCaptions(Timeline run) {
         update.entry().isEmpty() ? "a no-op" : Wording.quoted(update.entry(), Wording.LABEL_VALUE);
     return switch (update.action()) {
       case SNAPSHOTS -> new Clause(subject, "has a " + update.label());
-      case REPLACES -> Clause.whole("at %s, %s".formatted(subject, update.label()));
+      case REPLACES ->
+          ServerTable.of(run).log().hasSlots()
+              ? new Clause(subject, update.label())
+              : Clause.whole("at %s, %s".formatted(subject, update.label()));
       case COMMITS -> new Clause(subject, describeCommit(index, entry));
       default -> new Clause(subject, update.label());
     };

@@ -58,8 +58,8 @@ final class StepPages {
   /** The chapter's messages, by the indexes of both their ends. */
   private final NavigableMap<Integer, List<Arrow>> arrowsByEvent = new TreeMap<>();
 
-  /** Own votes and omitted retries, by their arrival, at which they may raise a promise. */
-  private final NavigableMap<Integer, Implied> impliedArrivals = new TreeMap<>();
+  /** Own votes and omitted retries, by the event at which they may raise a promise. */
+  private final NavigableMap<Integer, Implied> impliedByEvent = new TreeMap<>();
 
   /** The numbers of the steps that begin a page. */
   private final BitSet pageStarts = new BitSet();
@@ -67,8 +67,8 @@ final class StepPages {
   private final Memo<Integer, Layer> pages = new Memo<>();
   private final Memo<List<Object>, Axis> axes = new Memo<>();
 
-  /** A request that is drawn only if the broadcast or gap for it lies on an earlier page. */
-  private record Implied(int markedAt, Arrow request) {}
+  /** A message that is drawn only if the broadcast or gap for it lies on an earlier page. */
+  private record Implied(int markedAt, Arrow message) {}
 
   StepPages(Timeline run, Chapter chapter) {
     this.run = run;
@@ -85,19 +85,20 @@ final class StepPages {
     }
     for (Attempt attempt : chapter.omitted().values()) {
       for (Arrow message : attempt.messages()) {
-        if (attempt.kind() == Attempt.Kind.HEARTBEAT || !message.isHeard()) {
+        if (attempt.kind() == Attempt.Kind.HEARTBEAT) {
           continue;
         }
         if (message.kind() == Arrow.Kind.REPLY) {
           awaitable.add(message); // It may prompt a retry that is drawn.
-        } else {
-          impliedArrivals.put(message.end(), new Implied(attempt.start(), message));
+          impliedByEvent.put(message.start(), new Implied(attempt.start(), message));
+        } else if (message.isHeard()) {
+          impliedByEvent.put(message.end(), new Implied(attempt.start(), message));
         }
       }
     }
     for (Arrow vote : chapter.ownVotes()) {
       if (vote.kind() == Arrow.Kind.REQUEST && vote.isHeard()) {
-        impliedArrivals.put(vote.end(), new Implied(run.firstOfStep(vote.start()), vote));
+        impliedByEvent.put(vote.end(), new Implied(run.firstOfStep(vote.start()), vote));
       }
     }
     this.awaited = new AwaitedMessages(run, awaitable);
@@ -162,9 +163,9 @@ final class StepPages {
       points.addAll(step.layer().points());
     }
     int before = chapter.indexBefore(first);
-    for (Implied implied : during(impliedArrivals, first, end)) {
+    for (Implied implied : during(impliedByEvent, first, end)) {
       if (implied.markedAt <= before) {
-        arrows.add(implied.request);
+        arrows.add(implied.message);
       }
     }
     points.forEach(point -> arrows.addAll(awaited.at(point)));

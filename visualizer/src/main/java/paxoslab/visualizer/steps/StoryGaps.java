@@ -36,7 +36,7 @@ record StoryGaps(Timeline run, BitSet drawnEvents, List<Arrow> arrows, int insta
         gaps.put(gap.after(), gap);
       }
     }
-    BitSet tableChanges = run.cached(StoryGaps.class, ServerTable.of(run)::changes);
+    BitSet tableChanges = ServerTable.of(run).changes();
     StateTable table = Protocol.of(run).stateTable(instance, last);
     List<Integer> omittedLanes = EventSelection.of(run).idleServers(drawnEvents);
     int firstCause = last + 1;

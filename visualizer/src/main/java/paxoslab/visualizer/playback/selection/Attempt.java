@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
@@ -18,8 +19,8 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
- * The unit that a node retries: both phases of a Paxos ballot, or else a single {@link Round}.
- * Attempts of one node with the same purpose form a <i>series</i>.
+ * The unit that a node retries: both phases of a Paxos ballot, an election, or else a single {@link
+ * Round}. Attempts of one node with the same purpose form a <i>series</i>.
  */
 public record Attempt(Kind kind, List<Round> rounds) {
   /** A shorter middle of a series takes no more room than the mark for its omission. */
@@ -50,25 +51,30 @@ public record Attempt(Kind kind, List<Round> rounds) {
         continue;
       }
       Kind kind = round.isHeartbeat(run) ? Kind.HEARTBEAT : Kind.OTHER;
-      if (round.first().phase() == Phase.PREPARE
-          && ballots.add(List.of(purpose, run.matter().ballot(round.start())))) {
-        kind = Kind.BALLOT;
-      } else if (ServerTable.ofReplication(run).asksForVote(round.start())
-          && ballots.add(List.of(purpose, Roles.of(run).epochOfMessage(round.start(), run)))) {
-        kind = Kind.ELECTION;
+      OptionalInt ballot = ballot(round, run);
+      if (ballot.isPresent()
+          && round.first().phase() != Phase.ACCEPT
+          && ballots.add(List.of(purpose, ballot))) {
+        kind = round.first().phase() == Phase.PREPARE ? Kind.BALLOT : Kind.ELECTION;
       }
       series.add(new Attempt(kind, new ArrayList<>(List.of(round))));
     }
     return byPurpose.values();
   }
 
-  private static boolean hasBallot(Round round) {
-    return round.first().phase() == Phase.PREPARE || round.first().phase() == Phase.ACCEPT;
+  /** The ballot or term for which a round asks for votes; empty for other rounds. */
+  private static OptionalInt ballot(Round round, Timeline run) {
+    if (round.first().phase() == Phase.PREPARE || round.first().phase() == Phase.ACCEPT) {
+      return OptionalInt.of(run.matter().ballot(round.start()));
+    }
+    return ServerTable.ofReplication(run).asksForVote(round.start())
+        ? OptionalInt.of(Roles.of(run).epochOfMessage(round.start(), run))
+        : OptionalInt.empty();
   }
 
   /** The part of a request that stays the same when it is retried. */
   private static Object content(Round round, Timeline run) {
-    if (hasBallot(round) || ServerTable.ofReplication(run).asksForVote(round.start())) {
+    if (ballot(round, run).isPresent()) {
       return Kind.BALLOT;
     } else if (round.isHeartbeat(run)) {
       return List.of(Kind.HEARTBEAT, Roles.of(run).epochOfMessage(round.start(), run));
@@ -87,8 +93,9 @@ public record Attempt(Kind kind, List<Round> rounds) {
 
   /** True for a round of the same ballot that asks nobody the same again. */
   private boolean isContinuedBy(Round next, Timeline run) {
-    return hasBallot(next)
-        && run.matter().ballot(start()) == run.matter().ballot(next.start())
+    OptionalInt ballot = ballot(next, run);
+    return ballot.isPresent()
+        && ballot.equals(ballot(rounds.get(0), run))
         && rounds.stream()
             .filter(round -> round.first().phase() == next.first().phase())
             .flatMap(round -> round.requests().stream())

@@ -26,6 +26,7 @@ public record Round(List<Arrow> requests, List<Arrow> messages) {
     List<Round> rounds = new ArrayList<>();
     Map<Key, Round> latest = new HashMap<>();
     Map<Integer, Round> bySend = new HashMap<>();
+    Map<Integer, Round> lastBySender = new HashMap<>();
     for (Arrow arrow : arrows) {
       if (arrow.kind() == Arrow.Kind.REQUEST && !arrow.copy()) {
         Object content =
@@ -34,12 +35,16 @@ public record Round(List<Arrow> requests, List<Arrow> messages) {
                 : Objects.requireNonNull(run.carries(arrow.start()));
         Key key = new Key(arrow.from(), run.time(arrow.start()), content);
         Round round = latest.get(key);
-        if (round == null || round.asks(arrow.to())) {
+        // Paxos instances may interleave their broadcasts, but other requests keep their order.
+        boolean isInterrupted =
+            arrow.phase() == Phase.OTHER && round != lastBySender.get(arrow.from());
+        if (round == null || isInterrupted || round.asks(arrow.to())) {
           round = new Round(new ArrayList<>(), new ArrayList<>());
           latest.put(key, round);
           rounds.add(round);
         }
         round.requests.add(arrow);
+        lastBySender.put(arrow.from(), round);
         bySend.put(arrow.start(), round);
       }
       Round owner = bySend.get(run.matter().requestIndex(arrow.start()));

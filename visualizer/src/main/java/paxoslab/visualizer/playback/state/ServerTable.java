@@ -320,6 +320,10 @@ public final class ServerTable {
 
   /** The indexes of the events that change a server's role, cells or log. */
   public BitSet changes() {
+    return (BitSet) timeline.cached(this, this::findChanges).clone();
+  }
+
+  private BitSet findChanges() {
     BitSet changes = log.changes();
     timeline.peerLanes().forEach(lane -> Roles.of(timeline).changes(lane).forEach(changes::set));
     for (ColumnCells column : cells.values()) {
