@@ -83,7 +83,8 @@ final class ObjectValueMarks extends DiagramPainter {
    * inferred.
    */
   private String heading() {
-    String name = history.name().isEmpty() ? "value" : history.name();
+    String object = protocol.objectLabel(history.name());
+    String name = object.isEmpty() ? "value" : object;
     Finding violation = Findings.mainViolation(timeline.trace()).orElse(null);
     if (violation == null) {
       return name;
@@ -96,7 +97,7 @@ final class ObjectValueMarks extends DiagramPainter {
     }
     // Concurrent operations may allow other values as well.
     boolean isUnique = history.isSequential(timeline) || violation.facts().expected().size() == 1;
-    return (history.name() + (isUnique ? " should be" : " could be")).strip();
+    return (object + (isUnique ? " should be" : " could be")).strip();
   }
 
   /**

@@ -10,6 +10,8 @@ import paxoslab.trace.Header;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.layout.Axis;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.HeadingRoom;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
@@ -27,6 +29,7 @@ import paxoslab.visualizer.playback.state.Roles;
  * @param folded the lanes that are left out
  * @param order the places of the lanes
  * @param rows their places where a group's servers share one; null if each has its own
+ * @param headroom the pixels above the area that are reserved for headings
  */
 record Viewport(
     Axis axis,
@@ -39,7 +42,8 @@ record Viewport(
     double pan,
     BitSet folded,
     LaneOrder order,
-    @Nullable GroupRows rows) {
+    @Nullable GroupRows rows,
+    double headroom) {
   /** The length of a message that never arrives, in columns. */
   static final double STUMP = 1.5;
 
@@ -61,7 +65,7 @@ record Viewport(
     double first = Math.max(0, Math.min(middle - shown / 2, columns - shown));
     BitSet none = new BitSet();
     LaneOrder order = LaneOrder.of(axis.timeline());
-    return new Viewport(axis, area, scale, readable, wide, least, first, 0, none, order, null);
+    return new Viewport(axis, area, scale, readable, wide, least, first, 0, none, order, null, 0);
   }
 
   Timeline timeline() {
@@ -80,7 +84,8 @@ record Viewport(
         pan,
         shared,
         places,
-        rows);
+        rows,
+        headroom);
   }
 
   /** The same view moved towards later events, as far as the run goes. */
@@ -92,7 +97,18 @@ record Viewport(
     double first = Math.max(0, Math.min(firstColumn + pixels / columnWidth, last));
     double moved = (first - firstColumn) * columnWidth;
     return new Viewport(
-        axis, area, scale, readable, columnWidth, leastZoom, first, moved, folded, order, rows);
+        axis,
+        area,
+        scale,
+        readable,
+        columnWidth,
+        leastZoom,
+        first,
+        moved,
+        folded,
+        order,
+        rows,
+        headroom);
   }
 
   Viewport without(List<Integer> lanes) {
@@ -116,6 +132,32 @@ record Viewport(
   /** The same run with so many more pixels before its first event. */
   Viewport leading(double pixels) {
     return pixels <= 0 ? this : along(axis.withLeadingRoom(pixels / columnWidth), 0);
+  }
+
+  HeadingRoom headingRoom() {
+    return new HeadingRoom(headroom / scale, laneHeight() / scale, lanes().size());
+  }
+
+  /** The same view with room for the table's headings, given the pixels that are free above it. */
+  Viewport belowHeadings(double margin, Content content) {
+    double pixels =
+        scale
+            * new HeadingRoom(margin / scale, laneHeight() / scale, lanes().size())
+                .shortfall(content);
+    Box lanes = new Box(area.x(), area.y() + pixels, area.width(), area.height() - pixels);
+    return new Viewport(
+        axis,
+        lanes,
+        scale,
+        readable,
+        columnWidth,
+        leastZoom,
+        firstColumn,
+        pan,
+        folded,
+        order,
+        rows,
+        margin + pixels);
   }
 
   Viewport inPlainOrder() {

@@ -132,6 +132,9 @@ final class PageText {
 
   /** An event's source line, if it is known. */
   static String sourceLine(Timeline timeline, RunSources code, int index) {
+    if (code.files().isEmpty()) {
+      return "";
+    }
     Finding violation = Evidence.latestViolation(timeline, index).orElse(null);
     String violationLine =
         violation != null && timeline.indexOf(violation) == index ? violation.line() : null;
@@ -155,8 +158,8 @@ final class PageText {
     for (Snippet.Row row : snippet.rows()) {
       html.append(row.gap() ? "<li><b>…</b></li>" : "");
       String style = row.marked() ? markedClass : "";
-      String format = "<li class=\"%s\"><b>%d</b><code style=\"--in:%dch\">%s</code></li>";
-      html.append(format.formatted(style, row.number(), row.indent(), escape(row.text())));
+      String format = "<li class=\"%s\"><b>%s</b><code style=\"--in:%dch\">%s</code></li>";
+      html.append(format.formatted(style, row.label(), row.indent(), escape(row.text())));
     }
     return html + "</ol>";
   }

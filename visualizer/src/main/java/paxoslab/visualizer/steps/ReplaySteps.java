@@ -1,8 +1,11 @@
 package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -10,6 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
+import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Findings;
@@ -18,9 +22,7 @@ import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.narration.Slide;
-import paxoslab.visualizer.playback.source.Blame;
 import paxoslab.visualizer.playback.source.RunSources;
-import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.playback.state.Acceptors;
 
 /**
@@ -45,8 +47,12 @@ final class ReplaySteps implements Steps {
   private static final int MAX_MEASURED_CAPTIONS = 20;
 
   private final Timeline run;
-  private final List<ActionGroup> groups;
-  private final StepPages pages;
+  private final List<ActionGroup> groups = new ArrayList<>();
+
+  /** The chapters, by the number of their first step. */
+  private final NavigableMap<Integer, Chapter> chapters = new TreeMap<>();
+
+  private final Memo<Integer, StepPages> pages = new Memo<>();
 
   /** The violation's diagram that the steps reveal; null if they are drawn on pages. */
   private final @Nullable FailureStory story;
@@ -59,31 +65,37 @@ final class ReplaySteps implements Steps {
   /** Maps each step at which the replay turns to another Paxos instance to that instance. */
   private final NavigableMap<Integer, Integer> instances = new TreeMap<>();
 
-  ReplaySteps(Timeline run, List<Action> actions, RunSources code) {
-    this(run, InstanceOrder.groupIntoSteps(actions, run), /* story= */ null, code);
+  private final Map<Integer, Integer> firstStepByInstance = new HashMap<>();
+  private final NavigableMap<Integer, Integer> firstStepByEvent = new TreeMap<>();
+
+  ReplaySteps(Timeline run, RunSources code) {
+    this(run, run.cached(Chapter.class, () -> Chapter.allOf(run)), /* story= */ null, code);
   }
 
   ReplaySteps(Timeline run, FailureStory story, RunSources code) {
-    this(run, story.steps(), story, code);
+    this(run, List.of(Chapter.ofSteps(story.steps())), story, code);
   }
 
   private ReplaySteps(
-      Timeline run, List<ActionGroup> groups, @Nullable FailureStory story, RunSources code) {
+      Timeline run, List<Chapter> allChapters, @Nullable FailureStory story, RunSources code) {
     this.story = story;
     this.run = run;
-    this.groups = groups;
-    this.pages = new StepPages(run, groups);
-    for (int i = 0; i < groups.size(); i++) {
-      // Group i is shown by step i + 1, so instance(i) is the instance of the step before it.
-      if (groups.get(i).instance() != instance(i)) {
-        instances.put(i + 1, groups.get(i).instance());
+    for (Chapter chapter : allChapters) {
+      chapters.put(groups.size() + 1, chapter);
+      if (chapter.instance() >= 0) {
+        instances.put(groups.size() + 1, chapter.instance());
+        firstStepByInstance.put(chapter.instance(), groups.size() + 1);
       }
+      groups.addAll(chapter.steps());
     }
     if (run.size() > 0) {
       Findings.mainViolation(run.trace()).ifPresent(violation -> addClosingSteps(violation, code));
     }
     this.startIndex =
         groups.isEmpty() || story == null ? 0 : groups.get(0).actions().get(0).firstEvent() - 1;
+    for (int number = 0; number < size(); number++) {
+      firstStepByEvent.putIfAbsent(index(number), number);
+    }
   }
 
   private Step violationStep(Finding violation) {
@@ -96,34 +108,7 @@ final class ReplaySteps implements Steps {
   private void addClosingSteps(Finding violation, RunSources code) {
     Step verdict = violationStep(violation);
     closingSteps.add(verdict);
-    code.bugLines()
-        .forEach(
-            (file, lines) -> {
-              String caption = "Lines that the seeded bug adds or changes in " + file;
-              closingSteps.add(codeStep(verdict, violation, caption, lines));
-            });
-
-    // Show a blamed line only from a student's code, so as not to reveal the reference solution.
-    Blame blame = Blame.of(violation, run, code).orElse(null);
-    if (blame != null
-        && code.isStudents()
-        && !blame.changed()
-        && code.text(blame.firstLine()).isPresent()) {
-      String caption = verdict.text().sentence() + ". " + blame.tag() + " " + blame.location();
-
-      closingSteps.add(codeStep(verdict, violation, caption, Snippet.around(code, blame)));
-    }
-  }
-
-  /**
-   * Returns a step at the same event as {@code verdict} that shows source lines instead of the
-   * diagram.
-   */
-  private static Step codeStep(Step verdict, Finding violation, String caption, Snippet lines) {
-    Slide text =
-        new Slide(caption, Slide.Kind.STATEMENT, violation, List.of(), /* correctChoice= */ 0);
-    return new Step(
-        verdict.index(), verdict.index(), verdict.events(), text, Content.Run.PROOF, lines);
+    closingSteps.addAll(CodeSteps.after(verdict, violation, run, code));
   }
 
   @Override
@@ -147,22 +132,22 @@ final class ReplaySteps implements Steps {
       return closingSteps.get(number - 1 - groups.size());
     }
     ActionGroup group = groups.get(number - 1);
-    String caption = new StepCaptions(run).caption(group, index(number - 1));
-    if (number == size() - 1) {
-      caption += ". The trace ends without a violation.";
-    }
     if (story == null) {
-      return step(
-          group.index(),
-          Slide.of(caption),
-          pages.diagram(number - 1, group.index(), group.layer(), group.subjectInstance(run)));
+      Content.Replay page = page(number, group.index(), group.layer(), group.subjectInstance(run));
+      int previous = chapters.containsKey(number) ? -1 : index(number - 1);
+      String caption = new StepCaptions(run).caption(group, previous, page);
+      String ending = number == size() - 1 ? ". The trace ends without a violation." : "";
+      return step(group.index(), Slide.of(caption + ending), page);
     }
+    int revealed = number == 1 ? startIndex : story.lastRevealed(number - 2);
+    Content.Reveal diagram = story.diagram(revealed, story.lastRevealed(number - 1), group.layer());
+    String caption = new StepCaptions(run).caption(group, index(number - 1), diagram);
     List<ProofPoint> evidence =
         groups.subList(0, number).stream().flatMap(earlier -> earlier.evidence().stream()).toList();
     Slide text =
         new Slide(
             caption, Slide.Kind.STATEMENT, /* violation= */ null, evidence, /* correctChoice= */ 0);
-    return step(group.index(), text, story.diagram(story.lastRevealed(number - 1), group.layer()));
+    return step(group.index(), text, diagram);
   }
 
   private Step openingStep() {
@@ -180,14 +165,21 @@ final class ReplaySteps implements Steps {
         index(0),
         text,
         story == null
-            ? pages.diagram(0, startIndex, Layer.EMPTY, instance)
-            : story.diagram(startIndex, Layer.EMPTY));
+            ? page(1, startIndex, Layer.EMPTY, instance)
+            : story.diagram(startIndex, startIndex, Layer.EMPTY));
   }
 
   private static Step step(int index, Slide text, Content.Stepwise diagram) {
     List<Integer> events =
-        diagram.current().events().stream().filter(event -> event <= index).boxed().toList();
-    return new Step(index, index, events, text, diagram, /* code= */ null);
+        diagram
+            .current()
+            .eventsFrom(diagram instanceof Content.Replay page ? page.firstEvent() : 0)
+            .stream()
+            .filter(event -> event <= index)
+            .boxed()
+            .toList();
+    int shown = diagram instanceof Content.Reveal reveal ? Math.max(index, reveal.last()) : index;
+    return new Step(index, shown, events, text, diagram, /* code= */ null);
   }
 
   @Override
@@ -212,12 +204,34 @@ final class ReplaySteps implements Steps {
       return openingStep();
     }
     Action event = Action.ofEvent(index, run);
-    int group = Math.min(groups.size(), Math.max(0, firstStepFrom(index) - 1));
+
     Content.Stepwise diagram =
         story != null && story.shows(event)
-            ? story.diagram(index, event.layer())
-            : pages.diagram(group, index, event.layer(), event.instance(run));
+            ? story.diagram(index, index, event.layer())
+            : page(stepWithPageOf(index), index, event.layer(), event.instance(run));
     return step(index, Slide.of(new Captions(run).at(index)), adjust.apply(diagram));
+  }
+
+  /** The step on whose page an event lies, within the chapter of its instance if there is one. */
+  private int stepWithPageOf(int index) {
+    int instance = Acceptors.of(run).instance(index);
+    int number = firstStepFrom(index);
+    Integer first = firstStepByInstance.get(instance);
+    if (first != null && instance(number) != instance) {
+      number = Objects.requireNonNullElse(chapters.higherKey(first), size()) - 1;
+    }
+    return Math.max(1, Math.min(number, groups.size()));
+  }
+
+  private synchronized Content.Replay page(int number, int index, Layer current, int instance) {
+    Map.Entry<Integer, Chapter> chapter = chapters.floorEntry(number);
+    return pages
+        .get(chapter.getKey(), () -> new StepPages(run, chapter.getValue()))
+        .diagram(
+            number - chapter.getKey(),
+            index,
+            current,
+            instance < 0 ? chapter.getValue().instance() : instance);
   }
 
   @Override
@@ -225,19 +239,18 @@ final class ReplaySteps implements Steps {
     // Steps that are ordered by instance aren't in time order. Prefer the next step of the event's
     // own instance, and fall back on the step that comes soonest after the event.
     int instance = instances.isEmpty() ? -1 : Acceptors.of(run).instance(index);
-    int nearest = size();
-    for (int number = 0; number < size(); number++) {
-      if (index(number) < index) {
-        continue;
-      }
-      if (instances.isEmpty() || (instance >= 0 && instance(number) == instance)) {
-        return number;
-      }
-      if (nearest == size() || index(number) < index(nearest)) {
-        nearest = number;
+    Integer first = firstStepByInstance.get(instance);
+    if (instances.isEmpty() || first != null) {
+      for (int number = first == null ? 0 : first;
+          number < size() && instance(number) == instance;
+          number++) {
+        if (index(number) >= index) {
+          return number;
+        }
       }
     }
-    return nearest;
+    Map.Entry<Integer, Integer> soonest = firstStepByEvent.ceilingEntry(index);
+    return soonest == null ? size() : soonest.getValue();
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import javafx.application.Platform;
 import javafx.collections.FXCollections;
+import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
@@ -48,6 +49,9 @@ import paxoslab.visualizer.view.widgets.Styles;
  */
 final class EventList extends BorderPane {
   private static final double VERTICAL_PADDING = 8;
+
+  /** Below this screen height, the diagram needs most of the room. */
+  static final double LOW_SCREEN_HEIGHT = 540;
 
   /** From this screen height on, the list has taller rows and one more of them. */
   private static final double TALL_SCREEN_HEIGHT = 800;
@@ -131,8 +135,11 @@ final class EventList extends BorderPane {
 
   /** Chooses the number and the height of the rows for a screen's height. */
   void fitTo(double screenHeight) {
-    int rows =
-        (screenHeight < TALL_SCREEN_HEIGHT ? 4 : 5) + (isSearchOpen() ? EXTRA_SEARCH_ROWS : 0);
+    int rows = screenHeight < TALL_SCREEN_HEIGHT ? 4 : 5;
+    if (screenHeight < LOW_SCREEN_HEIGHT) {
+      rows = 2;
+    }
+    rows += isSearchOpen() ? EXTRA_SEARCH_ROWS : 0;
     // Without a fixed size, scrolling measures all rows above.
     list.setFixedCellSize(screenHeight < TALL_SCREEN_HEIGHT ? 24 : 30);
     setPrefHeight(rows * list.getFixedCellSize() + VERTICAL_PADDING);
@@ -344,13 +351,13 @@ final class EventList extends BorderPane {
   /** Scrolls only if the row is out of sight, so that a clicked row stays under the mouse. */
   private void scrollToPlayhead() {
     if (list.lookup(".virtual-flow") instanceof VirtualFlow<?> flow) {
-      double visibleRows = list.getHeight() / list.getFixedCellSize();
-      double hiddenRows = list.getItems().size() - visibleRows;
-      if (hiddenRows > 0) {
-        double oldTopRow = Math.rint(flow.getPosition() * hiddenRows);
-        double newTopRow =
-            Math.max(playheadRow + 1 - visibleRows, Math.min(playheadRow, oldTopRow));
-        flow.setPosition(Math.min(1, newTopRow / hiddenRows));
+      // New rows have no cells until they are laid out, and that layout would undo the scrolling.
+      list.layout();
+      IndexedCell<?> top = flow.getFirstVisibleCell();
+      if (top != null) {
+        int visibleRows = Math.max(1, (int) Math.round(list.getHeight() / list.getFixedCellSize()));
+        list.scrollTo(
+            Math.max(playheadRow + 1 - visibleRows, Math.min(playheadRow, top.getIndex())));
       }
     }
   }

@@ -50,6 +50,8 @@ public sealed interface Content {
   /** A run's events that have an effect. Those after the current one are faint. */
   enum Run implements Content {
     WHOLE,
+    /** The overview, which replaces the lanes. */
+    OVERVIEW,
     /** Only the events that prove the run's violation. */
     PROOF
   }
@@ -119,6 +121,9 @@ public sealed interface Content {
 
     Layer current();
 
+    /** The places up to this step at which messages are left out. */
+    List<Gap> gaps();
+
     /** The Paxos instance of the table; -1 for the latest. */
     int instance();
 
@@ -132,11 +137,18 @@ public sealed interface Content {
    * @param verdict the event at which that diagram is complete
    * @param last the last event that is revealed; -1 for none
    */
-  record Reveal(int verdict, int last, Layer earlier, Layer current, int instance, boolean asks)
+  record Reveal(
+      int verdict,
+      int last,
+      List<Gap> gaps,
+      Layer earlier,
+      Layer current,
+      int instance,
+      boolean asks)
       implements Stepwise {
     @Override
     public Reveal asking() {
-      return new Reveal(verdict, last, earlier, current, instance, /* asks= */ true);
+      return new Reveal(verdict, last, gaps, earlier, current, instance, /* asks= */ true);
     }
   }
 
@@ -145,12 +157,15 @@ public sealed interface Content {
    * screen, and each is drawn over the earlier steps of its page.
    *
    * @param axis the places of all events of the page
-   * @param lanes the lanes that the page needs
+   * @param lanes the lanes of the replay
+   * @param firstEvent a message that left before this event comes from the edge
    * @param numbers by event, its number in the violation's proof
    */
   record Replay(
       Axis axis,
       Set<Integer> lanes,
+      int firstEvent,
+      List<Gap> gaps,
       Layer earlier,
       Layer current,
       Map<Integer, Integer> numbers,
@@ -159,12 +174,13 @@ public sealed interface Content {
       implements Stepwise {
     @Override
     public BitSet events() {
-      return earlier.and(current).events();
+      return earlier.and(current).eventsFrom(firstEvent);
     }
 
     @Override
     public Replay asking() {
-      return new Replay(axis, lanes, earlier, current, Map.of(), instance, /* asks= */ true);
+      return new Replay(
+          axis, lanes, firstEvent, gaps, earlier, current, Map.of(), instance, /* asks= */ true);
     }
   }
 

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import paxoslab.api.PrepareArgs;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Origins;
-import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -61,6 +61,7 @@ final class ViolationDiagramEvents {
 
   /** Completes the candidates in order, and returns the first that fits, or else the last. */
   BitSet select(List<BitSet> candidates) {
+
     BitSet events = new BitSet();
     for (BitSet candidate : candidates) {
       events = complete(candidate);
@@ -83,6 +84,8 @@ final class ViolationDiagramEvents {
       addLastDone(events);
     }
     ProofEvents.withRequests(events, run);
+    new ProofRetries(run).removeMiddles(events, evidence);
+    addTimedOutRequests(events);
     addProposals(events);
     removeOwnVotes(events);
     if (!MissedDeadline.endsAt(run.indexOf(violation), run)) {
@@ -146,17 +149,54 @@ final class ViolationDiagramEvents {
             == null;
   }
 
+  /** A timeout in the evidence needs its request, and what became of that. */
+  private void addTimedOutRequests(BitSet events) {
+    for (int index : evidence) {
+      if (events.get(index) && run.event(index) instanceof TraceEvent.Timeout) {
+        run.arrows()
+            .leaving(run.sent(index))
+            .filter(request -> !request.copy() && request.end() <= end)
+            .forEach(request -> request.addTo(events));
+      }
+    }
+  }
+
   /**
-   * For each drawn prepare, adds the application's call that triggered it, which shows the proposed
-   * value.
+   * For each drawn prepare, adds the application's call that shows the proposed value. If the
+   * prepare is a retry, this adds the first one too, because the call would otherwise seem to do
+   * nothing.
    */
   private void addProposals(BitSet events) {
     for (int index : events.stream().toArray()) {
+      if (!(run.carries(index) instanceof PrepareArgs prepare)) {
+        continue;
+      }
       int cause = Origins.trigger(run, index);
-      if (cause >= 0
-          && run.phase(index) == Phase.PREPARE
-          && run.event(cause) instanceof TraceEvent.Call) {
+      if (cause >= 0 && run.event(cause) instanceof TraceEvent.Call) {
         events.set(cause);
+      } else if (Protocol.of(run).hasIndependentInstances()) {
+        run.last(
+                index,
+                run.lane(index),
+                event ->
+                    event instanceof TraceEvent.Call call
+                        && call.op().equals("start")
+                        && call.seq() == prepare.seq())
+            .ifPresent(start -> addFirstPrepares(run.indexOf(start.id()), events));
+      }
+    }
+  }
+
+  private void addFirstPrepares(int start, BitSet events) {
+    events.set(start);
+    for (int index = start; index <= end && run.time(index) == run.time(start); index++) {
+      if (run.lane(index) == run.lane(start)
+          && run.carries(index) instanceof PrepareArgs prepare
+          && prepare.seq() == Acceptors.of(run).instance(start)) {
+        run.arrows()
+            .leaving(index)
+            .filter(request -> !request.copy() && request.end() <= end)
+            .forEach(request -> request.addTo(events));
       }
     }
   }
