@@ -54,6 +54,9 @@ class PackageExamplesTest {
       FailedRun failed;
       int instance;
       int client;
+      StalledNodes nodes;
+      List<List<WaitingTask>> tasksBefore;
+      List<List<WaitingTask>> tasksNow;
       List<String> names;
       boolean decided;
       long now;

@@ -136,6 +136,10 @@ public final class Spending {
     } else {
       TraceEvent example = last(groups.get(0));
       account.say("%,d of the %s are for %s", cost(types.get(0)), resource.plural, typeOf(example));
+      long repeats = budget.rows().stream().mapToLong(Budget.Row::repeats).sum() - free.size();
+      if (repeats > 1) {
+        account.say("In all, %,d repeat an earlier request", repeats);
+      }
       showLargest(account, groups);
       explained =
           account.applyTo(violation, example.peer(), example.at()).at(example.id(), example.peer());

@@ -6,7 +6,7 @@
  * {@code wire}.
  *
  * <pre>{@code
- * Finding explained = new TaskLeak(header, events).explain(violation, tasksBefore, tasksNow);
+ * Finding explained = new TaskLeak(header, events).explain(finding, tasksBefore, tasksNow);
  * }</pre>
  */
 package paxoslab.diagnose.resources;

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import paxoslab.diagnose.CallOutcome;
 import paxoslab.diagnose.CallOutcome.Kind;
 import paxoslab.diagnose.Diagnosis;
-import paxoslab.diagnose.Names;
 import paxoslab.diagnose.StalledTask;
 import paxoslab.diagnose.WaitText;
 import paxoslab.host.TaskSnapshot;
@@ -182,15 +181,11 @@ public final class WaitChain {
     Map<String, Call> lastByMethod = new TreeMap<>();
     peerCalls.forEach(call -> lastByMethod.put(call.op(), call));
     evidence.addAll(lastByMethod.values());
-    if (lastByMethod.containsKey("start")) {
-      List<String> calls =
-          lastByMethod.values().stream()
-              .sorted(Comparator.comparingInt(Call::id))
-              .map(
-                  call ->
-                      "%s(%d) at %s".formatted(call.op(), call.seq(), VirtualTime.format(call.t())))
-              .toList();
-      sentences.add(nodes.name(server) + " last called " + Names.joinWithAnd(calls));
+    Call start = lastByMethod.get("start");
+    if (start != null) {
+      sentences.add(
+          "%s has proposed nothing since start(%d) at %s"
+              .formatted(nodes.name(server), start.seq(), VirtualTime.format(start.t())));
     } else if (nodes.isPaxosStore()) {
       sentences.add(nodes.name(server) + " has never called start");
     }
