@@ -243,7 +243,7 @@ class EventTextTest {
             alone(
                 new TraceEvent.Send(
                     0, 0, 0, 0, 1, new AcceptArgs(4, 3, new Value.Scalar(7)), -1, null)))
-        .isEqualTo("p0 sends accept 3 7 for instance 4 to p1");
+        .isEqualTo("p0 sends accept 3, value 7 for instance 4 to p1");
   }
 
   @Test

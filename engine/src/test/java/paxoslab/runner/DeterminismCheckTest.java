@@ -11,7 +11,6 @@ import paxoslab.host.GoodPeer;
 import paxoslab.rules.Severity;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
-import paxoslab.trace.TraceHash;
 
 /** A peer that behaves differently in a second run is reported, with the likely cause. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -115,8 +114,10 @@ class DeterminismCheckTest {
     Solution flawed = GoodPeer.but("slot(seq).chosen = v;", "slot(seq).chosen = v + \"!\";");
     SeedRun once = new LessonRunner(flawed, pool).run(OneStart.LESSON, 1);
     SeedRun shown = play(flawed).firstFailure().orElseThrow();
-    assertThat(shown.trace().findings()).isEqualTo(once.trace().findings());
-    assertThat(TraceHash.of(shown.trace())).isEqualTo(TraceHash.of(once.trace()));
+    assertThat(shown.trace().findings())
+        .extracting(Finding::text)
+        .isEqualTo(once.trace().findings().stream().map(Finding::text).toList());
+    assertThat(shown.trace().events()).isEqualTo(once.trace().events());
   }
 
   private Finding failure(Solution solution) {

@@ -59,6 +59,7 @@ public final class ValueLeak {
     account.say("%s in %s", headline, describeHolder());
     TraceEvent late = node.input(held.lateInput()).orElse(null);
     showArrival();
+    showRead();
     showEndOfPurpose();
     if (late != null && held.lateInput() != held.input()) {
       String text =
@@ -108,8 +109,23 @@ public final class ValueLeak {
       String late = held.lateInput() == held.input() ? " late," : "";
       account.say("The value came%s with %s", late, node.describe(arrival));
       String text = "%s brings the value to %s".formatted(node.describe(arrival), node.name);
+      text += late.isEmpty() ? "" : ", which keeps it in " + describeHolder();
       account.show(arrival, text, "brought the value", null);
     }
+  }
+
+  /** A server may have kept the value as a reply, so a read of it is part of its life. */
+  private void showRead() {
+    RunIndex.eventsOfType(events, Result.class)
+        .filter(result -> seq == TraceEvent.NONE && result.isStores() && hasText(result.value()))
+        .findFirst()
+        .ifPresent(
+            read ->
+                account.show(
+                    read,
+                    "%s's %s returns the value".formatted(node.index.name(read.peer()), read.op()),
+                    "read the value",
+                    null));
   }
 
   private void showEndOfPurpose() {
@@ -132,8 +148,9 @@ public final class ValueLeak {
               .count();
       account.say("%s completed after that", Account.count(later, "more operation"));
     }
-    account.show(
-        end, "%s, but the value stays in %s".formatted(clause, describeHolder()), label, null);
+    // A value that comes or returns late isn't there yet.
+    String remains = held.lateInput() >= 0 ? "" : ", but the value stays in " + describeHolder();
+    account.show(end, clause + remains, label, null);
   }
 
   /**

@@ -219,7 +219,7 @@ class InstanceLogTest {
         "p0 repeatedly chose a ballot that was too low. p2 rejected ballot 9 with n = 3001, but p0's next ballot was 12 (handout §4.1)");
 
     reject(0, 2, 3003, 3001);
-    expect(Cause.ROUNDS_ALIKE, "p0 is in round 6, and last sent prepare 3003 at 0 s (p2 rejected)");
+    expect(Cause.ROUNDS_ALIKE, "p0 is in round 6. It last sent prepare 3003 at 0 s (p2 rejected)");
   }
 
   @Test

@@ -30,11 +30,16 @@ final class MomentAxis {
     List<RowItem> items = new ArrayList<>();
     rows.forEach(row -> items.addAll(row.items()));
     overview.faults.forEach(row -> items.addAll(row.items()));
+    List<RowItem> major = new ArrayList<>(items);
+    major.removeIf(item -> item.kind().isMinor());
+    for (OverviewRow row : rows) {
+      // Otherwise all learners may hide behind the first, as if they learned together.
+      row.items(RowItem.Kind.LEARNED_LATER).stream()
+          .reduce((earlier, later) -> later)
+          .ifPresent(major::add);
+    }
     long[] all = moments(items.stream());
-    times =
-        all.length <= MAX_UNCROWDED_MOMENTS
-            ? all
-            : moments(items.stream().filter(item -> !item.kind().isMinor()));
+    times = all.length <= MAX_UNCROWDED_MOMENTS ? all : moments(major.stream());
 
     double[] gaps = gapWidths(items.stream().filter(item -> item.kind().isFault()).toList());
     double total = Arrays.stream(gaps).sum();

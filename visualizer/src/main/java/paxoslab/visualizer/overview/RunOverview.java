@@ -64,7 +64,9 @@ public final class RunOverview {
       facts.add(counted(counts.getOrDefault(Kind.OPERATION, 0), "completed operation"));
       addCount(facts, Kind.UNFINISHED, Kind.UNFINISHED.legend);
     }
-    return "The whole run: " + String.join(", ", facts);
+    return "The whole run: "
+        + String.join(", ", facts)
+        + run.trace().played().map(note -> ". " + note).orElse("");
   }
 
   private void addCount(List<String> facts, Kind kind, String adjective) {

@@ -81,7 +81,7 @@ final class SeededBugLines {
       }
     }
     List<Snippet.Row> rows = new ArrayList<>();
-    boolean gap = false;
+    List<Snippet.Row> unchanged = new ArrayList<>();
     int i = 0;
     int j = 0;
     while (i < before.size() || j < after.size()) {
@@ -90,12 +90,20 @@ final class SeededBugLines {
           && before.get(i).strip().equals(after.get(j).strip())) {
         i++;
         j++;
-        gap = !rows.isEmpty();
+        String same = after.get(j - 1);
+        unchanged.add(
+            new Snippet.Row(
+                j, Snippet.indent(same), same.strip(), /* marked= */ false, /* gap= */ false));
         continue;
       }
       boolean isAdded = i == before.size() || common[i + 1][j] < common[i][j];
       String line = isAdded ? after.get(j++) : before.get(i++);
       if (!line.isBlank()) {
+        // One line between two changes is often their point, as inside a new condition.
+        boolean gap = !rows.isEmpty() && unchanged.size() > 1;
+        if (!rows.isEmpty() && !gap) {
+          unchanged.stream().filter(row -> !row.text().isEmpty()).forEach(rows::add);
+        }
         rows.add(
             new Snippet.Row(
                 isAdded ? j : Snippet.Row.REMOVED,
@@ -103,7 +111,7 @@ final class SeededBugLines {
                 line.strip(),
                 isAdded,
                 gap));
-        gap = false;
+        unchanged.clear();
       }
     }
     int minIndent = rows.stream().mapToInt(Snippet.Row::indent).min().orElse(0);

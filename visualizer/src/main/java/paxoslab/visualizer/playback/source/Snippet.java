@@ -238,18 +238,20 @@ public record Snippet(List<Row> rows) {
     return new Snippet(rows);
   }
 
-  /** A copy that shows where lines were removed, but not what they said. */
+  /** A copy that shows where the reference's lines are or were, but not what they say. */
   Snippet withoutRemovedText() {
     List<Row> kept = new ArrayList<>();
     for (Row row : rows) {
-      if (!row.isRemoved()) {
+      if (row.marked()) {
         kept.add(row);
+      } else if (!row.isRemoved()) {
+        kept.add(new Row(row.number(), row.indent(), "…", /* marked= */ false, row.gap()));
       } else if (kept.isEmpty() || row.gap() || !kept.get(kept.size() - 1).isRemoved()) {
         kept.add(
             new Row(
                 Row.REMOVED,
                 row.indent(),
-                "(removed code of the reference, which exports hide)",
+                "(hidden code of the reference)",
                 /* marked= */ false,
                 row.gap()));
       }
