@@ -87,14 +87,16 @@ final class ClientRetries {
             .filter(ClientRetries::hasOpId)
             .reduce((earlier, later) -> later)
             .orElse(null);
+    // If every request succeeds, a new opId doesn't excuse the retry.
+    boolean isServed = operation.isServed();
     for (CallOutcome call : operation.requests()) {
       if (retry != null
-          && call.request().msg().equals(retry.msg())
+          && (call.request().msg().equals(retry.msg()) || (isServed && hasOpId(call.request())))
           && call.end() instanceof TraceEvent.DeliverReply ok
           && isOk(nodes.index.reply(ok).orElseThrow())
           && VirtualTime.isLongAgo(ok.t(), retry.t())) {
         String text =
-            "%s repeats a request that %s acknowledged at %s"
+            "%s keeps retrying, although %s acknowledged its request at %s"
                 .formatted(nodes.name(client), nodes.name(ok.from()), VirtualTime.format(ok.t()));
         return Optional.of(blame(Cause.DONE_IGNORED, text, retry, Stream.of(ok)));
       }
