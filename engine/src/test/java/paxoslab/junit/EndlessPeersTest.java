@@ -176,7 +176,7 @@ class EndlessPeersTest extends MisbehavingPeers {
         handler(
             "waitForNobodyInHandlerWhileTheWorldGoesOn",
             "handler-deadlock",
-            "a handler of p*waiting at PaxosPeer.java:* for 30 s",
+            "A handler of p*waiting at PaxosPeer.java:* for 30 s",
             "env.spawn(() -> { while (true) env.sleep(Duration.ofSeconds(1)); });",
             join,
             "return null;"),

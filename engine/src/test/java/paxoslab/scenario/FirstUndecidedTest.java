@@ -14,9 +14,9 @@ class FirstUndecidedTest {
     TraceBuilder run = TraceBuilder.peers(3).chosen(0, "x").kill(0).restart(0);
     try (Rig rig = new Rig(3, "")) {
       assertThat(new FirstUndecided(rig.world(), run.trace().events(), 0, 1, 3).missing())
-          .doesNotContain("no peer has reported");
+          .doesNotContain("No peer has reported");
       assertThat(new FirstUndecided(rig.world(), run.trace().events(), 1, 2, 3).missing())
-          .contains("no peer has reported");
+          .contains("No peer has reported");
     }
   }
 }

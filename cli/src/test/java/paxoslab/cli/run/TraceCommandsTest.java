@@ -88,7 +88,7 @@ class TraceCommandsTest {
     assertThat(lab.run("replay", TRACE)).as("the traces are the same").isZero();
     assertThat(lab.out())
         .startsWith("The rule is still violated, at event ")
-        .contains("no peer has reported");
+        .contains("No peer has reported");
   }
 
   @Test
