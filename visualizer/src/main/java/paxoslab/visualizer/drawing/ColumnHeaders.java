@@ -81,7 +81,10 @@ final class ColumnHeaders extends DiagramPainter {
     }
   }
 
-  /** Says whether a node has crashed, leads or is cut off; null if none of these applies. */
+  /**
+   * Says whether a node has crashed, is scripted, leads or is cut off; null if none of these
+   * applies.
+   */
   private @Nullable String status(int lane) {
     if (timeline.size() == 0) {
       return null;
@@ -89,6 +92,8 @@ final class ColumnHeaders extends DiagramPainter {
     Roles.Role role = Roles.of(timeline).at(plan.present(), lane);
     if (protocol.isDown(plan.present(), lane)) {
       return "crashed";
+    } else if (timeline.isScripted(plan.present(), lane)) {
+      return "scripted";
     } else if (role.leads()) {
       String fullText = "leads " + role.epochName() + " " + role.epoch();
       return page.width(fullText, plainFont(14)) <= view.laneHeight() ? fullText : "leads";
@@ -169,7 +174,7 @@ final class ColumnHeaders extends DiagramPainter {
         drawCell(
             table, lane, column, new Point(columnLeft(column, columnWidth), baseline), columnWidth);
       }
-      if (showsLogs) {
+      if (showsLogs && !timeline.isScripted(plan.present(), lane)) {
         logBoxes.draw(lane, baseline);
       } else if (showsDisks) {
         page.fitted(

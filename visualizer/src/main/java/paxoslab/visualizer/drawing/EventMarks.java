@@ -133,6 +133,7 @@ final class EventMarks extends DiagramPainter {
     double object = plan.hasObject() ? sketch.px(DiagramSizes.VALUE_ROW_HEIGHT) : 0;
     double bottom = view.area().bottom() + object;
     String before = "";
+    int current = currentTick();
     // What lies below the last time has no room for one.
     for (int i = view.first(), end = view.end();
         i < end;
@@ -143,7 +144,10 @@ final class EventMarks extends DiagramPainter {
       }
       String time = VirtualTime.formatPrecise(timeline.time(i));
       double width = sketch.width(time, font);
-      double left = Math.min(view.x(i) - sketch.px(10), view.area().right() - width);
+      double left = timeLeft(i, font);
+      if (i < current && left + width + sketch.px(34) > timeLeft(current, font) + sketch.px(10)) {
+        continue; // It would take the place of the current time.
+      }
       if (!time.equals(before) && left >= free - sketch.px(24)) {
         // If the text had no room at the first event of its time, a line leads from there.
         Point foot = new Point(view.x(firstAtTimeOf(i, time)), bottom + sketch.px(7));
@@ -159,6 +163,23 @@ final class EventMarks extends DiagramPainter {
         before = time;
       }
     }
+  }
+
+  private double timeLeft(int index, Mark.Font font) {
+    double width = sketch.width(VirtualTime.formatPrecise(timeline.time(index)), font);
+    return Math.min(view.x(index) - sketch.px(10), view.area().right() - width);
+  }
+
+  /** The first event in sight at the time of a replayed step; -1 in other diagrams. */
+  private int currentTick() {
+    Content.Stepwise step = content instanceof Content.Replay page ? page : plan.reveal();
+    if (step == null) {
+      return -1;
+    }
+    int index = step.current().events().previousSetBit(plan.atStep().present());
+    return index < 0 || !view.shows(index)
+        ? -1
+        : firstAtTimeOf(index, VirtualTime.formatPrecise(timeline.time(index)));
   }
 
   /** Groups have no sign for a pause, so a time's last step would seem to be near the next time. */

@@ -339,6 +339,13 @@ final class LaneHeaders extends DiagramPainter {
       return;
     }
 
+    if (timeline.isScripted(plan.present(), lane)) {
+      Font font = plainFont(14);
+      String text = "scripted by the test";
+      boolean fits = sketch.width(text, font) <= width - cellsLeft;
+      sketch.words(cellsLeft, baseline, fits ? text : "scripted", font, theme.second());
+      return;
+    }
     drawCellsOrStatus(lane, baseline, status);
     if (instance >= 0) {
       drawInstanceOutcome(lane, status, subtitleBaseline);
@@ -355,8 +362,13 @@ final class LaneHeaders extends DiagramPainter {
       drawStorage(lane);
     } else if (hasRoomForDetails() && !isDown(lane) && plan.isDiagnosis()) {
       // The reader may be looking for a bug, so show the writes that no message has revealed yet.
-      String writesSinceLastSend =
-          ReconstructedDisks.of(timeline).describeUnsentChanges(moment.index(), lane);
+      // The log's boxes show a handler's write as soon as its message arrives.
+      ReconstructedDisks disks = ReconstructedDisks.of(timeline);
+      int index =
+          ServerTable.of(timeline).isLogFromDisk(lane)
+              ? disks.afterWrites(moment.index())
+              : moment.index();
+      String writesSinceLastSend = disks.describeUnsentChanges(index, lane);
       drawTaggedDetail("wrote", writesSinceLastSend, plainFont(14), theme.text());
     }
   }
@@ -385,7 +397,9 @@ final class LaneHeaders extends DiagramPainter {
     return Math.min(bottom, view.area().bottom() + sketch.px(lastLaneOverhang));
   }
 
-  /** Writes "crashed", "client" or the size of a replica group directly below the name. */
+  /**
+   * Writes "crashed", "client", "scripted" or the size of a replica group directly below the name.
+   */
   private void drawSubtitle(int lane, boolean crashed) {
     double left = sketch.px(DiagramSizes.LEFT_MARGIN);
     Font font = plainFont(14);
@@ -399,6 +413,10 @@ final class LaneHeaders extends DiagramPainter {
       sketch.fitted(left, nextBaseline, width - left, servers, font, theme.second());
     } else if (hasRoomForDetails() && !crowded && (crashed || timeline.isClient(lane))) {
       sketch.words(left, nextBaseline, crashed ? "crashed" : "client", font, theme.second());
+    } else if (hasRoomForDetails()
+        && !showsState(lane)
+        && timeline.isScripted(plan.present(), lane)) {
+      sketch.words(left, nextBaseline, "scripted", font, theme.second());
     }
   }
 

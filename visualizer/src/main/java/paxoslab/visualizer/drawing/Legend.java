@@ -233,10 +233,7 @@ final class Legend extends DiagramPainter {
   private record Entry(String text, double symbolWidth, Consumer<Point> symbol) {}
 
   void draw(Box place) {
-    unit = sketch.px(1);
-    double room = place.width() - 2 * INSET * unit;
-    unit *= Math.min(1, room / width());
-    if (width() <= room * 1.001) {
+    if (shrinkToOneRow(place.width())) {
       row(entries, place.x(), place.y() + place.height() / 2);
       return;
     }
@@ -244,6 +241,14 @@ final class Legend extends DiagramPainter {
     int half = (entries.size() + 1) / 2;
     row(entries.subList(0, half), place.x(), place.y() + place.height() * 0.27);
     row(entries.subList(half, entries.size()), place.x(), place.y() + place.height() * 0.73);
+  }
+
+  /** Shrinks the entries towards a width, and returns true if they then fit in one row. */
+  boolean shrinkToOneRow(double available) {
+    unit = sketch.px(1);
+    double room = available - 2 * INSET * unit;
+    unit *= Math.min(1, room / width());
+    return width() <= room * 1.001;
   }
 
   private void row(List<Entry> some, double left, double y) {

@@ -181,7 +181,7 @@ final class OperationMarks extends DiagramPainter {
 
   private void drawBar(TimelineOperation operation) {
     Box bounds = bounds(operation);
-    labels.reserve(bounds.grown(-sketch.px(6)));
+    labels.reserve(plan.isReplay() ? bounds : bounds.grown(-sketch.px(6)));
     boolean hasQuestionAtCall = content.asks() && operation.call() == plan.present();
     boolean hasDiscAtResult = !operation.isPending() && plan.hasDisc(operation.result());
     boolean hasDiscAtCall =

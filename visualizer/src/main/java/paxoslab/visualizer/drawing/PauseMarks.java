@@ -1,7 +1,10 @@
 package paxoslab.visualizer.drawing;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
@@ -17,6 +20,8 @@ import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 
 /** Draws a break in the lanes where a long time passes, and a band where messages are omitted. */
 final class PauseMarks extends DiagramPainter {
+  static final double COUNT_ROW_HEIGHT = 20;
+
   private static final double FONT_SIZE = 14;
   private static final double LABEL_SHIFT = 15;
   private static final double GAP_WIDTH = 16;
@@ -64,11 +69,93 @@ final class PauseMarks extends DiagramPainter {
     if (content instanceof Content.Replay page) {
       page.gaps().forEach(gap -> drawGap(gap, Labels.CURRENT));
     } else if (plan.reveal() != null) {
-      plan.reveal().gaps().forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
-    } else if (content instanceof Content.Excerpt proof && shownViolation().isPresent()) {
-      Gap.ofRetries(proof.events(), timeline)
+      plan.reveal().gaps().stream()
+          .filter(gap -> !gap.countsMessages())
           .forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
+    } else if (content instanceof Content.Excerpt proof && shownViolation().isPresent()) {
+      Gap.inProof(proof.events(), timeline).forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
     }
+  }
+
+  /**
+   * Marks the messages that the steps of a violation omit.
+   *
+   * @param mayUseRow false if the room below the ruler is taken; the current step's gaps then get
+   *     bands
+   */
+  void drawOmittedMessages(Content.Reveal step, boolean mayUseRow) {
+    if (mayUseRow && countRowTop() + sketch.px(COUNT_ROW_HEIGHT) <= sketch.frame().height() + 1) {
+      drawCountRow(joinCrowded(step.gaps()));
+      return;
+    }
+    step.gaps().stream()
+        .filter(gap -> gap.countsMessages() && gap.after() > step.previous())
+        .forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
+  }
+
+  private double countRowTop() {
+    double valueRow = plan.hasObject() ? DiagramSizes.VALUE_ROW_HEIGHT : 0;
+    return view.area().bottom() + sketch.px(valueRow + DiagramSizes.RULER_HEIGHT);
+  }
+
+  /**
+   * Counts the omitted messages below the ruler. Most steps omit some, so bands would cover the
+   * proof.
+   */
+  private void drawCountRow(List<Gap> gaps) {
+    if (gaps.isEmpty()) {
+      return;
+    }
+    Font font = plainFont(FONT_SIZE);
+    double top = countRowTop() - sketch.px(2);
+    double baseline = top + sketch.px(17);
+    double margin = sketch.px(DiagramSizes.LEFT_MARGIN);
+    String heading = "messages omitted";
+    boolean fits = margin + sketch.width(heading + " ", font) < countBox(gaps.get(0)).x();
+    sketch.words(margin, baseline, fits ? heading : "omitted", font, theme.second());
+    for (Gap gap : gaps) {
+      Point left = new Point(leftEdge(gap) + sketch.px(2), top);
+      Point right = new Point(view.x(gap.after()) - sketch.px(2), top);
+      List<Point> bracket =
+          List.of(left, left.plus(0, sketch.px(4)), right.plus(0, sketch.px(4)), right);
+      sketch.add(new Mark.Path(bracket, sketch.px(1), SOLID, theme.muted()));
+      sketch.words(
+          countBox(gap).x(), baseline, String.valueOf(gap.messages()), font, theme.second());
+    }
+  }
+
+  /** The gaps of messages in sight. Neighbours become one if their counts would touch. */
+  private List<Gap> joinCrowded(List<Gap> gaps) {
+    Deque<Gap> joined = new ArrayDeque<>();
+    for (Gap gap : gaps) {
+      if (gap.countsMessages() && view.shows(gap.after())) {
+        Gap next = gap;
+        while (!joined.isEmpty()
+            && countBox(joined.getLast()).right() + sketch.px(FONT_SIZE) > countBox(next).x()) {
+          Gap earlier = joined.removeLast();
+          next =
+              new Gap(
+                  earlier.before(),
+                  next.after(),
+                  Map.of(Gap.Unit.MESSAGE, earlier.messages() + next.messages()));
+        }
+        joined.add(next);
+      }
+    }
+    return List.copyOf(joined);
+  }
+
+  private Box countBox(Gap gap) {
+    double width = sketch.width(String.valueOf(gap.messages()), plainFont(FONT_SIZE));
+    return new Box(
+        (leftEdge(gap) + view.x(gap.after()) - width) / 2,
+        countRowTop(),
+        width,
+        sketch.px(COUNT_ROW_HEIGHT));
+  }
+
+  private double leftEdge(Gap gap) {
+    return gap.before() < 0 ? view.area().x() : view.clamp(view.x(gap.before()));
   }
 
   /** Draws a band across all lanes, with the count of what it stands for. */
@@ -77,8 +164,7 @@ final class PauseMarks extends DiagramPainter {
       return;
     }
     Box area = view.area();
-    double before = gap.before() < 0 ? area.x() : view.clamp(view.x(gap.before()));
-    double middle = (before + view.x(gap.after())) / 2;
+    double middle = (leftEdge(gap) + view.x(gap.after())) / 2;
     // The band covers any drawn events among the omitted ones.
     double spread = Math.max(0, middle - view.clamp(view.x(plan.nextKept(gap.before() + 1))));
     double half = spread + sketch.px(GAP_WIDTH / 2);

@@ -67,6 +67,22 @@ final class StepMarks extends DiagramPainter {
                     : (double) label.requestColumn / timeline.columnCount()));
   }
 
+  /** Repeats the current messages that cross a client's lane, where a bar may have covered them. */
+  void drawOverBars() {
+    for (Route route : plan.routes()) {
+      if (step.current().arrows().contains(route.arrow()) && crossesClient(route.arrow())) {
+        paint(route, /* current= */ true);
+      }
+    }
+  }
+
+  private boolean crossesClient(Arrow arrow) {
+    double top = Math.min(view.y(arrow.from()), view.y(arrow.to()));
+    double bottom = Math.max(view.y(arrow.from()), view.y(arrow.to()));
+    return view.lanes().stream()
+        .anyMatch(lane -> timeline.isClient(lane) && top < view.y(lane) && view.y(lane) < bottom);
+  }
+
   private Route route(Arrow arrow) {
     Route route = Route.of(arrow, view);
     if (arrow.start() < step.firstEvent()) {
@@ -80,6 +96,17 @@ final class StepMarks extends DiagramPainter {
   /** Draws a message as far as it has come, and returns its line. */
   private List<Point> draw(Route route, boolean current) {
     Arrow arrow = route.arrow();
+    Route drawn =
+        arrow.isUnderWay(plan.present())
+            ? new Route(arrow, route.until(IN_FLIGHT_FRACTION))
+            : route;
+    paint(drawn, current);
+    plan.routes().add(drawn);
+    return drawn.points();
+  }
+
+  private void paint(Route drawn, boolean current) {
+    Arrow arrow = drawn.arrow();
     int ink = palette.arrowInk(arrow);
     if (!plan.isLit(arrow.start())) {
       ink = theme.faint(ink, DIMMED_OPACITY);
@@ -87,7 +114,6 @@ final class StepMarks extends DiagramPainter {
       ink = theme.faint(ink, EARLIER_OPACITY);
     }
     boolean inFlight = arrow.isUnderWay(plan.present());
-    Route drawn = inFlight ? new Route(arrow, route.until(IN_FLIGHT_FRACTION)) : route;
     sketch.add(
         new Mark.Path(
             drawn.points(), sketch.px(current ? 3.25 : 2.25), inFlight ? sketch.px(6) : 0, ink));
@@ -96,7 +122,5 @@ final class StepMarks extends DiagramPainter {
     } else {
       ArrowMarks.end(plan, drawn, ink);
     }
-    plan.routes().add(drawn);
-    return drawn.points();
   }
 }

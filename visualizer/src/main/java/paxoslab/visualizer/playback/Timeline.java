@@ -351,4 +351,31 @@ public final class Timeline {
     boolean sameLane = lanes[i] != TraceEvent.NONE && lanes[i] == lanes[i - 1];
     return effect && sameLane && e.t() == time(i - 1);
   }
+
+  /**
+   * The index of the event from which the test acts as a server; the number of events if it never
+   * does.
+   */
+  public int scriptedFrom(int lane) {
+    return cached(TraceEvent.Note.class, this::scriptStarts).getOrDefault(lane, size());
+  }
+
+  /** True if the test acts as a server at an event. It then sends messages, but has no state. */
+  public boolean isScripted(int index, int lane) {
+    return scriptedFrom(lane) <= Math.min(index, size() - 1);
+  }
+
+  private Map<Integer, Integer> scriptStarts() {
+    Map<Integer, Integer> starts = new HashMap<>();
+    for (int index = 0; index < size(); index++) {
+      if (event(index) instanceof TraceEvent.Note note) {
+        for (int lane : peerLanes()) {
+          if (note.scripted().contains(laneName(lane))) {
+            starts.putIfAbsent(lane, note.t() == 0 ? 0 : index);
+          }
+        }
+      }
+    }
+    return starts;
+  }
 }

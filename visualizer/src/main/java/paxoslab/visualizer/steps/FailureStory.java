@@ -14,11 +14,13 @@ import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventMessages;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
@@ -38,6 +40,7 @@ final class FailureStory {
   private final Timeline run;
   private final BitSet drawnEvents;
   private final List<Arrow> arrows;
+  private final List<Gap> gaps;
 
   /** The event at which the diagram is complete. */
   private final int violationIndex;
@@ -76,6 +79,32 @@ final class FailureStory {
       }
     }
     steps.addAll(groupPendingActions());
+    this.gaps = new StoryGaps(run, drawnEvents, arrows).find(startIndex(), stops());
+  }
+
+  /** The last event before the first step; -1 if that begins the run. */
+  int startIndex() {
+    if (steps.isEmpty()) {
+      return 0;
+    }
+    int first = steps.get(0).actions().get(0).firstEvent();
+    // A candidate's term rises at its timeout, before it has saved that and sends its requests.
+    int trigger = Origins.trigger(run, first);
+    boolean isElection =
+        trigger >= 0
+            && run.event(first) instanceof TraceEvent.Send
+            && ServerTable.of(run).beginsElection(trigger);
+    return (isElection ? trigger : first) - 1;
+  }
+
+  /** The drawn events at which a step's action ends, or what the step reveals. */
+  private BitSet stops() {
+    BitSet stops = new BitSet();
+    for (int number = 0; number < steps.size(); number++) {
+      stops.set(steps.get(number).index());
+      stops.set(drawnEvents.previousSetBit(lastRevealed(number)));
+    }
+    return stops;
   }
 
   List<ActionGroup> steps() {
@@ -264,9 +293,9 @@ final class FailureStory {
         instance = step.subjectInstance(run);
       }
     }
-    List<Gap> gaps = new StoryGaps(run, drawnEvents, arrows, instance).between(previous, last);
+    List<Gap> gapsSoFar = gaps.stream().filter(gap -> gap.after() <= last).toList();
     return new Content.Reveal(
-        violationIndex, last, gaps, earlier, current, instance, /* asks= */ false);
+        violationIndex, previous, last, gapsSoFar, earlier, current, instance, /* asks= */ false);
   }
 
   /** Looks up the message that an event sends, delivers, drops or replies to. */

@@ -91,8 +91,7 @@ final class ReplaySteps implements Steps {
     if (run.size() > 0) {
       Findings.mainViolation(run.trace()).ifPresent(violation -> addClosingSteps(violation, code));
     }
-    this.startIndex =
-        groups.isEmpty() || story == null ? 0 : groups.get(0).actions().get(0).firstEvent() - 1;
+    this.startIndex = story == null ? 0 : story.startIndex();
     for (int number = 0; number < size(); number++) {
       firstStepByEvent.putIfAbsent(index(number), number);
     }

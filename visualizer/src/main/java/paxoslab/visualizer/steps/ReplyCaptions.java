@@ -63,7 +63,7 @@ record ReplyCaptions(Timeline run) {
             case LATE -> " arrives after " + requester + " has stopped waiting";
             case DEAD -> " arrives after " + requester + " has crashed";
           };
-      return new Clause("the response ‘" + MessageLabel.of(arrow, run).text() + "’ from ", fate);
+      return new Clause("the response ‘" + MessageLabel.captionText(arrow, run) + "’ from ", fate);
     }
     if (arrow.rejected() && arrow.phase() != Phase.OTHER) {
       return new Clause(
@@ -157,7 +157,7 @@ record ReplyCaptions(Timeline run) {
     String text =
         label.kind() == MessageLabel.Kind.ACCEPT
             ? label.name() + " with " + Brief.asValue(label.value())
-            : label.text();
+            : MessageLabel.captionText(arrow, run);
     return arrow.phase() == Phase.OTHER && label.kind() != MessageLabel.Kind.VALUE
         ? "‘" + text + "’"
         : text;

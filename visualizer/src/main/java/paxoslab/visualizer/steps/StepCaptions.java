@@ -104,7 +104,7 @@ record StepCaptions(Timeline run) {
                 gap ->
                     gap.after() > previousIndex
                         && gap.after() <= step.index()
-                        && !gap.counts().containsKey(Gap.Unit.MESSAGE))
+                        && (!gap.countsMessages() || waitedMicros >= LONG_WAIT_MICROS))
             .toList();
     if (!gaps.isEmpty()) {
       prefixes.add(Gap.describe(gaps));

@@ -215,7 +215,7 @@ final class StepPages {
     List<Gap> gaps = Gap.of(during(chapter.omitted(), first, end), placed);
     Layer earlier =
         new Layer(
-            page.arrows().stream().filter(arrow -> isVisible(arrow, firstEvent, index)).toList(),
+            page.arrows().stream().filter(arrow -> arrow.start() <= index).toList(),
             page.points().stream().filter(point -> point <= index).toList());
     Map<Integer, Integer> numbers = new LinkedHashMap<>();
     for (ActionGroup step : steps.subList(first, end)) {
@@ -233,13 +233,6 @@ final class StepPages {
         numbers,
         instance,
         /* asks= */ false);
-  }
-
-  /** A message from the edge appears when it ends, unless it is late and so worth remembering. */
-  private boolean isVisible(Arrow arrow, int firstEvent, int index) {
-    return arrow.start() >= firstEvent
-        ? arrow.start() <= index
-        : arrow.end() <= index || MessageActions.isLate(arrow, run);
   }
 
   /** All pages have the same lanes: the servers, and the clients that do anything in the run. */

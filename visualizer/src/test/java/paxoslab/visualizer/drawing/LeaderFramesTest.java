@@ -74,8 +74,7 @@ class LeaderFramesTest {
   }
 
   @Test
-  void aScriptedLeaderThatIgnoresAHigherBallotKeepsItsFrame() {
-    events.add(new TraceEvent.Note(0, 0, Trace.PLAYS + "s2"));
+  void aLeaderThatIgnoresAHigherBallotKeepsItsFrame() {
     int leads = send(2, 0, "AcceptArgs", 2);
     deliver(send(0, 2, "PrepareArgs", 3));
     send(2, 0, "AcceptArgs", 2);

@@ -85,6 +85,7 @@ final class StepPictureAudit {
     checkLabels(step, layout);
     checkBars(step, layout);
     checkTimes(step, layout);
+    checkCurrentTime(step, layout);
     return layout;
   }
 
@@ -200,6 +201,19 @@ final class StepPictureAudit {
               step);
         }
       }
+    }
+  }
+
+  private void checkCurrentTime(Step step, DiagramLayout layout) {
+    if (step.diagram() instanceof Content.Stepwise
+        && step.events().contains(step.shown())
+        && run.lane(step.shown()) >= 0) {
+      String time = VirtualTime.formatPrecise(run.time(step.shown()));
+      require(
+          layout.drawing().marks(Mark.Words.class).stream()
+              .anyMatch(label -> label.text().equals(time)),
+          "current time missing",
+          step);
     }
   }
 }

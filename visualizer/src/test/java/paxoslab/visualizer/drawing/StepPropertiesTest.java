@@ -116,7 +116,14 @@ class StepPropertiesTest {
         "B02",
         "F22",
         "F19b",
-        "N13"
+        "N13",
+        "H13",
+        "B16",
+        "O03",
+        "F14",
+        "T10",
+        "T22",
+        "V12"
       })
   void runsWithLateRepliesAndManyInstancesReplay(String name) throws IOException {
     check(

@@ -124,6 +124,7 @@ class FailureStoryTest {
             .cardinality();
     assertThat(
             lastGaps(leak).stream()
+                .filter(gap -> !gap.countsMessages())
                 .flatMap(gap -> gap.counts().values().stream())
                 .reduce(0, Integer::sum))
         .isEqualTo(ownPrepares - 2);

@@ -135,10 +135,12 @@ public sealed interface Content {
    * A step of a failing run. It shows the diagram of the violation with the later events hidden.
    *
    * @param verdict the event at which that diagram is complete
+   * @param previous the last event that the step before has revealed
    * @param last the last event that is revealed; -1 for none
    */
   record Reveal(
       int verdict,
+      int previous,
       int last,
       List<Gap> gaps,
       Layer earlier,
@@ -148,7 +150,8 @@ public sealed interface Content {
       implements Stepwise {
     @Override
     public Reveal asking() {
-      return new Reveal(verdict, last, gaps, earlier, current, instance, /* asks= */ true);
+      return new Reveal(
+          verdict, previous, last, gaps, earlier, current, instance, /* asks= */ true);
     }
   }
 

@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing.layout;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,6 +12,8 @@ import java.util.TreeMap;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.selection.Attempt;
 import paxoslab.visualizer.playback.selection.ProofRetries;
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
  * A place between two drawn events at which a diagram leaves messages out.
@@ -21,6 +24,7 @@ import paxoslab.visualizer.playback.selection.ProofRetries;
 public record Gap(int before, int after, Map<Unit, Integer> counts) {
   /** Resends and heartbeats are counted once for each receiver. */
   public enum Unit {
+    OPERATION("operation"),
     BALLOT("ballot"),
     ELECTION("election"),
     RESEND("resend"),
@@ -38,10 +42,7 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
   public static List<Gap> of(Collection<Attempt> omitted, BitSet drawn) {
     Map<Integer, Gap> gaps = new TreeMap<>();
     for (Attempt attempt : omitted) {
-      Gap gap =
-          gaps.computeIfAbsent(
-              drawn.nextSetBit(attempt.start()),
-              after -> new Gap(drawn.previousSetBit(after - 1), after, new EnumMap<>(Unit.class)));
+      Gap gap = around(attempt.start(), drawn, gaps);
       switch (attempt.kind()) {
         case BALLOT -> gap.counts.merge(Unit.BALLOT, 1, Integer::sum);
         case ELECTION -> gap.counts.merge(Unit.ELECTION, 1, Integer::sum);
@@ -52,10 +53,46 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
     return List.copyOf(gaps.values());
   }
 
-  /** The gaps in a violation's diagram for the retries of the requests that it draws. */
-  public static List<Gap> ofRetries(BitSet drawn, Timeline run) {
-    return run.cached(
-        List.of(Gap.class, drawn.clone()), () -> of(new ProofRetries(run).undrawn(drawn), drawn));
+  private static Gap around(int index, BitSet drawn, Map<Integer, Gap> gaps) {
+    return gaps.computeIfAbsent(
+        drawn.nextSetBit(index),
+        after -> new Gap(drawn.previousSetBit(after - 1), after, new EnumMap<>(Unit.class)));
+  }
+
+  /**
+   * The gaps in a violation's diagram for the retries of its requests, and for its clients' other
+   * operations.
+   */
+  public static List<Gap> inProof(BitSet drawn, Timeline run) {
+    return run.cached(List.of(Gap.class, drawn.clone()), () -> findInProof(drawn, run));
+  }
+
+  private static List<Gap> findInProof(BitSet drawn, Timeline run) {
+    Map<Integer, Gap> gaps = new TreeMap<>();
+    of(new ProofRetries(run).undrawn(drawn), drawn).forEach(gap -> gaps.put(gap.after, gap));
+    Map<Integer, BitSet> drawnByLane = new HashMap<>();
+    drawn.stream()
+        .forEach(
+            index -> drawnByLane.computeIfAbsent(run.lane(index), any -> new BitSet()).set(index));
+    for (TimelineOperation operation : Operations.of(run).all()) {
+      BitSet clientEvents = drawnByLane.get(operation.client());
+      int call = operation.call();
+      int end = operation.isPending() ? run.size() : operation.result();
+      boolean beginsInDiagram = drawn.nextSetBit(0) < call && call < drawn.length();
+      if (beginsInDiagram && clientEvents != null && clientEvents.get(call, end + 1).isEmpty()) {
+        around(call, drawn, gaps).counts.merge(Unit.OPERATION, 1, Integer::sum);
+      }
+    }
+    return List.copyOf(gaps.values());
+  }
+
+  /** True if it counts single messages, and not whole retries or operations. */
+  public boolean countsMessages() {
+    return counts.containsKey(Unit.MESSAGE);
+  }
+
+  public int messages() {
+    return counts.getOrDefault(Unit.MESSAGE, 0);
   }
 
   /** A text such as "12 ballots omitted", for some gaps together. */

@@ -67,7 +67,9 @@ final class LabProtocol extends Protocol {
 
   @Override
   NodeState serverState(int index, int lane, int shownInstance, boolean down) {
-    if (paxos != null) {
+    if (run.isScripted(index, lane)) {
+      return new NodeState("", "scripted", /* epoch= */ -1, /* leads= */ false, down, List.of());
+    } else if (paxos != null) {
       return paxos.serverState(index, lane, shownInstance, down);
     }
     Roles.Role role = Roles.of(run).at(index, lane);
@@ -129,6 +131,10 @@ final class LabProtocol extends Protocol {
   private boolean comesFromLeader(int index, int term) {
     if (!(run.event(index) instanceof TraceEvent.Deliver request)) {
       return false;
+    }
+    if (run.isScripted(index, request.from())) {
+      return !ServerTable.ofReplication(run).belongsToElection(index)
+          && Roles.of(run).epochOfMessage(run.sent(index), run) >= term;
     }
     Roles.Role sender = Roles.of(run).at(run.sent(index), request.from());
     return sender.leads() && sender.epoch() >= term;

@@ -28,6 +28,17 @@ final class ChangingValues<K, V> {
     }
   }
 
+  /** Gives a key its initial value from an event on, and discards its later changes. */
+  void resetFrom(int index, K key) {
+    NavigableMap<Integer, V> history = changes.get(key);
+    if (history != null) {
+      history.tailMap(index).clear();
+      indexes.clear();
+      changes.values().forEach(values -> values.keySet().forEach(indexes::set));
+      set(index, key, initialValue);
+    }
+  }
+
   /** The value of a key right after the event at {@code index}. */
   V at(int index, K key) {
     var last = changes.getOrDefault(key, Collections.emptyNavigableMap()).floorEntry(index);

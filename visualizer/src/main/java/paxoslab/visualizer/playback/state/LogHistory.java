@@ -103,6 +103,13 @@ public sealed class LogHistory permits SlotLog {
     snapshotLengths.set(index, lane, count);
   }
 
+  /** Leaves a server without a log from an event on, whatever has been recorded since. */
+  void eraseFrom(int index, int lane) {
+    logs.resetFrom(index, lane);
+    commitIndexes.resetFrom(index, lane);
+    snapshotLengths.resetFrom(index, lane);
+  }
+
   /** A server's log as text, such as {@code snapshot 3, x (term 1), y (term 2)}. */
   public String describe(int index, int lane) {
     List<String> items = new ArrayList<>();

@@ -25,7 +25,8 @@ import paxoslab.wire.Value;
  *
  * <p>The lab declares which requests carry entries, with a template such as {@code log {entries}
  * after {prevLogIndex}, {leaderCommit} committed}. A <i>scripted</i> server is one that the test
- * controls. It has no disk, so its log always comes from messages.
+ * controls. It has no log. Its messages are tracked only to complete the other servers' logs, and
+ * {@link ServerTable} then erases them.
  *
  * <p>An {@code index} is an event's position in the timeline, and a {@code lane} is a node's
  * number.
@@ -51,8 +52,6 @@ final class LogInference {
   /** Reads logs from disk writes; null if the servers don't save them in a recognizable form. */
   private final @Nullable SavedLogs savedLogs;
 
-  private final Set<String> scriptedServers = new HashSet<>();
-
   /**
    * The entries in a request.
    *
@@ -75,8 +74,6 @@ final class LogInference {
     this.log = log;
     this.templates = templates;
     this.snapshotFields = snapshotFields;
-    RunIndex.eventsOfType(timeline.trace().events(), TraceEvent.Note.class)
-        .forEach(note -> scriptedServers.addAll(note.scripted()));
     Set<Value> sent = new HashSet<>();
     RunIndex.eventsOfType(
             templates.isEmpty() ? List.of() : timeline.trace().events(), TraceEvent.Send.class)
@@ -90,14 +87,12 @@ final class LogInference {
 
   /** True if a server's log comes from its disk writes. */
   boolean isFromDisk(int lane) {
-    return savedLogs != null && !scriptedServers.contains(timeline.laneName(lane));
+    return savedLogs != null && !timeline.isScripted(timeline.size(), lane);
   }
 
   /** True if a log without slots comes only from messages, although its server isn't scripted. */
   boolean isInferred(int lane) {
-    return savedLogs == null
-        && !log.hasSlots()
-        && !scriptedServers.contains(timeline.laneName(lane));
+    return savedLogs == null && !log.hasSlots() && !timeline.isScripted(timeline.size(), lane);
   }
 
   /** True for a request with an empty list of entries. */
@@ -113,7 +108,6 @@ final class LogInference {
       onSend(index, send);
     } else if (event instanceof TraceEvent.Deliver delivery) {
       onEntriesDelivered(index, delivery);
-      onSnapshotDelivered(index, delivery);
     } else if (event instanceof TraceEvent.Reply reply && Replies.isOk(reply.msg())) {
       onSuccessfulReply(index, reply);
     } else if (event instanceof TraceEvent.Disk write && write.op() == TraceEvent.DiskOp.WRITE) {
@@ -126,15 +120,11 @@ final class LogInference {
 
   private void onSend(int index, TraceEvent.Send send) {
     int sender = send.from();
-    boolean isScripted = scriptedServers.contains(timeline.laneName(sender));
     SentEntries sent = entriesIn((Record) send.msg());
     if (sent != null && !timeline.isClient(sender)) {
       inferEntries(index, sender, /* source= */ sender, sent);
-      // A scripted server sends stale requests on purpose, so they don't lower its commit index.
-      int minCommit = isScripted ? log.commitIndex(index, sender) : Integer.MIN_VALUE;
-      sent.committed()
-          .ifPresent(count -> log.announceCommit(index, sender, Math.max(minCommit, count)));
-    } else if (isScripted) {
+      sent.committed().ifPresent(count -> log.announceCommit(index, sender, count));
+    } else if (timeline.isScripted(index, sender)) {
       // Record the sender's snapshot, so that the receiver's log can copy its entries.
       snapshotLength(Records.body((Record) send.msg()))
           .filter(count -> count > log.snapshotLength(index, sender))
@@ -173,20 +163,6 @@ final class LogInference {
       // The server's entries beyond the request's last one may be stale.
       sent.committed()
           .ifPresent(count -> log.learnCommit(index, delivery.to(), Math.min(count, sent.end())));
-    }
-  }
-
-  /**
-   * Assumes that a scripted server installs a snapshot longer than its log, unless the term is old.
-   */
-  private void onSnapshotDelivered(int index, TraceEvent.Deliver delivery) {
-    int sent = timeline.sent(index);
-    if (scriptedServers.contains(timeline.laneName(delivery.to())) && sent >= 0) {
-      Roles roles = Roles.of(timeline);
-      boolean stale = roles.epochOfMessage(sent, timeline) < roles.at(index, delivery.to()).epoch();
-      snapshotLength(Records.body(messageSentAt(sent)))
-          .filter(count -> !stale && count > log.at(index, delivery.to()).size())
-          .ifPresent(count -> log.recordSnapshot(index, delivery.to(), count));
     }
   }
 

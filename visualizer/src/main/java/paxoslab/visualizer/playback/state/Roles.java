@@ -30,6 +30,7 @@ import paxoslab.wire.Value;
  *   <li>It adopts an epoch that it receives only if its reaction confirms that; see {@link
  *       #adopts}.
  *   <li>A leader keeps its role until it crashes, or until it reveals another epoch or leader.
+ *   <li>A server that the test scripts has neither an epoch nor a role.
  * </ul>
  *
  * <p>A <i>step</i> is a server's reaction to one delivered message or timer. A change counts from
@@ -55,9 +56,6 @@ public final class Roles {
 
   /** The index of the last message that a server sends in a role. */
   private final Map<ServerRole, Integer> lastMessageInRole = new HashMap<>();
-
-  /** The names of the servers that the test controls with a script, as far as the scan has seen. */
-  private final Set<String> scriptedServers = new HashSet<>();
 
   /**
    * The role that a server believes it has.
@@ -140,15 +138,20 @@ public final class Roles {
       if (event instanceof TraceEvent.Kill) {
         roles.set(i, lane, Role.NONE);
         secondaryRoles.set(i, lane, SecondaryRole.NONE);
-      } else if (event instanceof TraceEvent.Note note) {
-        scriptedServers.addAll(note.scripted());
+      } else if (event instanceof TraceEvent.Note) {
+        for (int server : timeline.peerLanes()) {
+          if (timeline.isScripted(i, server) && !at(i, server).equals(Role.NONE)) {
+            roles.set(i, server, Role.NONE);
+          }
+        }
       } else if (lane >= 0
           && !timeline.isClient(lane)
+          && !timeline.isScripted(i, lane)
           && !(isDropOrDuplication || event instanceof TraceEvent.Timeout)) {
         onMessage(timeline, i, requestByTimer.getOrDefault(i, i));
       }
       Integer epoch = writtenEpochByIndex.get(i);
-      if (epoch != null) {
+      if (epoch != null && !timeline.isScripted(i, lane)) {
         // A write may lag behind the server's messages, so it lowers the epoch only if it
         // overwrites a higher one on the disk.
         boolean overwritesHigher = epoch < savedEpochByLane.getOrDefault(lane, -1);
@@ -205,12 +208,6 @@ public final class Roles {
     if (adopts(timeline, index, expected.epoch())) {
       roles.set(
           index, lane, keepsLeading && expected.epoch() == current.epoch() ? current : expected);
-    } else if (scriptedServers.contains(name)
-        && current.leads()
-        && !keepsLeading
-        && expected.epoch() > current.epoch()) {
-      // A scripted server has no disk and might not reply, so nothing else would depose it.
-      roles.set(index, lane, Role.follower(current.epochName(), current.epoch()));
     }
   }
 

@@ -57,13 +57,6 @@ record ServerActionLabels(Timeline timeline, ServerTable table) {
       // A message doesn't show whether or when the server stored the entry.
       return Optional.of((sends ? "sends " : "acknowledges ") + quotedEntry);
     }
-    if (adds && sends && !log.hasSlots()) {
-      LogHistory.Entry firstNew = log.at(index, lane).get(log.at(index - 1, lane).size());
-      if (firstNew.epoch() < Roles.of(timeline).at(index, lane).epoch()) {
-        // The entry is from an earlier term, so its sender must have added it before.
-        return Optional.of("sends " + quotedEntry);
-      }
-    }
     return update.action() == LogHistory.Action.NONE
         ? Optional.empty()
         : Optional.of(update.label());

@@ -183,6 +183,11 @@ public final class ServerTable {
         slotInference.process(i, slotLog);
       }
     }
+    for (int lane : timeline.peerLanes()) {
+      if (timeline.scriptedFrom(lane) < timeline.size()) {
+        log.eraseFrom(timeline.scriptedFrom(lane), lane);
+      }
+    }
     for (int position : allColumns().map(Column::position).distinct().toList()) {
       cells.put(position, new ColumnCells(timeline, sentValues(position), isVoteColumn(position)));
     }
@@ -196,7 +201,9 @@ public final class ServerTable {
     SortedMap<Integer, Cell> sent = new TreeMap<>();
     for (int i = 0; i < timeline.size(); i++) {
       Record message = messageSentAt(i);
-      if (message == null || timeline.isClient(timeline.lane(i))) {
+      if (message == null
+          || timeline.isClient(timeline.lane(i))
+          || timeline.isScripted(i, timeline.lane(i))) {
         continue;
       }
       boolean replies = timeline.event(i) instanceof TraceEvent.Reply;
@@ -358,6 +365,9 @@ public final class ServerTable {
 
   /** A server's cell in a column, right after an event. */
   public String at(int index, int lane, int position) {
+    if (timeline.isScripted(index, lane)) {
+      return StateTable.NOTHING;
+    }
     // A server that never restarts keeps showing its last values.
     int lastAlive = Math.min(index, timeline.killedAt(lane) - 1);
     ColumnCells declared = cells.get(position);

@@ -55,6 +55,14 @@ final class SlotLog extends LogHistory {
     return change != null && change.lane() == lane ? change.update() : Update.NONE;
   }
 
+  @Override
+  void eraseFrom(int index, int lane) {
+    super.eraseFrom(index, lane);
+    changes
+        .entrySet()
+        .removeIf(change -> change.getKey() >= index && change.getValue().lane() == lane);
+  }
+
   /** The entry of a server in a slot, which may be a hole. */
   Entry entryInSlot(int index, int lane, int slot) {
     List<Entry> log = at(index, lane);

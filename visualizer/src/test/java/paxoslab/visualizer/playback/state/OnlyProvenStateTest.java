@@ -146,7 +146,7 @@ class OnlyProvenStateTest {
   }
 
   @Test
-  void aScriptedServerLeadsOnlyUntilAHigherTermReachesIt() throws IOException {
+  void aScriptedServerHasNoRole() throws IOException {
     Timeline real =
         edited(
             ONE_WORD,
@@ -159,12 +159,12 @@ class OnlyProvenStateTest {
     int told =
         run.where(e -> e instanceof TraceEvent.DeliverReply r && r.to() == leader).length() - 1;
 
-    assertThat(Roles.of(run).at(begins, leader).leads()).isTrue();
-    assertThat(Roles.of(run).at(told, leader)).isEqualTo(Roles.Role.follower("term", 1));
+    assertThat(Roles.of(run).at(begins, leader).leads()).isFalse();
+    assertThat(Roles.of(run).at(told, leader)).isEqualTo(Roles.Role.NONE);
   }
 
   @Test
-  void aScriptedStaleRequestDoesNotLowerTheCommitIndex() throws IOException {
+  void aScriptedServerHasNoCommitIndex() throws IOException {
     Timeline real = recorded(ONE_WORD);
     TraceEvent.Send stale =
         (TraceEvent.Send)
@@ -181,7 +181,7 @@ class OnlyProvenStateTest {
         ServerTable.of(new Timeline(new Trace(real.trace().header(), List.of(), events, List.of())))
             .log();
 
-    assertThat(log.commitIndex(last + 1, stale.from())).isPositive();
+    assertThat(log.commitIndex(last + 1, stale.from())).isZero();
   }
 
   @Test

@@ -215,7 +215,9 @@ class RaftProofsTest {
         folder, "termAt(onMajority) == currentTerm", "termAt(onMajority) != currentTerm", "T19");
 
     var sends = run.where(TraceEvent.Send.class::isInstance).stream();
-    assertThat(sends.mapToObj(ServerTable.of(run)::actionLabel)).contains("sends \"d0\"");
+    assertThat(sends.mapToObj(ServerTable.of(run)::actionLabel))
+        .isNotEmpty()
+        .noneMatch(label -> label.contains("d0"));
   }
 
   @Test

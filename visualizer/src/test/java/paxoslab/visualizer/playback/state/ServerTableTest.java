@@ -90,11 +90,11 @@ class ServerTableTest {
   }
 
   @Test
-  void aScriptedServerHasTheLogThatItSends() {
+  void aScriptedServerDoesNotHaveTheEntriesThatItSends() {
     events.add(new TraceEvent.Note(0, 0, Trace.PLAYS + "s1"));
     int wrote = write(answer(send(0, ENTRY), true), "log", ENTRY);
 
-    assertThat(log().at(wrote, 1)).hasSize(1);
+    assertThat(log().at(wrote, 1)).isEmpty();
     assertThat(ServerTable.of(run(List.of())).isLogFromDisk(1)).isFalse();
   }
 

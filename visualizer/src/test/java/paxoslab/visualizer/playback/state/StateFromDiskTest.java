@@ -122,13 +122,10 @@ class StateFromDiskTest {
     for (int i : run.where(TraceEvent.Reply.class::isInstance).stream().toArray()) {
       Value.Struct asked = Records.body((Record) run.matter().requestMessage(i));
       if (Records.field(asked, "snapshot") instanceof Value.Struct snapshot
+          && !run.isScripted(i, run.lane(i))
           && Records.intField(asked, "term")
               .equals(Records.intField(Records.body(run.carries(i)), "term"))) {
         accepted++;
-        int sent = run.matter().requestIndex(i);
-        assertThat(table.log().snapshotLength(sent, run.lane(sent)))
-            .as("the sender's snapshot, from which the receiver's entries are known")
-            .isGreaterThanOrEqualTo(Records.intField(snapshot, "lastIncludedIndex").orElseThrow());
         assertThat(table.log().at(i, run.lane(i)))
             .hasSizeGreaterThanOrEqualTo(
                 Records.intField(snapshot, "lastIncludedIndex").orElseThrow());

@@ -1,0 +1,162 @@
+package paxoslab.visualizer.drawing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.config.ProjectRoot;
+import paxoslab.lab.Labs;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.VirtualTime;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Gap;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.selection.EventSelection;
+import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.steps.Step;
+import paxoslab.visualizer.steps.Steps;
+
+/** Compares the screens of recorded runs with their traces, where a reader could be misled. */
+class ReplayScreensTest {
+  private Timeline run;
+  private List<Step> steps;
+  private StepPictureAudit pictures;
+
+  private void open(String name) throws IOException {
+    Path root = ProjectRoot.ofProcess();
+    Trace trace =
+        TraceFile.open(root.resolve("visualizer/src/test/resources/steps/" + name + ".jsonl.gz"))
+            .trace();
+    Labs.tryLoad(trace.header().lab(), root);
+    run = new Timeline(trace);
+    Steps replay = Steps.of(run, LectureStops.NONE, RunSources.NONE);
+    steps =
+        IntStream.range(0, replay.size())
+            .mapToObj(replay::get)
+            .filter(step -> !step.isOverview())
+            .toList();
+    pictures = new StepPictureAudit(run);
+  }
+
+  private List<String> texts(Step step) {
+    return pictures.check(step).drawing().marks(Mark.Words.class).stream()
+        .map(Mark.Words::text)
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"O03", "F14", "V12"})
+  void eachMessageThatEndsBetweenTwoStepsIsDrawnOrCounted(String name) throws IOException {
+    open(name);
+    BitSet drawn = EventSelection.of(run).forViolation(run.trace().failure().orElseThrow());
+    int undrawnSoFar = 0;
+    for (int number = 1; number < steps.size() - 1; number++) {
+      int previous =
+          Math.max(steps.get(0).shown(), drawn.previousSetBit(steps.get(number - 1).shown()));
+      Step step = steps.get(number);
+      DiagramLayout layout = pictures.check(step);
+      List<Gap> gaps = ((Content.Reveal) step.diagram()).gaps();
+      int counted =
+          gaps.stream().filter(gap -> gap.after() > previous).mapToInt(Gap::messages).sum();
+      int end = steps.get(steps.size() - 2).shown();
+      int undrawn = 0;
+      for (Arrow message : run.arrows().crossing(0, step.shown())) {
+        int index = message.isUnderWay(end) ? message.start() : message.end();
+        boolean hasLane =
+            layout.y(message.from()).isPresent() || layout.y(message.to()).isPresent();
+        if (previous < index
+            && index <= drawn.previousSetBit(step.shown())
+            && hasLane
+            && !isDrawn(message, layout)) {
+          undrawn++;
+        }
+      }
+      assertThat(counted).as("step %d", number).isEqualTo(undrawn);
+      undrawnSoFar += undrawn;
+      assertThat(sumOfWrittenCounts(layout)).as("step %d", number).isEqualTo(undrawnSoFar);
+    }
+    assertThat(undrawnSoFar).isPositive();
+  }
+
+  private static int sumOfWrittenCounts(DiagramLayout layout) {
+    return layout.drawing().marks(Mark.Words.class).stream()
+        .filter(
+            words ->
+                words.left().y() > layout.view().area().bottom() && words.text().matches("[0-9]+"))
+        .mapToInt(words -> Integer.parseInt(words.text()))
+        .sum();
+  }
+
+  private boolean isDrawn(Arrow message, DiagramLayout layout) {
+    Object request = run.matter().requestMessage(message.start());
+    return layout.routes().stream()
+        .map(Route::arrow)
+        .anyMatch(
+            drawn ->
+                drawn.start() == message.start()
+                    || (message.loopback()
+                        && drawn.from() == message.from()
+                        && request.equals(run.carries(drawn.start()))));
+  }
+
+  @Test
+  void theVerdictMarksAGetBetweenTwoDrawnPuts() throws IOException {
+    open("O03");
+    int get =
+        run.where(event -> event instanceof TraceEvent.Call call && call.op().equals("get"))
+            .nextSetBit(0);
+    List<Gap> gaps =
+        ((Content.Reveal) steps.get(steps.size() - 2).diagram())
+            .gaps().stream().filter(gap -> !gap.counts().containsKey(Gap.Unit.MESSAGE)).toList();
+
+    assertThat(gaps).hasSize(1);
+    assertThat(get).isStrictlyBetween(gaps.get(0).before(), gaps.get(0).after());
+    assertThat(gaps.get(0).counts().values()).containsExactly(1);
+    assertThat(texts(steps.get(steps.size() - 1))).contains(Gap.describe(gaps));
+  }
+
+  @Test
+  void scriptedServersAreMarkedAndHaveNoState() throws IOException {
+    open("H13");
+    for (Step step : steps) {
+      assertThat(texts(step)).filteredOn(text -> text.contains("scripted")).hasSize(2);
+      for (int lane : List.of(1, 2)) {
+        assertThat(ServerTable.of(run).log().at(step.shown(), lane)).isEmpty();
+        assertThat(Roles.of(run).changes(lane)).isEmpty();
+      }
+    }
+    assertThat(ServerTable.of(run).log().at(run.size(), 0)).isNotEmpty();
+  }
+
+  @Test
+  void theRulerHasTheTimeOfACrash() throws IOException {
+    open("B16");
+    assertThat(steps)
+        .filteredOn(step -> run.event(step.index()) instanceof TraceEvent.Kill)
+        .isNotEmpty()
+        .allSatisfy(
+            step ->
+                assertThat(texts(step))
+                    .contains(VirtualTime.formatPrecise(run.time(step.index()))));
+  }
+
+  @Test
+  void theOpeningStepComesBeforeTheTimeoutOfTheFirstElection() throws IOException {
+    open("T22");
+    assertThat(Roles.of(run).at(steps.get(0).shown(), 0).epoch()).isEqualTo(1);
+    assertThat(Roles.of(run).at(steps.get(1).shown(), 0).epoch()).isEqualTo(2);
+  }
+}
