@@ -131,6 +131,7 @@ class ReplayScreensTest {
   @Test
   void scriptedServersAreMarkedAndHaveNoState() throws IOException {
     open("H13");
+    assertThat(Steps.all(run, RunSources.NONE).get(0).text().sentence()).contains("s1", "s2");
     for (Step step : steps) {
       assertThat(texts(step)).filteredOn(text -> text.contains("scripted")).hasSize(2);
       for (int lane : List.of(1, 2)) {
