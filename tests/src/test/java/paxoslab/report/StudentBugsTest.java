@@ -36,9 +36,10 @@ class StudentBugsTest {
     List<LessonMethod> tests =
         assignment.lessons().stream().filter(test -> testIds.contains(test.id())).toList();
     Grader grader = new Grader(solution, new RunOptions(2, null, false));
-    // Only this test's run is too long to be searched without shortening it, which takes time.
+    // Shortening takes time, but the searches for these causes need it.
+    boolean shortens = testIds.equals("B19") || lab.equals("D");
     Grading grading =
-        testIds.equals("B19") ? grader.grade(tests) : grader.score(tests, new GradingListener() {});
+        shortens ? grader.grade(tests) : grader.score(tests, new GradingListener() {});
     return new Graded(grading, new CodeLines(solution.sources()));
   }
 

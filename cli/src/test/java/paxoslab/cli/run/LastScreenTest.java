@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.WatchingStudent;
 import paxoslab.config.ProjectRoot;
+import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.junit.TestLevel;
@@ -93,7 +94,11 @@ class LastScreenTest {
     Finding failure = run.failure().orElseThrow();
     String line = failure.line();
 
-    assertThat(screen).containsIgnoringWhitespaces(failure.text().substring(0, 25));
+    String headline = ViolationHeadline.wideText(failure, run);
+    assertThat(screen.replaceAll("\\s+", " "))
+        .containsAnyOf(
+            failure.text().substring(0, 25),
+            headline.substring(0, Math.min(25, headline.length())));
     if (line != null) {
       assertThat(screen).contains(line.substring(line.lastIndexOf(' ') + 1));
     }

@@ -24,7 +24,7 @@ public final class OverviewStep {
         0,
         0,
         List.of(),
-        Slide.of(RunOverview.of(run).summary() + run.trace().played().map(". "::concat).orElse("")),
+        Slide.of(RunOverview.of(run).summary()),
         Content.Run.OVERVIEW,
         /* code= */ null);
   }
