@@ -23,6 +23,7 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.TextField;
+import javafx.scene.control.Tooltip;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -374,7 +375,16 @@ final class EventList extends BorderPane {
   }
 
   private static final class EventCell extends ListCell<Entry> {
+    private static final double MAX_TOOLTIP_WIDTH = 600;
+
     private final Label id = Styles.label("", "quiet");
+    private final Tooltip tooltip = new Tooltip();
+
+    EventCell() {
+      tooltip.textProperty().bind(textProperty());
+      tooltip.setWrapText(true);
+      tooltip.setMaxWidth(MAX_TOOLTIP_WIDTH);
+    }
 
     @Override
     protected void updateItem(@Nullable Entry entry, boolean empty) {
@@ -382,6 +392,8 @@ final class EventList extends BorderPane {
       id.setText(entry == null ? "" : String.valueOf(entry.id()));
       setGraphic(id);
       setText(entry == null ? "" : entry.caption.get());
+      // A row has one line, which may be too short for its caption.
+      setTooltip(entry == null ? null : tooltip);
     }
   }
 }
