@@ -227,7 +227,7 @@ public final class GalleryCommand implements Callable<Integer> {
     StopOptions options = stopOptions.isEmpty() ? new StopOptions() : stopOptions.get(0);
     if (stopOptions.size() > 1 || !(seededBug + options.show + options.answer).isEmpty()) {
       throw new UserError(
-          "--show, --answer and --fault are for tests; write notes on this run in the visualizer, with M");
+          "--show, --answer and --fault are for tests; write notes on this run in the visualizer, with Ctrl+N");
     }
     PrintWriter err = spec.commandLine().getErr();
     Path added =

@@ -28,7 +28,7 @@ final class HelpPane extends StackPane {
       Space             play or pause
       ← →               previous or next step; with ↑ ↓, instance
       Shift+← →         one event; with Alt instead, the same peer's
-      Home End          first step (a passing run's overview); last step
+      Home End          first step (a whole run's overview); last step
       V  Shift+V        next or previous violation
       [  ]              slower or faster
 
@@ -37,7 +37,7 @@ final class HelpPane extends StackPane {
       D                 the code: lines, variables, tasks, output
       Tab  Enter        the next control; press it, or a row of the debugger
       ↑ ↓  → ←          in the debugger, after Tab: a row; open or close it
-      E  A  R           more events; servers' messages; the rule
+      E  A  U           more events; servers' messages; the rule
       F  click          dim all but an event's causes and effects
       O                 from a client's operation to its instance, or back
       /                 search; Enter and Shift+Enter: next, previous
@@ -48,7 +48,7 @@ final class HelpPane extends StackPane {
       .  B              blank the screen while presenting
       PageUp PageDown   previous or next step, then lecture
       Q                 quiz: what happens next?
-      M  N  Shift+N     write a note; go to the next or previous one
+      N  Shift+N        next or previous note; Ctrl+N writes one
 
       Try it
       W                 what if a message came now, later or never?
@@ -86,7 +86,7 @@ final class HelpPane extends StackPane {
       cross             lost, or nobody receives it
 
       Commands of a live run, only in the cluster
-      R  E              send a request; type one
+      R  F2             send a request; type one
       0 to 9  ↑ ↓       select a server (or click it)
       Enter  Esc        open its card, or keep it open; close all cards
       C  I              crash or restart it; isolate or reconnect it
@@ -94,9 +94,9 @@ final class HelpPane extends StackPane {
       Y  H              cut off a minority; heal the network
       drag  click       partition along a line; cut or restore a link
       M                 the next message and its fields (or click one)
-      X  L              drop it; delay it by a second
+      X  Shift+X        drop it; delay it by a second
       Z  S              undo the last command; save the run
-      O  Ctrl+R         take control of a saved run; recompile the code
+      L  Ctrl+R         continue a saved run by hand; recompile the code
 
       Window
       G                 the start screen

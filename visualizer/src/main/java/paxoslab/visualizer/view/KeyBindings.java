@@ -16,6 +16,9 @@ import paxoslab.visualizer.view.widgets.MoveDirection;
 /**
  * Maps the visualizer's keyboard shortcuts to actions. Each lookup method returns null for a key
  * that has no action.
+ *
+ * <p>The help lists no letter with two meanings in the diagram and the cluster. The unlisted R and
+ * M here, and E, L and O there, are aliases that lecturers' notes may name.
  */
 final class KeyBindings {
 
@@ -36,6 +39,7 @@ final class KeyBindings {
       case O -> window.controls::chooseFile;
       case E -> window.controls.files()::export;
       case R -> window::reload;
+      case N -> window.showsRun() ? window.notes::openEditor : null;
       case C -> () -> CopySupport.copySelectionOr(window.screens.current());
       default -> null;
     };
@@ -110,7 +114,7 @@ final class KeyBindings {
 
       case D -> controls::toggleDebugger;
       case E -> player::toggleAllSteps;
-      case R -> () -> screens.ifDeskShown(DeskView::showRule);
+      case U, R -> () -> screens.ifDeskShown(DeskView::showRule);
       case A -> () -> screens.ifDeskShown(desk -> desk.diagram.toggleHiddenMessages());
       case K -> window.cluster.slideClusters::showCluster;
       case O -> controls::jumpToCounterpart;

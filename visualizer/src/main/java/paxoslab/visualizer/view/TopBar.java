@@ -59,7 +59,7 @@ final class TopBar extends HBox {
             controls::toggleDebugger);
     resumeButton =
         Styles.textButton(
-            "Take control", "Continue this run (O)", window.cluster.liveRuns::resume, "framed");
+            "Take control", "Continue this run (L)", window.cluster.liveRuns::resume, "framed");
     screens.desk.debugging.addListener((property, oldValue, newValue) -> update());
     String galleryTooltip = "The gallery, and the runs opened last (G)";
     Button home = Styles.button(Icon.HOME, "", galleryTooltip, window::toggleStart);
@@ -113,12 +113,12 @@ final class TopBar extends HBox {
     MenuItem quiz = Styles.menuItem("Quiz (Q)", screens::toggleQuiz);
     List<MenuItem> itemsNeedingRun =
         List.of(
-            Styles.menuItem("Note on this event (M)", window.notes::openEditor),
+            Styles.menuItem("Note on this event (Ctrl+N)", window.notes::openEditor),
             new SeparatorMenuItem(),
             Styles.menuItem(
                 "Next violation (V)",
                 () -> window.player.move(playhead -> playhead.toFinding(true))),
-            Styles.menuItem("The violated rule (R)", screens.desk::showRule),
+            Styles.menuItem("The violated rule (U)", screens.desk::showRule),
             Styles.menuItem("More or fewer events (E)", window.player::toggleAllSteps),
             Styles.menuItem("Search the events (/)", screens::openSearch),
             new SeparatorMenuItem(),

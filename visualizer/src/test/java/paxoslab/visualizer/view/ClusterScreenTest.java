@@ -21,6 +21,8 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.cluster.ClusterDrawing;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
@@ -126,6 +128,24 @@ class ClusterScreenTest {
     assertThat(pane.cluster.player().takesCommands()).isTrue();
     assertThat(pane.cluster.player().now().micros()).isEqualTo(micros);
     Toolkit.await(pane, () -> pane.cluster.player().run().end() > micros);
+  }
+
+  @Test
+  void shiftXDelaysTheSelectedMessageInsteadOfDroppingIt() throws Exception {
+    open(Map.of("cluster", "true", "lab", "A", "peers", "3", "solution", "reference"));
+    Toolkit.await(pane, pane.cluster::isShown);
+    press(KeyCode.SPACE, KeyCode.R, KeyCode.RIGHT, KeyCode.M);
+    Toolkit.await(pane, () -> !pane.cluster.player().isBehind());
+
+    Toolkit.onScreen(() -> Toolkit.press(pane.screen(), KeyCode.X, /* shift= */ true));
+
+    Toolkit.await(
+        pane,
+        () -> {
+          Timeline run = pane.cluster.player().run().timeline();
+          return run.arrows().stream().anyMatch(arrow -> arrow.isHeard() && arrow.isDelayed(run));
+        });
+    assertThat(pane.cluster.player().run().timeline().arrows()).noneMatch(Arrow::isLost);
   }
 
   @Test

@@ -9,11 +9,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import javafx.event.Event;
 import javafx.scene.Cursor;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
@@ -33,12 +31,6 @@ class DeskTest {
   private static DiagramLayout layout(LabPane pane) {
     LanesView lanes = pane.screens.desk.diagram;
     return lanes.diagram().layOut(lanes.frame(), pane.index(), lanes.content());
-  }
-
-  private static void pressWithControl(LabPane pane, KeyCode code) {
-    Event.fireEvent(
-        pane.getCenter(),
-        new KeyEvent(KeyEvent.KEY_PRESSED, "", "", code, false, true, false, true));
   }
 
   @Test
@@ -92,7 +84,7 @@ class DeskTest {
         pane -> {
           Toolkit.show(pane, Samples.brokenPromise());
           Toolkit.layout(pane);
-          pressWithControl(pane, KeyCode.C);
+          Toolkit.pressWithControl(pane.getCenter(), KeyCode.C);
           String headline = ((Text) pane.screens.desk.lookup(".sentence")).getText();
           assertThat(Clipboard.getSystemClipboard().getString())
               .contains(headline.replace('\u00a0', ' '));
@@ -134,7 +126,7 @@ class DeskTest {
     Toolkit.onScreen(
         () -> {
           assertThat(pane.news.isVisible()).isTrue();
-          pressWithControl(pane, KeyCode.R);
+          Toolkit.pressWithControl(pane.getCenter(), KeyCode.R);
           assertThat(pane.index()).isEqualTo(3);
           assertThat(pane.run().code().files().get("PaxosPeer.java")).contains("// edited");
         });

@@ -53,7 +53,7 @@ class KeyboardTest {
 
           Toolkit.press(pane.screen(), KeyCode.E);
           assertThat(pane.screens.desk.diagram.content()).isEqualTo(Content.Run.WHOLE);
-          Toolkit.press(pane.screen(), KeyCode.R);
+          Toolkit.press(pane.screen(), KeyCode.U);
           assertThat(pane.notice.isShowingExplanation()).isTrue();
         });
   }

@@ -256,6 +256,11 @@ public final class Toolkit {
     press(target, code, false);
   }
 
+  static void pressWithControl(Node target, KeyCode code) {
+    Event.fireEvent(
+        target, new KeyEvent(KeyEvent.KEY_PRESSED, "", "", code, false, true, false, true));
+  }
+
   static void press(Node target, KeyCode code, boolean shift) {
     Event.fireEvent(
         target, new KeyEvent(KeyEvent.KEY_PRESSED, "", "", code, shift, false, false, false));

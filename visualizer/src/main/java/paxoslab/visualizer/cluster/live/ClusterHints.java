@@ -22,7 +22,7 @@ public record ClusterHints(ClusterPlayer player, ClusterCommands commands) {
     }
     Optional<Flight> selected = commands.selectedMessage();
     if (selected.isPresent()) {
-      return "Selected: %s. X drops it, L delays it by a second, and Space continues."
+      return "Selected: %s. X drops it, Shift+X delays it by a second, and Space continues."
           .formatted(ClusterHeadlines.describe(selected.get().arrow(), run()));
     }
     if (!player.isPlaying()) {

@@ -232,7 +232,7 @@ public final class Notes {
             .map(entry -> entry.getKey() + " (" + excerpt(entry.getValue()) + ")")
             .collect(Collectors.joining(", "));
     return ("%s: the run may have changed since your notes on these events: %s; correct their numbers"
-            + " in the file, and confirm each in the visualizer with M and Enter")
+            + " in the file, and confirm each in the visualizer with Ctrl+N and Enter")
         .formatted(file, list);
   }
 

@@ -64,7 +64,7 @@ final class CommandBar extends StackPane {
     this.window = window;
     requestButton =
         buttonFactory.button("Request", "R", "Send the next request", this::sendDefaultRequest);
-    customRequestButton = buttonFactory.button("Other…", "E", "Type a request", this::openForm);
+    customRequestButton = buttonFactory.button("Other…", "F2", "Type a request", this::openForm);
     crashButton =
         buttonFactory.button(
             "Crash", "C", "Crash or restart the selected server", this::crashOrRestart);
@@ -84,7 +84,8 @@ final class CommandBar extends StackPane {
     messageButton =
         buttonFactory.button("Message", "M", "Select a message", this::selectNextMessage);
     dropButton = buttonFactory.button("Drop", "X", "Lose the selected message", this::dropMessage);
-    delayButton = buttonFactory.button("Delay", "L", "Make it a second late", this::delayMessage);
+    delayButton =
+        buttonFactory.button("Delay", "Shift+X", "Make it a second late", this::delayMessage);
     undoButton = buttonFactory.button("Undo", "Z", "Take the last command back", player::undo);
     Button saveButton =
         buttonFactory.button("Save", "S", "Save the run as a trace", window.runs()::save);
@@ -291,14 +292,20 @@ final class CommandBar extends StackPane {
           sendDefaultRequest();
         }
       }
-      case E -> openForm();
+      case F2, E -> openForm();
       case C -> crashOrRestart();
       case I -> isolateOrReconnect();
       case J -> timeOut();
       case Y -> partition();
       case H -> heal();
       case M -> selectNextMessage();
-      case X, DELETE -> dropMessage();
+      case X, DELETE -> {
+        if (key.isShiftDown()) {
+          delayMessage();
+        } else {
+          dropMessage();
+        }
+      }
       case L -> delayMessage();
       case Z -> player.undo();
       case S -> window.runs().save();
