@@ -75,7 +75,7 @@ final class LaneHeaders extends DiagramPainter {
   private static final double MAX_OVERHANG = 12;
 
   private final double width;
-  private final double cellsLeft = sketch.px(DiagramSizes.LEFT_MARGIN + NAME_WIDTH);
+  private final double cellsLeft = cellsLeft(sketch, timeline);
 
   /** The x coordinate of the log column; equal to the width if there is none. */
   private final double logsLeft;
@@ -139,6 +139,15 @@ final class LaneHeaders extends DiagramPainter {
         + logColumnWidth(sketch, timeline);
   }
 
+  /** The column of names must also hold the number of any instance, which is its heading. */
+  private static double cellsLeft(Sketch sketch, Timeline timeline) {
+    double headingWidth =
+        sketch.width(
+            "#" + Acceptors.of(timeline).highestInstance() + " ",
+            sketch.font(14, /* bold= */ false));
+    return sketch.px(DiagramSizes.LEFT_MARGIN) + Math.max(sketch.px(NAME_WIDTH), headingWidth);
+  }
+
   private static double paxosTableWidth(Sketch sketch, Timeline timeline) {
     List<TraceEvent> events = timeline.trace().events();
     // Allow for a ballot of at least two digits.
@@ -157,7 +166,7 @@ final class LaneHeaders extends DiagramPainter {
             .mapToDouble(text -> sketch.width(text, sketch.font(16, /* bold= */ true)))
             .reduce(sketch.px(COLUMN_WIDTH + LANE_OVERLAP), Math::max);
     double width =
-        sketch.px(DiagramSizes.LEFT_MARGIN + NAME_WIDTH + COLUMN_WIDTH + LANE_OVERLAP) + widestVote;
+        cellsLeft(sketch, timeline) + sketch.px(COLUMN_WIDTH + LANE_OVERLAP) + widestVote;
     boolean showsDisks =
         sketch.frame().width() > sketch.px(MIN_WIDTH_FOR_DISKS)
             && events.stream().limit(MAX_SCANNED).anyMatch(TraceEvent.Disk.class::isInstance);
@@ -200,9 +209,7 @@ final class LaneHeaders extends DiagramPainter {
     sketch.box(
         new Box(right, top, sketch.frame().width() - right, height), /* arc= */ 0, theme.ground());
 
-    // A replay's caption may mention any node, so small names are better than missing ones.
-    double minFontSize = plan.isReplay() ? 8 : sketch.px(14);
-    double fontSize = Math.min(sketch.px(20), Math.max(minFontSize, view.laneHeight()));
+    double fontSize = rowFont(20, /* bold= */ true).size();
     double previousNameBottom = top;
     if (view.lanes().stream().anyMatch(this::showsState)) {
       drawHeadings(view.y(view.lanes().get(0)) - sketch.px(HeadingRoom.BASELINE));
@@ -218,6 +225,13 @@ final class LaneHeaders extends DiagramPainter {
       previousNameBottom = baseline - fontSize * 0.1;
       drawRow(lane, baseline, fontSize);
     }
+  }
+
+  /** A font for a row's first line, which shrinks with low lanes. */
+  private Font rowFont(double size, boolean bold) {
+    // A replay's caption may mention any node, so small names are better than missing ones.
+    double minSize = plan.isReplay() ? 8 : sketch.px(14);
+    return new Font(Math.min(sketch.px(size), Math.max(minSize, view.laneHeight())), bold);
   }
 
   /** False if the headers are only wide enough for names. */
@@ -299,7 +313,7 @@ final class LaneHeaders extends DiagramPainter {
       }
       boolean changed =
           table.changes(plan.present(), lane, i) && cell.equals(table.at(plan.present(), lane, i));
-      Font font = sketch.font(16, changed);
+      Font font = rowFont(16, changed);
       boolean isTermColumn = table.headings().get(i).equals(Roles.of(timeline).epochName());
       Roles.Role role = Roles.of(timeline).at(plan.present(), lane);
       boolean leads =
@@ -310,7 +324,8 @@ final class LaneHeaders extends DiagramPainter {
         double pad = sketch.px(6);
         double boxWidth = sketch.width(text, font) + 2 * pad;
         sketch.box(
-            new Box(columnLeft(i) - pad, baseline - sketch.px(20), boxWidth, sketch.px(28)),
+            new Box(
+                columnLeft(i) - pad, baseline - 1.25 * font.size(), boxWidth, 1.75 * font.size()),
             4,
             theme.now());
       }
@@ -340,7 +355,7 @@ final class LaneHeaders extends DiagramPainter {
     }
 
     if (timeline.isScripted(plan.present(), lane)) {
-      Font font = plainFont(14);
+      Font font = rowFont(14, /* bold= */ false);
       String text = "scripted by the test";
       boolean fits = sketch.width(text, font) <= width - cellsLeft;
       sketch.words(cellsLeft, baseline, fits ? text : "scripted", font, theme.second());
@@ -428,7 +443,7 @@ final class LaneHeaders extends DiagramPainter {
       drawCells(lane, baseline);
       drawDetail(status.text(), boldFont(14), status.ink());
     } else {
-      Font font = boldFont(15);
+      Font font = rowFont(15, /* bold= */ true);
       sketch.fitted(cellsLeft, baseline, width - cellsLeft, status.text(), font, status.ink());
     }
   }
@@ -507,6 +522,8 @@ final class LaneHeaders extends DiagramPainter {
           theme.muted());
     }
     sketch.fitted(cellsLeft, nextBaseline, room, shortened, font, ink);
+    double written = Math.min(room, sketch.width(shortened, font));
+    labels.reserve(new Box(cellsLeft, nextBaseline - font.size(), written, font.size()));
     nextBaseline += sketch.px(LINE_HEIGHT);
   }
 }

@@ -86,6 +86,7 @@ final class StepPictureAudit {
     checkBars(step, layout);
     checkTimes(step, layout);
     checkCurrentTime(step, layout);
+    TextAudit.problems(layout.drawing()).forEach(problem -> require(false, problem, step));
     return layout;
   }
 

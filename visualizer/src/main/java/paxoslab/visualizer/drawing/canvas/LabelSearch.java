@@ -206,9 +206,51 @@ final class LabelSearch {
             .min(
                 Comparator.comparing(
                     inside.andThen(box -> occupied.stream().filter(box::overlaps).count())));
-    best.ifPresent(
-        spot -> occupy(block, inside.apply(spot), spot.target(), /* covers= */ true, List.of()));
-    return best.isPresent();
+    if (best.isEmpty()) {
+      return false;
+    }
+    Box box = inside.apply(best.get());
+    Point target = best.get().target();
+    if (isClearOfTexts(box) || !tryAnywhere(block, target)) {
+      occupy(block, box, target, /* covers= */ true, List.of());
+    }
+    return true;
+  }
+
+  private boolean isClearOfTexts(Box box) {
+    return occupied.stream().noneMatch(box::overlaps);
+  }
+
+  /** Puts a label at the nearest place where it covers only lines, and points to its target. */
+  private boolean tryAnywhere(TextBlock block, Point target) {
+    Box bounds = area.bounds();
+    Box size = block.size();
+    double stride = block.label().font().size() / 2;
+    Box nearest = null;
+    double shortest = Double.MAX_VALUE;
+    for (double y = bounds.y(); y + size.height() <= bounds.bottom(); y += stride) {
+      for (double x = bounds.x(); x + size.width() <= bounds.right(); x += 2 * stride) {
+        Box box = new Box(x, y, size.width(), size.height());
+        double distance = target.distance(box.nearest(target));
+        if (distance < shortest && isClearOfTexts(box)) {
+          nearest = box;
+          shortest = distance;
+        }
+      }
+    }
+    if (nearest == null) {
+      return false;
+    }
+    // A label across the lanes, such as a gap's count, has no point to lead to.
+    boolean leads =
+        area.allowsLeaderLines() && !(block.label().anchor() instanceof LabelAnchor.AtPlaces);
+    occupy(
+        block,
+        nearest,
+        target,
+        /* covers= */ true,
+        leads ? List.of(target, nearest.nearest(target)) : List.of());
+    return true;
   }
 
   /** Splits a text into two rows at its first possible line break, if it has one. */
@@ -311,7 +353,7 @@ final class LabelSearch {
    */
   private boolean mayCover(Box box) {
     return area.bounds().holds(box)
-        && occupied.stream().noneMatch(box::overlaps)
+        && isClearOfTexts(box)
         && lines.stream().noneMatch(line -> line.isAxisAligned() && line.touches(box));
   }
 

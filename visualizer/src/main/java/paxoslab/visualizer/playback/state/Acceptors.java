@@ -40,6 +40,7 @@ public final class Acceptors {
   private final BitSet active = new BitSet();
 
   private final boolean manyInstances;
+  private final int highestInstance;
 
   private record Acceptor(int instance, int peer) {}
 
@@ -64,6 +65,12 @@ public final class Acceptors {
       }
     }
     manyInstances = areMany(ofInstances.stream());
+    highestInstance = ofInstances.stream().map(this::instance).max().orElse(0);
+  }
+
+  /** The highest instance that any event is about; 0 if there is none. */
+  public int highestInstance() {
+    return highestInstance;
   }
 
   /** What a peer has told in a life that has ended says nothing of what it knows in the next. */
