@@ -244,7 +244,7 @@ final class Legend extends DiagramPainter {
   }
 
   /** Shrinks the entries towards a width, and returns true if they then fit in one row. */
-  boolean shrinkToOneRow(double available) {
+  private boolean shrinkToOneRow(double available) {
     unit = sketch.px(1);
     double room = available - 2 * INSET * unit;
     unit *= Math.min(1, room / width());

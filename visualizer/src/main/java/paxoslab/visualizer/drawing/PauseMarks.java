@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
@@ -16,7 +15,10 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.drawing.layout.Pause;
+import paxoslab.visualizer.drawing.layout.ProofContents;
 import paxoslab.visualizer.drawing.layout.WhatIfColumns;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.narration.MessageLabel;
 
 /** Draws a break in the lanes where a long time passes, and a band where messages are omitted. */
 final class PauseMarks extends DiagramPainter {
@@ -26,6 +28,7 @@ final class PauseMarks extends DiagramPainter {
   private static final double LABEL_SHIFT = 15;
   private static final double GAP_WIDTH = 16;
   private static final double GAP_SHADE = 0.13;
+  private static final int MAX_NAMED_IN_FLIGHT = 3;
 
   /** The label's priority, which is low because the labels of events matter more. */
   private static final double LABEL_RANK = 39;
@@ -68,6 +71,9 @@ final class PauseMarks extends DiagramPainter {
   private void drawGaps() {
     if (content instanceof Content.Replay page) {
       page.gaps().forEach(gap -> drawGap(gap, Labels.CURRENT));
+      if (!page.passing().isEmpty()) {
+        labelInFlight(page.passing());
+      }
     } else if (plan.reveal() != null) {
       plan.reveal().gaps().stream()
           .filter(gap -> !gap.countsMessages())
@@ -78,19 +84,52 @@ final class PauseMarks extends DiagramPainter {
   }
 
   /**
-   * Marks the messages that the steps of a violation omit.
-   *
-   * @param mayUseRow false if the room below the ruler is taken; the current step's gaps then get
-   *     bands
+   * Marks the messages that a violation's diagram omits. A phone has no room for a row of counts.
    */
-  void drawOmittedMessages(Content.Reveal step, boolean mayUseRow) {
-    if (mayUseRow && countRowTop() + sketch.px(COUNT_ROW_HEIGHT) <= sketch.frame().height() + 1) {
-      drawCountRow(joinCrowded(step.gaps()));
-      return;
+  void drawOmittedMessages() {
+    Content.Reveal step = plan.reveal();
+    List<Gap> gaps =
+        step == null
+            ? shownViolation()
+                .map(violation -> ProofContents.of(violation, timeline).gaps())
+                .orElse(List.of())
+            : step.gaps();
+    if (!isVerticalDiagram()) {
+      drawCountRow(joinCrowded(gaps));
+    } else if (step != null) {
+      gaps.stream()
+          .filter(gap -> gap.countsMessages() && gap.after() > step.previous())
+          .reduce(Gap::joinMessages)
+          .ifPresent(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
+    } else {
+      gaps.stream()
+          .filter(gap -> gap.countsMessages() && view.shows(gap.after()))
+          .reduce(Gap::joinMessages)
+          .ifPresent(gap -> labelInCorner(Gap.describe(List.of(gap))));
     }
-    step.gaps().stream()
-        .filter(gap -> gap.countsMessages() && gap.after() > step.previous())
-        .forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
+  }
+
+  /** Writes a note about the whole diagram as near to its end as there is room. */
+  private void labelInCorner(String text) {
+    labelAcrossLanes(view.area().right(), text, Double.NEGATIVE_INFINITY);
+  }
+
+  /** Names the messages that pass a page without leaving or arriving on it. */
+  private void labelInFlight(List<Arrow> messages) {
+    List<String> names =
+        messages.stream()
+            .map(
+                message ->
+                    timeline.laneName(message.from())
+                        + "'s "
+                        + MessageLabel.of(message, timeline).name())
+            .distinct()
+            .toList();
+    String text =
+        names.size() <= MAX_NAMED_IN_FLIGHT
+            ? String.join(", ", names)
+            : messages.size() + " earlier messages";
+    labelInCorner("still in flight: " + text);
   }
 
   private double countRowTop() {
@@ -132,12 +171,7 @@ final class PauseMarks extends DiagramPainter {
         Gap next = gap;
         while (!joined.isEmpty()
             && countBox(joined.getLast()).right() + sketch.px(FONT_SIZE) > countBox(next).x()) {
-          Gap earlier = joined.removeLast();
-          next =
-              new Gap(
-                  earlier.before(),
-                  next.after(),
-                  Map.of(Gap.Unit.MESSAGE, earlier.messages() + next.messages()));
+          next = joined.removeLast().joinMessages(next);
         }
         joined.add(next);
       }
@@ -171,7 +205,11 @@ final class PauseMarks extends DiagramPainter {
     sketch.behind(
         new Box(middle - half, area.y(), 2 * half, area.height()),
         theme.faint(theme.text(), GAP_SHADE));
-    String text = Gap.describe(List.of(gap));
+    labelAcrossLanes(middle, Gap.describe(List.of(gap)), rank);
+  }
+
+  private void labelAcrossLanes(double middle, String text, double rank) {
+    Box area = view.area();
     Font font = plainFont(FONT_SIZE);
     double margin = isVerticalDiagram() ? 0 : sketch.width(text, font) / 2 + font.size();
     double x = Math.max(area.x() + margin, Math.min(middle, area.right() - margin));

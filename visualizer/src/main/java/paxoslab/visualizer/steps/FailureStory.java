@@ -12,12 +12,12 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.drawing.layout.Layer;
+import paxoslab.visualizer.drawing.layout.ProofContents;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
-import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -56,18 +56,16 @@ final class FailureStory {
   FailureStory(Finding violation, Timeline run) {
     this.run = run;
     this.violationIndex = run.indexOf(violation);
-    this.drawnEvents =
-        EventSelection.of(run).forViolation(violation).get(0, run.lastOfStep(violationIndex) + 1);
+    ProofContents contents = ProofContents.of(violation, run);
+    this.drawnEvents = contents.events();
+    this.arrows = contents.arrows();
+    this.gaps = contents.gaps();
     for (ProofPoint point : ProofPoint.listFor(violation, run)) {
       // A point with number 0 is only an explanation, and has no step.
       if (point.number() > 0) {
         proofPoints.put(run.column(point.index()), point);
-        drawnEvents.set(point.index());
       }
     }
-    this.arrows =
-        drawnArrows(
-            EventSelection.of(run).idleServers(EventSelection.of(run).forViolation(violation)));
     for (int index : drawnEvents.stream().toArray()) {
       arrows.stream().filter(arrow -> arrow.end() == index).forEach(this::addArrivalOrLoss);
       addNodeEvent(index);
@@ -79,7 +77,6 @@ final class FailureStory {
       }
     }
     steps.addAll(groupPendingActions());
-    this.gaps = new StoryGaps(run, drawnEvents, arrows).find(startIndex(), stops());
   }
 
   /** The last event before the first step; -1 if that begins the run. */
@@ -97,39 +94,12 @@ final class FailureStory {
     return (isElection ? trigger : first) - 1;
   }
 
-  /** The drawn events at which a step's action ends, or what the step reveals. */
-  private BitSet stops() {
-    BitSet stops = new BitSet();
-    for (int number = 0; number < steps.size(); number++) {
-      stops.set(steps.get(number).index());
-      stops.set(drawnEvents.previousSetBit(lastRevealed(number)));
-    }
-    return stops;
-  }
-
   List<ActionGroup> steps() {
     return steps;
   }
 
   private List<ActionGroup> groupPendingActions() {
     return ActionGroup.join(pendingActions, run);
-  }
-
-  /** Returns the messages that the diagram draws. A diagram of shards draws none. */
-  private List<Arrow> drawnArrows(List<Integer> omittedLanes) {
-    if (ShardHistory.of(run).isPresent()) {
-      return List.of();
-    }
-    return drawnEvents.stream()
-        .boxed()
-        .flatMap(run.arrows()::leaving)
-        .filter(
-            arrow ->
-                arrow.end() < 0
-                    || isEndDrawn(arrow)
-                    || run.column(arrow.start()) == run.column(violationIndex))
-        .filter(arrow -> !omittedLanes.contains(arrow.to()))
-        .toList();
   }
 
   private boolean isEndDrawn(Arrow arrow) {

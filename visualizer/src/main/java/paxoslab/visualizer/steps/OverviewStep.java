@@ -11,7 +11,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Slide;
 
-/** The first step of a passing run, which shows the whole run and leads to the other steps. */
+/** The first step of a whole run, which shows all of it and leads to the other steps. */
 public final class OverviewStep {
   private OverviewStep() {}
 

@@ -30,7 +30,7 @@ import paxoslab.visualizer.playback.state.Acceptors;
  * follows:
  *
  * <ul>
- *   <li>Step 0 describes the initial state.
+ *   <li>Step 0 is the overview, or the state from which a violation's diagram begins.
  *   <li>Steps 1 to n each show one of the n {@link ActionGroup}s.
  *   <li>If the run has a violation, the closing steps state it and show the source lines
  *       responsible.
@@ -150,7 +150,7 @@ final class ReplaySteps implements Steps {
   }
 
   private Step openingStep() {
-    if (closingSteps.isEmpty()) {
+    if (story == null) {
       return OverviewStep.of(run);
     }
     int instance =
@@ -160,12 +160,7 @@ final class ReplaySteps implements Steps {
             .findFirst()
             .orElse(-1);
     Slide text = Slide.of(new StepCaptions(run).openingCaption(index(0), instance));
-    return step(
-        index(0),
-        text,
-        story == null
-            ? page(1, startIndex, Layer.EMPTY, instance)
-            : story.diagram(startIndex, startIndex, Layer.EMPTY));
+    return step(index(0), text, story.diagram(startIndex, startIndex, Layer.EMPTY));
   }
 
   private static Step step(int index, Slide text, Content.Stepwise diagram) {

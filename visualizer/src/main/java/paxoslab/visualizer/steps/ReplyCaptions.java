@@ -70,7 +70,21 @@ record ReplyCaptions(Timeline run) {
           requester + " hears that ",
           " rejected its " + quotedLabel(request(arrow), run) + delaySuffix(arrow));
     }
-    return new Clause(requester + " gets " + message + " from ", delaySuffix(arrow));
+    return new Clause(
+        requester + " gets " + message + " from ", requestSuffix(arrow) + delaySuffix(arrow));
+  }
+
+  /** Names a reply's request if another has followed it, which the reply would seem to answer. */
+  private String requestSuffix(Arrow reply) {
+    Arrow request = request(reply);
+    for (int index = request.start() + 1; index < reply.end(); index++) {
+      if (run.event(index) instanceof TraceEvent.Send later
+          && later.from() == request.from()
+          && later.to() == request.to()) {
+        return " for its earlier " + quotedLabel(request, run);
+      }
+    }
+    return "";
   }
 
   /** Returns a suffix that says how long a late message took. It is empty for other messages. */

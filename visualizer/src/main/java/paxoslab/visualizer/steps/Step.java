@@ -22,7 +22,7 @@ public record Step(
     Slide text,
     Content diagram,
     @Nullable Snippet code) {
-  /** True for the first step of a passing run. */
+  /** True for the first step of a whole run. */
   public boolean isOverview() {
     return diagram.equals(Content.Run.OVERVIEW);
   }

@@ -30,8 +30,8 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * Divides the steps of a {@link Chapter} into pages that each fit a screen. A page covers the
  * events from the previous page's last step to its own, and draws every message that leaves or ends
  * there. Earlier messages come from the left edge, including those that an action on the page
- * waited for. A page is laid out as a whole, so each of its steps only adds to the diagram and
- * nothing moves.
+ * waited for. Those in flight for the whole page are named. A page is laid out as a whole, so each
+ * of its steps only adds to the diagram and nothing moves.
  */
 final class StepPages {
   /** Enough for both phases of a ballot and its decision. */
@@ -66,6 +66,7 @@ final class StepPages {
 
   private final Memo<Integer, Layer> pages = new Memo<>();
   private final Memo<List<Object>, Axis> axes = new Memo<>();
+  private final Memo<List<Integer>, List<Arrow>> passingMessages = new Memo<>();
 
   /** A message that is drawn only if the broadcast or gap for it lies on an earlier page. */
   private record Implied(int markedAt, Arrow message) {}
@@ -228,11 +229,21 @@ final class StepPages {
         run.cached(StepPages.class, this::activeLanes),
         firstEvent,
         gaps.stream().filter(gap -> gap.after() <= index).toList(),
+        inFlightThroughout(firstEvent, Math.max(index, chapter.indexBefore(end))),
         earlier,
         current,
         numbers,
         instance,
         /* asks= */ false);
+  }
+
+  private List<Arrow> inFlightThroughout(int firstEvent, int lastEvent) {
+    return passingMessages.get(
+        List.of(firstEvent, lastEvent),
+        () ->
+            chapter.arrows().stream()
+                .filter(arrow -> arrow.start() < firstEvent && arrow.isUnderWay(lastEvent))
+                .toList());
   }
 
   /** All pages have the same lanes: the servers, and the clients that do anything in the run. */

@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.api.AcceptArgs;
+import paxoslab.api.SeqArgs;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
@@ -58,37 +60,27 @@ class ReplayScreensTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"O03", "F14", "V12"})
-  void eachMessageThatEndsBetweenTwoStepsIsDrawnOrCounted(String name) throws IOException {
+  @ValueSource(strings = {"O03", "F14", "V12", "T10"})
+  void eachMessageIsDrawnOrCountedAtEachStepAndAtTheVerdict(String name) throws IOException {
     open(name);
     BitSet drawn = EventSelection.of(run).forViolation(run.trace().failure().orElseThrow());
-    int undrawnSoFar = 0;
-    for (int number = 1; number < steps.size() - 1; number++) {
-      int previous =
-          Math.max(steps.get(0).shown(), drawn.previousSetBit(steps.get(number - 1).shown()));
-      Step step = steps.get(number);
+    int end = steps.get(steps.size() - 2).shown();
+    int undrawn = 0;
+    for (Step step : steps.subList(1, steps.size())) {
       DiagramLayout layout = pictures.check(step);
-      List<Gap> gaps = ((Content.Reveal) step.diagram()).gaps();
-      int counted =
-          gaps.stream().filter(gap -> gap.after() > previous).mapToInt(Gap::messages).sum();
-      int end = steps.get(steps.size() - 2).shown();
-      int undrawn = 0;
-      for (Arrow message : run.arrows().crossing(0, step.shown())) {
+      int last = drawn.previousSetBit(step.text().violation() == null ? step.shown() : end);
+      undrawn = 0;
+      for (Arrow message : run.arrows()) {
         int index = message.isUnderWay(end) ? message.start() : message.end();
         boolean hasLane =
             layout.y(message.from()).isPresent() || layout.y(message.to()).isPresent();
-        if (previous < index
-            && index <= drawn.previousSetBit(step.shown())
-            && hasLane
-            && !isDrawn(message, layout)) {
+        if (drawn.nextSetBit(0) <= index && index <= last && hasLane && !isDrawn(message, layout)) {
           undrawn++;
         }
       }
-      assertThat(counted).as("step %d", number).isEqualTo(undrawn);
-      undrawnSoFar += undrawn;
-      assertThat(sumOfWrittenCounts(layout)).as("step %d", number).isEqualTo(undrawnSoFar);
+      assertThat(sumOfWrittenCounts(layout)).as(step.text().sentence()).isEqualTo(undrawn);
     }
-    assertThat(undrawnSoFar).isPositive();
+    assertThat(undrawn).isPositive();
   }
 
   private static int sumOfWrittenCounts(DiagramLayout layout) {
@@ -159,5 +151,49 @@ class ReplayScreensTest {
     open("T22");
     assertThat(Roles.of(run).at(steps.get(0).shown(), 0).epoch()).isEqualTo(1);
     assertThat(Roles.of(run).at(steps.get(1).shown(), 0).epoch()).isEqualTo(2);
+  }
+
+  @Test
+  void aRiseOfMinHasTheDoneMessageOfEachOtherPeer() throws IOException {
+    open("F14");
+    assertThat(pictures.check(steps.get(steps.size() - 1)).routes())
+        .map(Route::arrow)
+        .filteredOn(message -> message.to() == 2 && run.carries(message.start()) instanceof SeqArgs)
+        .map(Arrow::from)
+        .containsExactlyInAnyOrder(0, 1);
+  }
+
+  @Test
+  void aLateAcceptIsDrawnOrNamedUntilItArrives() throws IOException {
+    open("B05");
+    int named = 0;
+    for (Step step : steps) {
+      for (Arrow message : run.arrows().crossing(step.shown() + 1, step.shown())) {
+        if (step.diagram() instanceof Content.Replay page
+            && page.instance() == 0
+            && run.carries(message.start()) instanceof AcceptArgs accept
+            && accept.seq() == 0
+            && !message.loopback()
+            && !isDrawn(message, pictures.check(step))) {
+          assertThat(texts(step))
+              .anyMatch(
+                  text -> text.contains("in flight") && text.contains("accept " + accept.n()));
+          named++;
+        }
+      }
+    }
+    assertThat(named).isPositive();
+  }
+
+  @Test
+  void aReplyNamesItsRequestIfALaterOneHasLeft() throws IOException {
+    open("T10");
+    assertThat(steps.get(steps.size() - 2).text().sentence()).contains("entry \"a1\"");
+  }
+
+  @Test
+  void theWholeOfAFailingRunBeginsWithItsOverview() throws IOException {
+    open("T10");
+    assertThat(Steps.all(run, RunSources.NONE).get(0).isOverview()).isTrue();
   }
 }

@@ -53,6 +53,15 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
     return List.copyOf(gaps.values());
   }
 
+  static Gap ofMessages(int before, int after, int count) {
+    return new Gap(before, after, Map.of(Unit.MESSAGE, count));
+  }
+
+  /** One gap for the messages of this one and of the next. */
+  public Gap joinMessages(Gap next) {
+    return ofMessages(before, next.after, messages() + next.messages());
+  }
+
   private static Gap around(int index, BitSet drawn, Map<Integer, Gap> gaps) {
     return gaps.computeIfAbsent(
         drawn.nextSetBit(index),

@@ -83,6 +83,7 @@ final class ViolationDiagramEvents {
     if (isAboutForgetting()) {
       addLastDone(events);
     }
+    addDoneMessages(events);
     ProofEvents.withRequests(events, run);
     new ProofRetries(run).removeMiddles(events, evidence);
     addTimedOutRequests(events);
@@ -229,6 +230,20 @@ final class ViolationDiagramEvents {
             vote.addTo(events);
           }
         }
+      }
+    }
+  }
+
+  /** For each drawn rise of min() at the violating peer, adds the messages that allowed it. */
+  private void addDoneMessages(BitSet events) {
+    for (int index : events.stream().toArray()) {
+      if (run.isPaxosAlone()
+          && run.lane(index) == violation.peer()
+          && run.event(index) instanceof TraceEvent.Result result
+          && ForgettingTracker.isMinAboveZero(result)) {
+        ForgettingTracker.of(run)
+            .messagesAllowingMin(index, result.peer())
+            .forEach(message -> message.addTo(events));
       }
     }
   }

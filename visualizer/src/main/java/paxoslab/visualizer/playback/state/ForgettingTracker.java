@@ -2,7 +2,9 @@ package paxoslab.visualizer.playback.state;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -12,6 +14,7 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -114,6 +117,22 @@ public final class ForgettingTracker {
   /** The events at which a peer learns a new done number, which determines what it may forget. */
   public BitSet changes() {
     return done.changes();
+  }
+
+  /** From each other peer, the first done message that allows a peer's min() at an event. */
+  public List<Arrow> messagesAllowingMin(int index, int lane) {
+    Map<Integer, Arrow> bySender = new TreeMap<>();
+    for (int change : changes().get(0, index).stream().toArray()) {
+      if (timeline.event(change) instanceof TraceEvent.Deliver delivery
+          && delivery.to() == lane
+          && done.at(change, List.of(lane, delivery.from())) >= min(index, lane) - 1) {
+        timeline
+            .arrows()
+            .ending(change)
+            .forEach(message -> bySender.putIfAbsent(message.from(), message));
+      }
+    }
+    return List.copyOf(bySender.values());
   }
 
   private void recordDone(int index, int observer, int peer, int seq) {

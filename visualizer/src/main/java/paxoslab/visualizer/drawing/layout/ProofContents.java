@@ -1,0 +1,121 @@
+package paxoslab.visualizer.drawing.layout;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.selection.Attempt;
+import paxoslab.visualizer.playback.selection.EventSelection;
+import paxoslab.visualizer.playback.selection.ProofRetries;
+import paxoslab.visualizer.playback.state.ShardHistory;
+
+/**
+ * The events and messages that a violation's diagram draws, and the gaps for the rest. Every
+ * undrawn message from or to a drawn node counts once: where it arrives or is lost or, if that is
+ * after the diagram's end, where it leaves.
+ */
+public final class ProofContents {
+  private final Timeline run;
+  private final BitSet events;
+  private final List<Integer> omittedLanes;
+  private final List<Arrow> arrows = new ArrayList<>();
+  private final List<Gap> gaps = new ArrayList<>();
+
+  public static ProofContents of(Finding violation, Timeline run) {
+    BitSet selected = EventSelection.of(run).forViolation(violation);
+    return run.cached(
+        List.of(ProofContents.class, violation, selected),
+        () -> new ProofContents(violation, selected, run));
+  }
+
+  private ProofContents(Finding violation, BitSet selected, Timeline run) {
+    this.run = run;
+    this.events = selected.get(0, run.lastOfStep(run.indexOf(violation)) + 1);
+    this.omittedLanes = EventSelection.of(run).idleServers(selected);
+    for (ProofPoint point : ProofPoint.listFor(violation, run)) {
+      if (point.number() > 0) {
+        events.set(point.index());
+      }
+    }
+    Set<Integer> retries = new HashSet<>();
+    // A diagram of shards draws no messages.
+    if (ShardHistory.of(run).isEmpty()) {
+      addArrows(run.column(run.indexOf(violation)));
+      gaps.addAll(Gap.inProof(events, run));
+      for (Attempt attempt : new ProofRetries(run).undrawn(events)) {
+        attempt.messages().forEach(request -> retries.add(request.start()));
+      }
+    }
+    addMessageGaps(retries);
+    gaps.sort(Comparator.comparingInt(Gap::after));
+  }
+
+  public BitSet events() {
+    return (BitSet) events.clone();
+  }
+
+  public List<Arrow> arrows() {
+    return List.copyOf(arrows);
+  }
+
+  /** All gaps, in order. */
+  public List<Gap> gaps() {
+    return List.copyOf(gaps);
+  }
+
+  private void addArrows(int violationColumn) {
+    for (Arrow arrow : events.stream().boxed().flatMap(run.arrows()::leaving).toList()) {
+      boolean isDrawn =
+          arrow.end() < 0
+              || events.get(arrow.end())
+              || run.column(arrow.start()) == violationColumn;
+      if (isDrawn && !omittedLanes.contains(arrow.to())) {
+        arrows.add(arrow);
+      }
+    }
+  }
+
+  /** The given requests and their replies aren't counted, because they have their own gaps. */
+  private void addMessageGaps(Set<Integer> retries) {
+    Set<Integer> lanes = new HashSet<>(run.peerLanes());
+    omittedLanes.forEach(lanes::remove);
+    events.stream().map(run::lane).forEach(lanes::add);
+    int first = events.nextSetBit(0);
+    int last = events.length() - 1;
+    Map<Integer, Integer> countByNextEvent = new HashMap<>();
+    for (Arrow message : run.arrows().crossing(first, last)) {
+      int index = message.isUnderWay(last) ? message.start() : message.end();
+      if (index >= first
+          && (lanes.contains(message.from()) || lanes.contains(message.to()))
+          && !retries.contains(run.matter().requestIndex(message.start()))
+          && !arrows.contains(message)
+          && !isOwnVote(message)) {
+        countByNextEvent.merge(events.nextSetBit(index), 1, Integer::sum);
+      }
+    }
+    countByNextEvent.forEach(
+        (after, count) -> gaps.add(Gap.ofMessages(events.previousSetBit(after - 1), after, count)));
+  }
+
+  /** A drawn broadcast also stands for its sender's request to itself, and for the reply. */
+  private boolean isOwnVote(Arrow message) {
+    int request = run.matter().requestIndex(message.start());
+    return message.loopback()
+        && request >= 0
+        && arrows.stream()
+            .anyMatch(
+                drawn ->
+                    drawn.from() == message.from()
+                        && run.time(drawn.start()) == run.time(request)
+                        && Objects.equals(run.carries(drawn.start()), run.carries(request)));
+  }
+}
