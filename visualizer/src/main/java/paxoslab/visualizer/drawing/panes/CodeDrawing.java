@@ -1,5 +1,6 @@
 package paxoslab.visualizer.drawing.panes;
 
+import java.util.List;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -14,8 +15,21 @@ public final class CodeDrawing {
   private static final double MARGIN = 24;
   private static final double MAX_FONT_SIZE = 17;
   private static final double LINE_SPACING = 1.6;
+  private static final double MIN_FONT_SIZE = 4;
+  private static final double SHRINK_FACTOR = 0.95;
+  private static final double CHAR_WIDTH_EM = 0.6;
+  private static final int MIN_LABEL_CHARS = 3;
+  private static final int CONTINUATION_INDENT = 4;
 
-  private CodeDrawing() {}
+  private final Snippet code;
+  private final Sketch sketch;
+  private final Mark.Font font;
+
+  private CodeDrawing(Snippet code, Sketch sketch, Mark.Font font) {
+    this.code = code;
+    this.sketch = sketch;
+    this.font = font;
+  }
 
   public static Drawing render(Snippet code, DrawingOptions frame, TextMeasure measure) {
     Sketch sketch = new Sketch(frame, measure);
@@ -23,47 +37,77 @@ public final class CodeDrawing {
     return sketch.finish();
   }
 
-  /** Draws the lines below the y coordinate {@code top}, in the largest font that fits. */
+  /**
+   * Draws the lines below the y coordinate {@code top}, in the largest font that fits. A long line
+   * wraps.
+   */
   public static void draw(Snippet code, Sketch sketch, double top) {
+    CodeDrawing drawing = new CodeDrawing(code, sketch, Mark.Font.code(sketch.px(MAX_FONT_SIZE)));
+    while (top + drawing.height() > sketch.frame().height()
+        && drawing.font.size() > MIN_FONT_SIZE) {
+      drawing = new CodeDrawing(code, sketch, Mark.Font.code(drawing.font.size() * SHRINK_FACTOR));
+    }
+    drawing.drawRows(top);
+  }
+
+  private double height() {
+    int lines = 1;
+    for (Snippet.Row row : code.rows()) {
+      lines += wrap(row).size() + (row.gap() ? 1 : 0);
+    }
+    return lines * lineHeight();
+  }
+
+  private void drawRows(double top) {
     Theme theme = sketch.theme();
     double left = sketch.px(MARGIN);
-    double width = sketch.frame().width() - 2 * left;
-    long rows = code.rows().size() + code.rows().stream().filter(Snippet.Row::gap).count();
-    double fontSize =
-        Math.min(
-            sketch.px(MAX_FONT_SIZE), (sketch.frame().height() - top) / (rows + 1) / LINE_SPACING);
+    double baseline = top + font.size() / 2 + lineHeight();
     for (Snippet.Row row : code.rows()) {
-      double widthInEms =
-          indent(row) + sketch.width(row.text(), Mark.Font.code(MAX_FONT_SIZE)) / MAX_FONT_SIZE;
-      fontSize = Math.min(fontSize, width / widthInEms);
-    }
-    double baseline = top + fontSize / 2;
-    for (Snippet.Row row : code.rows()) {
-      Mark.Font font = Mark.Font.code(fontSize);
-      baseline += fontSize * LINE_SPACING;
       if (row.gap()) {
         sketch.words(left, baseline, "…", font, theme.muted());
-        baseline += fontSize * LINE_SPACING;
+        baseline += lineHeight();
       }
-
+      List<String> lines = wrap(row);
       if (row.marked()) {
         sketch.box(
-            new Box(left / 2, baseline - 1.15 * fontSize, width + left, fontSize * LINE_SPACING),
+            new Box(
+                left / 2,
+                baseline - 1.15 * font.size(),
+                sketch.frame().width() - left,
+                lines.size() * lineHeight()),
             0,
             theme.faint(theme.violation(), 0.22));
       }
       sketch.words(left, baseline, row.label(), font, theme.muted());
-      sketch.words(
-          left + indent(row) * fontSize,
-          baseline,
-          row.text(),
-          font,
-          row.isRemoved() ? theme.second() : theme.text());
+      double x = textLeft(row);
+      for (String line : lines) {
+        sketch.words(x, baseline, line, font, row.isRemoved() ? theme.second() : theme.text());
+        x = continuationLeft(row);
+        baseline += lineHeight();
+      }
     }
   }
 
-  /** The distance of a row's text from the start of its number, in em. */
-  private static double indent(Snippet.Row row) {
-    return 3 + 0.6 * row.indent();
+  private List<String> wrap(Snippet.Row row) {
+    double right = sketch.frame().width() - sketch.px(MARGIN);
+    return sketch.width(row.text(), font) <= right - textLeft(row)
+        ? List.of(row.text())
+        : sketch.lines(row.text(), font, right - continuationLeft(row));
+  }
+
+  private double textLeft(Snippet.Row row) {
+    int labelLength =
+        code.rows().stream()
+            .mapToInt(any -> any.label().length())
+            .reduce(MIN_LABEL_CHARS, Math::max);
+    return sketch.px(MARGIN) + (labelLength + 2 + row.indent()) * CHAR_WIDTH_EM * font.size();
+  }
+
+  private double continuationLeft(Snippet.Row row) {
+    return textLeft(row) + CONTINUATION_INDENT * CHAR_WIDTH_EM * font.size();
+  }
+
+  private double lineHeight() {
+    return font.size() * LINE_SPACING;
   }
 }

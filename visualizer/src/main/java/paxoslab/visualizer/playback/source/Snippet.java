@@ -61,7 +61,7 @@ public record Snippet(List<Row> rows) {
 
     /** The text in the margin. */
     public String label() {
-      return isRemoved() ? "was" : String.valueOf(number);
+      return isRemoved() ? "removed" : String.valueOf(number);
     }
   }
 
