@@ -34,6 +34,8 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
       case FORGOTTEN_BY_SOME -> ring(centre, 3);
       case FORGOTTEN -> ring(centre, 6);
       case REPLY -> sketch.box(Box.around(centre, sketch.px(2), sketch.px(10)), 0, theme.second());
+      case DROPPED_REPLY ->
+          sketch.add(new Mark.Cross(centre, sketch.px(4), sketch.px(1.5), theme.second()));
       case LEADER -> sketch.box(bar, 3, theme.words(palette.termInk(item.epoch())));
       case FOLLOWER -> sketch.box(bar, 3, theme.faint(palette.termInk(item.epoch()), 0.22));
       case OPERATION, PARTITION -> sketch.box(bar, 3, theme.lane());

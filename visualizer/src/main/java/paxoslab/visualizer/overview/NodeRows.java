@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.overview.RowItem.Kind;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.Operations;
@@ -33,7 +34,7 @@ final class NodeRows {
         if (run.answersClient(index)) {
           itemsByLane
               .computeIfAbsent(run.lane(index), any -> new ArrayList<>())
-              .add(RowItem.moment(Kind.REPLY, index));
+              .add(RowItem.moment(isDropped(index, run) ? Kind.DROPPED_REPLY : Kind.REPLY, index));
         }
       }
     }
@@ -44,6 +45,12 @@ final class NodeRows {
           rows.add(new OverviewRow(run.laneName(lane), -1, items, List.of()));
         });
     return rows;
+  }
+
+  private static boolean isDropped(int reply, Timeline run) {
+    List<Arrow> copies = run.arrows().leaving(reply).toList();
+    return copies.stream().noneMatch(Arrow::isHeard)
+        && copies.stream().anyMatch(copy -> copy.end() >= 0);
   }
 
   private static RowItem bar(TimelineOperation operation, Timeline run) {

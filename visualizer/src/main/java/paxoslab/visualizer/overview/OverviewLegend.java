@@ -25,6 +25,7 @@ final class OverviewLegend {
           Kind.LEADER,
           Kind.FOLLOWER,
           Kind.REPLY,
+          Kind.DROPPED_REPLY,
           Kind.OPERATION,
           Kind.UNFINISHED,
           Kind.CRASHED,

@@ -22,6 +22,7 @@ record RowItem(Kind kind, int start, int end, int epoch, List<String> labels) {
     OPERATION("operation"),
     UNFINISHED("unfinished"),
     REPLY("reply to a client"),
+    DROPPED_REPLY("dropped reply"),
     KEPT("kept"),
     UNLEARNED("not yet learned"),
     START("start"),
@@ -42,7 +43,7 @@ record RowItem(Kind kind, int start, int end, int epoch, List<String> labels) {
 
     /** True if a crowded axis keeps no room for it. */
     boolean isMinor() {
-      return this == FOLLOWER || this == REPLY || this == LEARNED_LATER;
+      return this == FOLLOWER || this == REPLY || this == DROPPED_REPLY || this == LEARNED_LATER;
     }
   }
 

@@ -150,6 +150,23 @@ class RunOverviewTest {
 
   private static void checkNode(OverviewRow row, Timeline run) {
     int lane = run.laneNames().indexOf(row.name());
+    for (RowItem reply : row.items(Kind.REPLY, Kind.DROPPED_REPLY)) {
+      boolean arrives =
+          !where(
+                  run,
+                  event ->
+                      event instanceof TraceEvent.DeliverReply
+                          && run.sent(run.indexOf(event.id())) == reply.start())
+              .isEmpty();
+      boolean isDropped =
+          !where(
+                  run,
+                  event ->
+                      event instanceof TraceEvent.Drop
+                          && run.sent(run.indexOf(event.id())) == reply.start())
+              .isEmpty();
+      assertThat(reply.kind() == Kind.DROPPED_REPLY).isEqualTo(isDropped && !arrives);
+    }
     assertThat(row.items(Kind.OPERATION))
         .extracting(RowItem::end)
         .isEqualTo(
