@@ -243,6 +243,14 @@ record Plan(
 
   /** The place of what begins at an event and lasts: what began before the picture starts there. */
   double left(int index) {
+    if (isReplay() && shown != null && !isInKeptStep(index)) {
+      // At the event before, it would seem to be that event's effect.
+      int before = shown.previousSetBit(index);
+      int after = shown.nextSetBit(index);
+      if (before >= 0 && after >= 0 && timeline.time(before) < timeline.time(index)) {
+        return view.clamp((view.x(before) + view.x(after)) / 2);
+      }
+    }
     boolean begun = isReplay() || index >= (shown == null ? 0 : Math.max(0, shown.nextSetBit(0)));
     // In a proof, what begins unseen during a pause begins at its sign.
     var pause = view.axis().pauses().stream().filter(p -> p.before() < index && index < p.after());

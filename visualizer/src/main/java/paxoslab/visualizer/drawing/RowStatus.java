@@ -50,6 +50,7 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
       return Optional.of(new RowStatus("not checked", theme.muted()));
     }
     if ((plan.isReplay() || plan.reveal() != null)
+        && !isMinOutdated(timeline, index, lane)
         && plan.holdings().hasBallots()
         && instance < ForgettingTracker.of(timeline).min(index, lane)) {
       return Optional.of(new RowStatus("forgotten", theme.muted()));
@@ -79,6 +80,9 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
   /** The line below a peer's cells, which says what keeps it from forgetting; may be empty. */
   static String detail(Plan plan, int index, int instance, int lane) {
     Timeline timeline = plan.timeline();
+    if (isMinOutdated(timeline, index, lane)) {
+      return "";
+    }
     if (!plan.isReplay() || !Protocol.of(timeline).hasIndependentInstances()) {
       return ForgettingTracker.of(timeline).describeStatus(index, lane);
     }
@@ -88,6 +92,25 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
     return Protocol.of(timeline).isDeaf(index, lane)
         ? "receives no requests"
         : ForgettingTracker.of(timeline).describeInstance(index, lane, instance);
+  }
+
+  /**
+   * True if a peer has lost its memory since it last returned min(). Only a run without violations
+   * proves that the result still holds.
+   */
+  private static boolean isMinOutdated(Timeline timeline, int index, int lane) {
+    if (timeline.trace().findings().isEmpty()) {
+      return false;
+    }
+    int lastMin =
+        timeline
+            .last(
+                index,
+                lane,
+                event -> event instanceof TraceEvent.Result result && result.op().equals("min"))
+            .map(TraceEvent::id)
+            .orElse(Integer.MAX_VALUE);
+    return lastMemoryLoss(timeline, index, lane).filter(loss -> loss.id() > lastMin).isPresent();
   }
 
   /** Returns a peer's latest crash or restart, if that erased its memory. */

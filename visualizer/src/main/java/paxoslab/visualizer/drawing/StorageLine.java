@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -95,18 +96,21 @@ record StorageLine(@Nullable String tag, String text, boolean bold, boolean mute
 
   /**
    * Truncates to {@code maxLines} lines and marks the cut, because the list would otherwise read as
-   * the whole disk.
+   * the whole disk. The lines that have just changed then come first.
    */
   static List<StorageLine> truncate(List<StorageLine> all, int maxLines) {
     if (maxLines <= 0) {
       return List.of();
     } else if (all.size() <= maxLines) {
       return all;
-    } else if (maxLines == 1) {
-      StorageLine first = all.get(0);
+    }
+    List<StorageLine> changedFirst =
+        all.stream().sorted(Comparator.comparing(line -> !line.bold)).toList();
+    if (maxLines == 1) {
+      StorageLine first = changedFirst.get(0);
       return List.of(new StorageLine(first.tag, first.text + ", …", first.bold, first.muted));
     }
-    List<StorageLine> lines = new ArrayList<>(all.subList(0, maxLines - 1));
+    List<StorageLine> lines = new ArrayList<>(changedFirst.subList(0, maxLines - 1));
     String omitted = "and " + (all.size() - lines.size()) + " more";
     lines.add(new StorageLine(/* tag= */ null, omitted, /* bold= */ false, /* muted= */ true));
     return lines;

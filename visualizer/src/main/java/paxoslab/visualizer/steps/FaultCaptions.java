@@ -1,7 +1,10 @@
 package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -10,9 +13,13 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.wire.Brief;
 
-/** Describes how an event changes the network, and which faults are in force. */
+/** Describes how a fault changes the network or a disk, and which faults are in force. */
 record FaultCaptions(Timeline run) {
+  private static final int MAX_NAMED_FILES = 3;
+  private static final int MAX_FILE_NAME_LENGTH = 24;
+
   /** The crashes, deaf peers and partitions right after an event. */
   List<String> inForce(int index) {
     List<String> faults = new ArrayList<>();
@@ -58,6 +65,30 @@ record FaultCaptions(Timeline run) {
                 "are still cut off"))
         .filter(text -> !text.isEmpty())
         .collect(Collectors.joining("; "));
+  }
+
+  /** Names the files whose unsynced changes a crash undoes. It is empty for any other event. */
+  String undoneWritesSuffix(int index) {
+    if (!(run.event(index) instanceof TraceEvent.Kill crash)) {
+      return "";
+    }
+    Set<String> files = new LinkedHashSet<>();
+    for (int next = index + 1;
+        next < run.size()
+            && run.event(next) instanceof TraceEvent.Disk loss
+            && loss.op() == TraceEvent.DiskOp.LOST;
+        next++) {
+      files.add(Brief.fit(Objects.requireNonNull(loss.name()), MAX_FILE_NAME_LENGTH));
+    }
+    if (files.isEmpty()) {
+      return "";
+    }
+    String names =
+        files.size() <= MAX_NAMED_FILES
+            ? Names.joinWithAnd(List.copyOf(files))
+            : files.size() + " files";
+    return "; the crash undoes %s's unsynced changes to %s"
+        .formatted(run.laneName(crash.peer()), names);
   }
 
   /** The nodes that are cut off from the side with a majority; none if no side has one. */

@@ -135,7 +135,7 @@ final class ReplaySteps implements Steps {
       Content.Replay page = page(number, group.index(), group.layer(), group.subjectInstance(run));
       int previous = chapters.containsKey(number) ? -1 : index(number - 1);
       String caption = new StepCaptions(run).caption(group, previous, page);
-      String ending = number == size() - 1 ? ". The trace ends without a violation." : "";
+      String ending = number == size() - 1 ? ". The run has no violation." : "";
       return step(group.index(), Slide.of(caption + ending), page);
     }
     int revealed = number == 1 ? startIndex : story.lastRevealed(number - 2);

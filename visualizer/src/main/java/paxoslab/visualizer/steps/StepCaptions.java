@@ -80,6 +80,10 @@ record StepCaptions(Timeline run) {
         text.append(lossSuffix(action));
       }
       text.append(undecidedSuffix(action, diagram.instance()));
+      action
+          .layer()
+          .points()
+          .forEach(index -> text.append(new FaultCaptions(run).undoneWritesSuffix(index)));
     }
     List<String> prefixes = new ArrayList<>();
     int instance =

@@ -192,6 +192,55 @@ class ReplayScreensTest {
   }
 
   @Test
+  void aRoleFromAnEarlierPageDoesNotBeginAtAnUnrelatedArrival() throws IOException {
+    open("V03");
+    Step last = steps.get(steps.size() - 1);
+    DiagramLayout layout = pictures.check(last);
+    int firstArrival = last.diagram().events().nextSetBit(0);
+    int primary = run.laneNames().indexOf("b0");
+    assertThat(Roles.of(run).at(firstArrival, primary))
+        .isNotEqualTo(Roles.of(run).at(last.shown(), primary));
+
+    assertThat(layout.drawing().marks(Mark.Box.class))
+        .filteredOn(box -> box.y() + box.height() / 2 == layout.y(primary).orElseThrow())
+        .isNotEmpty()
+        .noneMatch(box -> Math.abs(box.x() - layout.x(firstArrival)) < 1);
+  }
+
+  @Test
+  void aPeerThatLostItsMemoryIsNotShownWithItsEarlierMin() throws IOException {
+    open("Q01");
+    Step restart =
+        steps.stream()
+            .filter(step -> run.event(step.index()) instanceof TraceEvent.Restart)
+            .findFirst()
+            .orElseThrow();
+    // Of three peers, only p0 hasn't crashed.
+    assertThat(texts(restart)).containsOnlyOnce("forgotten", "min 1");
+  }
+
+  @Test
+  void aCrashNamesTheWriteThatItUndoes() throws IOException {
+    open("P04");
+    assertThat(steps)
+        .filteredOn(step -> run.event(step.index()) instanceof TraceEvent.Kill)
+        .singleElement()
+        .satisfies(
+            crash ->
+                assertThat(crash.text().sentence())
+                    .contains("value/0")
+                    .doesNotContain("acceptor/0"));
+  }
+
+  @Test
+  void aShortListOfADiskBeginsWithTheCurrentWrite() {
+    StorageLine old = new StorageLine("disk", "round 1", /* bold= */ false, /* muted= */ false);
+    StorageLine write = new StorageLine("writing", "round 2", /* bold= */ true, /* muted= */ true);
+
+    assertThat(StorageLine.truncate(List.of(old, old, write), 2).get(0)).isEqualTo(write);
+  }
+
+  @Test
   void theWholeOfAFailingRunBeginsWithItsOverview() throws IOException {
     open("T10");
     assertThat(Steps.all(run, RunSources.NONE).get(0).isOverview()).isTrue();

@@ -123,7 +123,10 @@ class StepPropertiesTest {
         "F14",
         "T10",
         "T22",
-        "V12"
+        "V12",
+        "V03",
+        "Q01",
+        "P04"
       })
   void runsWithLateRepliesAndManyInstancesReplay(String name) throws IOException {
     check(
