@@ -22,7 +22,10 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 
 /** Draws a break in the lanes where a long time passes, and a band where messages are omitted. */
 final class PauseMarks extends DiagramPainter {
-  static final double COUNT_ROW_HEIGHT = 20;
+  private static final double COUNT_ROW_HEIGHT = 20;
+
+  /** A lower diagram needs its height for the lanes. */
+  private static final double MIN_HEIGHT_FOR_COUNT_ROW = 180;
 
   private static final double FONT_SIZE = 14;
   private static final double LABEL_SHIFT = 15;
@@ -83,9 +86,14 @@ final class PauseMarks extends DiagramPainter {
     }
   }
 
-  /**
-   * Marks the messages that a violation's diagram omits. A phone has no room for a row of counts.
-   */
+  /** The height of the row that counts omitted messages; 0 if the diagram has no room for it. */
+  static double countRowHeight(Sketch sketch) {
+    boolean fits =
+        !sketch.isDown() && sketch.frame().height() >= sketch.px(MIN_HEIGHT_FOR_COUNT_ROW);
+    return fits ? sketch.px(COUNT_ROW_HEIGHT) : 0;
+  }
+
+  /** Marks the messages that a violation's diagram omits, in a row of counts if that fits. */
   void drawOmittedMessages() {
     Content.Reveal step = plan.reveal();
     List<Gap> gaps =
@@ -94,7 +102,7 @@ final class PauseMarks extends DiagramPainter {
                 .map(violation -> ProofContents.of(violation, timeline).gaps())
                 .orElse(List.of())
             : step.gaps();
-    if (!isVerticalDiagram()) {
+    if (countRowHeight(sketch) > 0) {
       drawCountRow(joinCrowded(gaps));
     } else if (step != null) {
       gaps.stream()

@@ -37,7 +37,7 @@ class ReplayStepsTest {
    docs:02-adoption | 44 | p0,crash | later
    docs:02-adoption | 47 | p2,"second" | forgotten
    docs:02-adoption | 55 | majority,p1,"first",3,p0,down | violation
-   docs:02-adoption | 69 | without a violation | lost
+   docs:02-adoption | 69 | no violation | lost
    docs:07-partition | 62 | heal,p0 rejoins | cut
    docs:09-forgetting | 73 | p2,done(0),forget,1 | propose
    docs:14-another-server | 1 | c0,append,s0 | retries

@@ -237,7 +237,7 @@ final class ViolationDiagramEvents {
   /** For each drawn rise of min() at the violating peer, adds the messages that allowed it. */
   private void addDoneMessages(BitSet events) {
     for (int index : events.stream().toArray()) {
-      if (run.isPaxosAlone()
+      if (Protocol.of(run).hasIndependentInstances()
           && run.lane(index) == violation.peer()
           && run.event(index) instanceof TraceEvent.Result result
           && ForgettingTracker.isMinAboveZero(result)) {
