@@ -21,6 +21,9 @@ public final class CodeDrawing {
   private static final int MIN_LABEL_CHARS = 3;
   private static final int CONTINUATION_INDENT = 4;
 
+  /** A line of ordinary length reads better in smaller type than wrapped. */
+  private static final int MAX_UNWRAPPED_CHARS = 100;
+
   private final Snippet code;
   private final Sketch sketch;
   private final Mark.Font font;
@@ -43,19 +46,22 @@ public final class CodeDrawing {
    */
   public static void draw(Snippet code, Sketch sketch, double top) {
     CodeDrawing drawing = new CodeDrawing(code, sketch, Mark.Font.code(sketch.px(MAX_FONT_SIZE)));
-    while (top + drawing.height() > sketch.frame().height()
-        && drawing.font.size() > MIN_FONT_SIZE) {
+    while (!drawing.fitsBelow(top) && drawing.font.size() > MIN_FONT_SIZE) {
       drawing = new CodeDrawing(code, sketch, Mark.Font.code(drawing.font.size() * SHRINK_FACTOR));
     }
     drawing.drawRows(top);
   }
 
-  private double height() {
+  private boolean fitsBelow(double top) {
     int lines = 1;
     for (Snippet.Row row : code.rows()) {
-      lines += wrap(row).size() + (row.gap() ? 1 : 0);
+      int parts = wrap(row).size();
+      if (parts > 1 && row.indent() + row.text().length() <= MAX_UNWRAPPED_CHARS) {
+        return false;
+      }
+      lines += parts + (row.gap() ? 1 : 0);
     }
-    return lines * lineHeight();
+    return top + lines * lineHeight() <= sketch.frame().height();
   }
 
   private void drawRows(double top) {

@@ -34,4 +34,11 @@ class CodeDrawingTest {
     assertThat(texts.stream().map(Mark.Words::text).collect(Collectors.joining(" ")))
         .isEqualTo("7 " + statement);
   }
+
+  @Test
+  void aStatementOfOrdinaryLengthStaysOnOneLine() {
+    String statement = "votes.add(peer, reply); ".repeat(4).strip();
+
+    assertThat(draw(statement)).map(Mark.Words::text).containsExactly("7", statement);
+  }
 }
