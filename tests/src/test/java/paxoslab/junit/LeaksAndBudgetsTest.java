@@ -114,6 +114,8 @@ class LeaksAndBudgetsTest {
     assertThat(((PrepareArgs) ((Send) events.get(2)).msg()).seq()).isEqualTo(seq);
     assertThat(code(failure(trace).steps().get(0).line())).contains("env.spawn(() -> agree(seq))");
     assertThat(failure(trace).withoutLines().toString()).doesNotContain(".java");
+    // The replay shows only the steps, so the last one has the number of other tasks.
+    assertThat(failure(trace).steps().get(2).text()).containsPattern("\\d+ other");
   }
 
   @Test

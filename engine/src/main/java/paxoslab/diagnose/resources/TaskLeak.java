@@ -120,17 +120,19 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
     if (end != null) {
       account.show(end.event, end.clause, end.label, null);
     }
+    String alike =
+        "%s like it %s alive"
+            .formatted(Account.count(others, "other " + noun), others == 1 ? "is" : "are");
+    String company = others == 0 ? "" : "; " + alike;
     if (send != null) {
-      account.show(send, "The " + noun + " " + activity, activity, send.at());
+      account.show(send, "The " + noun + " " + activity + company, activity, send.at());
     } else {
       String text = "The %s begins a wait that lasts to the end of the run".formatted(noun);
       node.input(task.life().waitInput())
-          .ifPresent(input -> account.show(input, text, activity, task.at()));
+          .ifPresent(input -> account.show(input, text + company, activity, task.at()));
     }
     if (others > 0) {
-      account.say(
-          "%s like it %s alive",
-          Account.count(others, "other " + noun), others == 1 ? "is" : "are");
+      account.say("%s", alike);
     }
     account.say("%s", violation.text());
     Cause cause =
