@@ -208,7 +208,10 @@ public record Route(Arrow arrow, List<Point> points) {
       // None gets through a cut, whose wall lies halfway between two lanes.
       return Math.min(far, (passed + 0.5) * lane);
     }
-    return Math.max(far, Math.min(least, AT_NEXT * AT_NEXT * way));
+    double visible = Math.max(far, Math.min(least, AT_NEXT * AT_NEXT * way));
+    // Between low lanes, the receiver's bar would hide the cross.
+    double clearance = Math.min((1 - BEFORE_BAR) * lane, DiagramSizes.BAR_CLEARANCE * view.scale());
+    return view.timeline().isClient(arrow.to()) ? Math.min(visible, way - clearance) : visible;
   }
 
   /** True for a message that a cut stops. */

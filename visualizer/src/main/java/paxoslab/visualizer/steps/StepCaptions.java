@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -206,6 +207,9 @@ record StepCaptions(Timeline run) {
               name,
               ReplyCaptions.quotedLabel(action.firstArrow(), run),
               run.laneName(action.firstArrow().to()));
+    } else if (run.event(index) instanceof TraceEvent.Send) {
+      // A drawn request would have its own action. Another arrow may leave from the same point.
+      return new Captions(run).clause(index) + " (this message has no arrow)";
     }
     return new Captions(run).clause(index);
   }
@@ -248,28 +252,35 @@ record StepCaptions(Timeline run) {
       return "all";
     }
     return (receivers.equals(List.of(first.from())) ? "itself" : listNames(receivers, run))
-        + (hasOtherReceivers(first, receivers) ? ", among others" : "");
+        + (otherRequests(requests).isEmpty() ? "" : ", among others");
   }
 
-  /** True if the request was also sent to nodes whose arrows this step doesn't show. */
-  private boolean hasOtherReceivers(Arrow request, List<Integer> receivers) {
+  /** The rest of a broadcast, whose arrows this step doesn't show. */
+  private List<Arrow> otherRequests(List<Arrow> shown) {
+    Arrow request = shown.get(0);
     return IntStream.rangeClosed(run.firstOfStep(request.start()), run.lastOfStep(request.start()))
         .boxed()
         .flatMap(run.arrows()::leaving)
-        .filter(other -> !other.loopback() && !receivers.contains(other.to()))
-        .anyMatch(other -> MessageLabel.of(other, run).equals(MessageLabel.of(request, run)));
+        .filter(
+            other ->
+                !other.loopback() && shown.stream().noneMatch(drawn -> drawn.to() == other.to()))
+        .filter(other -> MessageLabel.of(other, run).equals(MessageLabel.of(request, run)))
+        .toList();
   }
 
   private String lossSuffix(Action action) {
     List<Arrow> requests = action.layer().arrows();
+    List<Arrow> others = otherRequests(requests);
     List<Integer> lostReceivers =
-        requests.stream()
-            .filter(request -> request.isLost() && request.end() <= action.index())
+        Stream.concat(
+                requests.stream().filter(request -> request.end() <= action.index()),
+                others.stream().filter(request -> request.end() <= run.lastOfStep(request.start())))
+            .filter(Arrow::isLost)
             .map(Arrow::to)
             .toList();
     if (lostReceivers.isEmpty()) {
       return "";
-    } else if (requests.size() == 1) {
+    } else if (requests.size() == 1 && others.isEmpty()) {
       return "; the message is lost";
     }
     return (lostReceivers.size() == 1
@@ -384,10 +395,7 @@ record StepCaptions(Timeline run) {
 
   /** Returns the caption of the opening step, which gives the state right after an event. */
   String openingCaption(int index, int instance) {
-    String when =
-        run.time(index) == 0
-            ? "At the start"
-            : "After " + VirtualTime.formatPrecise(run.time(index));
+
     String scripted =
         run.trace().events().subList(0, index).stream()
             .flatMap(
@@ -397,10 +405,31 @@ record StepCaptions(Timeline run) {
                         : Stream.empty())
             .distinct()
             .collect(Collectors.joining(", "));
-    return when
+    return describePast(index)
         + ", "
         + describeState(index, instance)
         + (scripted.isEmpty() ? "" : "; the test acts as " + scripted);
+  }
+
+  /** Says how much of the run a diagram omits that begins after an event. */
+  private String describePast(int index) {
+    String time = VirtualTime.formatPrecise(run.time(index));
+    List<Arrow> ended =
+        run.arrows().crossing(0, index).stream()
+            .filter(message -> !message.loopback() && !message.isUnderWay(index))
+            .toList();
+    if (ended.isEmpty()) {
+      return run.time(index) == 0 ? "At the start" : "After " + time;
+    }
+    long lost = ended.stream().filter(Arrow::isLost).count();
+    String text =
+        String.format(
+            Locale.ROOT,
+            "After %s and %,d message%s",
+            time,
+            ended.size(),
+            ended.size() == 1 ? "" : "s");
+    return lost == 0 ? text : String.format(Locale.ROOT, "%s (%,d lost)", text, lost);
   }
 
   /**
@@ -429,7 +458,7 @@ record StepCaptions(Timeline run) {
     voters.forEach((vote, lanes) -> facts.add(listNames(lanes, run) + " accepted " + vote));
     facts.addAll(new FaultCaptions(run).inForce(index));
     return facts.isEmpty()
-        ? "every %s is up and connected".formatted(run.hasClients() ? "server" : "peer")
+        ? "every %s is up".formatted(run.hasClients() ? "server" : "peer")
         : String.join("; ", facts);
   }
 

@@ -233,6 +233,27 @@ class ReplayScreensTest {
   }
 
   @Test
+  void aNumberedSendWithoutAnArrowSaysSo() throws IOException {
+    open("T15");
+    int numberedSend = run.indexOf(run.trace().failure().orElseThrow().evidence().get(0));
+
+    assertThat(pictures.check(steps.get(steps.size() - 1)).routes())
+        .noneMatch(route -> route.arrow().start() == numberedSend);
+    assertThat(steps)
+        .filteredOn(step -> step.text().sentence().contains("no arrow"))
+        .map(Step::index)
+        .containsExactly(numberedSend);
+  }
+
+  @Test
+  void captionsReportTheLossesThatAProofDoesNotDraw() throws IOException {
+    open("E06");
+
+    assertThat(steps.get(0).text().sentence()).contains("1 lost");
+    assertThat(steps.get(1).text().sentence()).contains("p2 is lost");
+  }
+
+  @Test
   void aShortListOfADiskBeginsWithTheCurrentWrite() {
     StorageLine old = new StorageLine("disk", "round 1", /* bold= */ false, /* muted= */ false);
     StorageLine write = new StorageLine("writing", "round 2", /* bold= */ true, /* muted= */ true);

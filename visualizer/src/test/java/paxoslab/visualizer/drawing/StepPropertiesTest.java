@@ -126,7 +126,9 @@ class StepPropertiesTest {
         "V12",
         "V03",
         "Q01",
-        "P04"
+        "P04",
+        "T15",
+        "E06"
       })
   void runsWithLateRepliesAndManyInstancesReplay(String name) throws IOException {
     check(

@@ -338,13 +338,23 @@ final class LabelSearch {
     Function<Spot, Box> box = spot -> block.size().at(spot.centre());
     Optional<Spot> best =
         spots(block)
-            .filter(spot -> mayCover(box.apply(spot)))
+            .filter(
+                spot ->
+                    mayCover(box.apply(spot)) && !coversOtherCurrentMessage(label, box.apply(spot)))
             .min(
                 Comparator.comparing(
                     box.andThen(at -> lines.stream().filter(line -> line.touches(at)).count())));
     best.ifPresent(
         spot -> occupy(block, box.apply(spot), spot.target(), /* covers= */ true, List.of()));
     return best.isPresent();
+  }
+
+  /** On another highlighted arrow, a label would seem to name that one. */
+  private boolean coversOtherCurrentMessage(Label label, Box box) {
+    return labels.stream()
+        .filter(other -> other.rank() == CURRENT_RANK && !other.text().equals(label.text()))
+        .flatMap(other -> other.anchor().lines().stream())
+        .anyMatch(line -> line.touches(box));
   }
 
   /**

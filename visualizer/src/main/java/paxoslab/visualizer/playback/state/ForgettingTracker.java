@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.api.SeqArgs;
 import paxoslab.diagnose.Names;
+import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
@@ -91,14 +92,7 @@ public final class ForgettingTracker {
   /** The index of each peer's last call of done up to an event. */
   public IntStream lastDoneCalls(int index) {
     return timeline.peerLanes().stream()
-        .flatMap(
-            lane ->
-                timeline
-                    .last(
-                        index,
-                        lane,
-                        event -> event instanceof TraceEvent.Call call && call.op().equals("done"))
-                    .stream())
+        .flatMap(lane -> timeline.last(index, lane, ForgettingTracker::isCallOfDone).stream())
         .mapToInt(call -> timeline.indexOf(call.id()));
   }
 
@@ -109,9 +103,20 @@ public final class ForgettingTracker {
   public boolean isAboutForgetting(int index) {
     return index >= firstDoneIndex
         && Findings.mainViolation(timeline.trace())
-            .map(Finding::rule)
-            .filter(rule -> !FORGETTING_RULES.contains(rule))
+            .filter(violation -> !concernsForgetting(violation))
             .isEmpty();
+  }
+
+  private boolean concernsForgetting(Finding violation) {
+    return FORGETTING_RULES.contains(violation.rule())
+        || (violation.rule().equals(HostRules.TASK_LEAK.id())
+            && violation.evidence().stream()
+                .map(timeline::indexOf)
+                .anyMatch(index -> index >= 0 && isCallOfDone(timeline.event(index))));
+  }
+
+  private static boolean isCallOfDone(TraceEvent event) {
+    return event instanceof TraceEvent.Call call && call.op().equals("done");
   }
 
   /** The events at which a peer learns a new done number, which determines what it may forget. */

@@ -339,8 +339,14 @@ public sealed class LogHistory permits SlotLog {
       return new Update(Action.ADDS, added.text(), "adds " + quoted(added));
     }
 
-    private static Update replaces(Entry added, Entry old) {
-      return new Update(Action.REPLACES, added.text(), quoted(added) + " replaces " + quoted(old));
+    private static Update replaces(Entry added, Entry old, String epochName) {
+      boolean differsOnlyInEpoch =
+          added.text().equals(old.text())
+              && old.epoch() != NO_EPOCH
+              && added.epoch() != old.epoch();
+      String replaced =
+          differsOnlyInEpoch ? "that of " + epochName + " " + old.epoch() : quoted(old);
+      return new Update(Action.REPLACES, added.text(), quoted(added) + " replaces " + replaced);
     }
 
     private static Update loses(Entry first, int count) {
@@ -369,7 +375,7 @@ public sealed class LogHistory permits SlotLog {
       Entry added = now.get(unchanged);
       return unchanged == before.size()
           ? Update.adds(added)
-          : Update.replaces(added, before.get(unchanged));
+          : Update.replaces(added, before.get(unchanged), epochName);
     } else if (unchanged < before.size()) {
       return Update.loses(before.get(unchanged), before.size() - unchanged);
     }
