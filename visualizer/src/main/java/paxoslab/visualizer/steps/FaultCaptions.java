@@ -13,6 +13,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.wire.Brief;
 
 /** Describes how a fault changes the network or a disk, and which faults are in force. */
@@ -67,17 +68,21 @@ record FaultCaptions(Timeline run) {
         .collect(Collectors.joining("; "));
   }
 
-  /** Names the files whose unsynced changes a crash undoes. It is empty for any other event. */
+  /**
+   * Counts the writes that a crash undoes, and names their files. It is empty for any other event.
+   */
   String undoneWritesSuffix(int index) {
     if (!(run.event(index) instanceof TraceEvent.Kill crash)) {
       return "";
     }
     Set<String> files = new LinkedHashSet<>();
+    int undone = 0;
     for (int next = index + 1;
         next < run.size()
             && run.event(next) instanceof TraceEvent.Disk loss
             && loss.op() == TraceEvent.DiskOp.LOST;
         next++) {
+      undone++;
       files.add(Brief.fit(Objects.requireNonNull(loss.name()), MAX_FILE_NAME_LENGTH));
     }
     if (files.isEmpty()) {
@@ -87,8 +92,14 @@ record FaultCaptions(Timeline run) {
         files.size() <= MAX_NAMED_FILES
             ? Names.joinWithAnd(List.copyOf(files))
             : files.size() + " files";
-    return "; the crash undoes %s's unsynced changes to %s"
-        .formatted(run.laneName(crash.peer()), names);
+    int unsynced = ReconstructedDisks.of(run).unsyncedCount(index);
+    String writes =
+        run.laneName(crash.peer())
+            + "'s "
+            + unsynced
+            + (unsynced == 1 ? " unsynced write" : " unsynced writes");
+    return "; the crash undoes %s%s (%s)"
+        .formatted(undone < unsynced ? undone + " of " : "", writes, names);
   }
 
   /** The nodes that are cut off from the side with a majority; none if no side has one. */

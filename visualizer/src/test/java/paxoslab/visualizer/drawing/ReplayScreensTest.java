@@ -23,11 +23,13 @@ import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.Steps;
 
@@ -251,6 +253,23 @@ class ReplayScreensTest {
 
     assertThat(steps.get(0).text().sentence()).contains("1 lost");
     assertThat(steps.get(1).text().sentence()).contains("p2 is lost");
+  }
+
+  @Test
+  void aCrashCountsTheUnsyncedWritesIfSomeSurvive() throws IOException {
+    open("U07-crash");
+
+    assertThat(steps).anyMatch(step -> step.text().sentence().matches(".*s1.* 1 of .*3 .*raft.*"));
+  }
+
+  @Test
+  void aHandoverOfShardsIsNotNamedAfterAClientsOperation() throws IOException {
+    open("W10");
+    TraceEvent.Call handover = (TraceEvent.Call) run.event(run.indexOf(1221));
+    TraceEvent.Call get = (TraceEvent.Call) run.event(run.indexOf(1409));
+
+    assertThat(ValueLabel.format(handover.value(), Wording.LABEL_VALUE, run)).doesNotContain("c1");
+    assertThat(ValueLabel.format(get.value(), Wording.LABEL_VALUE, run)).contains("c1");
   }
 
   @Test

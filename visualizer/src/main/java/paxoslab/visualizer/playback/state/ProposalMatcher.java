@@ -1,5 +1,6 @@
 package paxoslab.visualizer.playback.state;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ record ProposalMatcher(
     Set<RequestedOperation> candidates = new LinkedHashSet<>();
     explicitId
         .map(Stream::of)
-        .orElseGet(() -> possibleIds(value, strings))
+        .orElseGet(() -> possibleIds(value))
         .forEach(id -> candidates.addAll(byId.getOrDefault(id, Set.of())));
     if (candidates.size() < 2) {
       return candidates.stream().findFirst();
@@ -77,13 +78,31 @@ record ProposalMatcher(
         && (operation.isRead() || strings.contains(operation.written()));
   }
 
-  /** Pairs each string in a value, as a client id, with each number in it. */
-  private static Stream<RequestedOperation.Id> possibleIds(Value value, List<String> strings) {
-    return Records.findNested(value, Value.Scalar.class)
-        .map(Value.Scalar::boxed)
-        .filter(Number.class::isInstance)
-        .map(number -> ((Number) number).longValue())
-        .flatMap(number -> strings.stream().map(text -> new RequestedOperation.Id(text, number)));
+  /**
+   * Pairs each string in a value, as a client id, with each number in it. A record's lists are left
+   * out, because their data could pair up by chance.
+   */
+  private static Stream<RequestedOperation.Id> possibleIds(Value value) {
+    List<Value> parts = value instanceof Value.Sequence list ? list.items() : List.of(value);
+    List<Value> leaves = parts.stream().flatMap(ProposalMatcher::withoutRecords).toList();
+    List<RequestedOperation.Id> ids = new ArrayList<>();
+    for (Value leaf : leaves) {
+      if (leaf instanceof Value.Scalar scalar && scalar.boxed() instanceof Number number) {
+        for (Value other : leaves) {
+          if (other instanceof Value.Text clientId) {
+            ids.add(new RequestedOperation.Id(clientId.text(), number.longValue()));
+          }
+        }
+      }
+    }
+    return ids.stream();
+  }
+
+  /** Replaces a record by its fields, at any depth. */
+  private static Stream<Value> withoutRecords(Value value) {
+    return value instanceof Value.Struct record
+        ? record.fields().stream().flatMap(field -> withoutRecords(field.value()))
+        : Stream.of(value);
   }
 
   /** The client request that a server was handling at an event, found by following its causes. */

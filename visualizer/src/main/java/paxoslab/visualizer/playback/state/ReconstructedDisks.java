@@ -47,6 +47,8 @@ public final class ReconstructedDisks {
   /** The event ids of the writes that a crash undoes. */
   private final Set<Integer> lostWriteIds;
 
+  private final Map<Integer, Integer> unsyncedCountByCrash = new HashMap<>();
+
   /** By peer, the index of the event at which it last sent a request or a reply. */
   private final ChangingValues<Integer, Integer> lastSent = new ChangingValues<>(-1);
 
@@ -129,6 +131,7 @@ public final class ReconstructedDisks {
       if (events.get(i) instanceof Disk disk) {
         disksByPeer.computeIfAbsent(disk.peer(), peer -> new PeerDiskState()).apply(i, disk);
       } else if (events.get(i) instanceof Kill kill && disksByPeer.containsKey(kill.peer())) {
+        unsyncedCountByCrash.put(i, disksByPeer.get(kill.peer()).unsyncedWrites.size());
         disksByPeer.get(kill.peer()).makeDurable(i, write -> !lostWriteIds.contains(write.id()));
       } else if (disksByPeer.containsKey(timeline.lane(i)) && timeline.carries(i) != null) {
         // A message sent before the peer's first write can't reveal anything on its disk.
@@ -175,6 +178,11 @@ public final class ReconstructedDisks {
                   Records.findNested(entry.latest(), Value.Struct.class).forEach(removed::remove));
     }
     return removed;
+  }
+
+  /** The number of writes and deletions that a crash finds unsynced. It may undo any of them. */
+  public int unsyncedCount(int crash) {
+    return unsyncedCountByCrash.getOrDefault(crash, 0);
   }
 
   /** True for a write that a crash undid. */
