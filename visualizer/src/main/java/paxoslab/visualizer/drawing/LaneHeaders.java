@@ -375,7 +375,7 @@ final class LaneHeaders extends DiagramPainter {
         nextBaseline += sketch.px(LINE_HEIGHT); // The tag "disk" would overwrite the subtitle.
       }
       drawStorage(lane);
-    } else if (hasRoomForDetails() && !isDown(lane) && plan.isDiagnosis()) {
+    } else if (hasRoomForDetails() && !protocol.isDown(latestIndex(), lane) && plan.isDiagnosis()) {
       // The reader may be looking for a bug, so show the writes that no message has revealed yet.
       // The log's boxes show a handler's write as soon as its message arrives.
       ReconstructedDisks disks = ReconstructedDisks.of(timeline);

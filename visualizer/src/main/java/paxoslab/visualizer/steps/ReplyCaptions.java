@@ -93,7 +93,7 @@ record ReplyCaptions(Timeline run) {
     String message = arrow.kind() == Arrow.Kind.REPLY ? "reply" : "request";
     return micros < MessageActions.LATE_MICROS
         ? ""
-        : " (the %s took %s)".formatted(message, VirtualTime.formatPrecise(micros / 1_000 * 1_000));
+        : " (the %s took %s)".formatted(message, VirtualTime.formatPrecise(micros));
   }
 
   /** Describes the sending of a reply, as a predicate that follows the sender's name. */

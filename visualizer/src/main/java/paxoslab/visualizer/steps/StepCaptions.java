@@ -101,7 +101,7 @@ record StepCaptions(Timeline run) {
         text.append(" (").append(String.join("; ", faults)).append(')');
       }
     } else if (waitedMicros >= LONG_WAIT_MICROS) {
-      prefixes.add(VirtualTime.formatPrecise(waitedMicros / 1_000 * 1_000) + " later");
+      prefixes.add(VirtualTime.formatPrecise(waitedMicros) + " later");
     }
     List<Gap> gaps =
         diagram.gaps().stream()
@@ -351,8 +351,13 @@ record StepCaptions(Timeline run) {
       String leads = Roles.of(run).at(index, action.lane()).predicate();
       List<Integer> voters =
           CountedVotes.of(run).votesFor(index).stream().map(Arrow::from).toList();
+      // A vote for itself needs no message.
+      String heading = voters.contains(action.lane()) ? "votes" : "others' votes";
       return new Clause(
-          subject, voters.isEmpty() ? leads : leads + " (votes: " + listNames(voters, run) + ")");
+          subject,
+          voters.isEmpty()
+              ? leads
+              : "%s (%s: %s)".formatted(leads, heading, listNames(voters, run)));
     } else if (NodeActions.stepsDown(index, run)) {
       return new Clause(subject, "steps down");
     }

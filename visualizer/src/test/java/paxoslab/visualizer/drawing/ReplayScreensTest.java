@@ -25,6 +25,7 @@ import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Roles;
@@ -270,6 +271,34 @@ class ReplayScreensTest {
 
     assertThat(ValueLabel.format(handover.value(), Wording.LABEL_VALUE, run)).doesNotContain("c1");
     assertThat(ValueLabel.format(get.value(), Wording.LABEL_VALUE, run)).contains("c1");
+  }
+
+  @Test
+  void aDelayIsRoundedLikeTheRuler() throws IOException {
+    open("B05");
+    Step arrival =
+        steps.stream()
+            .filter(step -> step.text().sentence().contains(" took "))
+            .findFirst()
+            .orElseThrow();
+    long micros = run.time(arrival.index()) - run.time(run.sent(arrival.index()));
+
+    assertThat(arrival.text().sentence()).contains(VirtualTime.formatPrecise(micros));
+  }
+
+  @Test
+  void aCrashedServerDoesNotListItsLostWrites() throws IOException {
+    open("T23");
+    Step crash =
+        steps.stream()
+            .filter(
+                step ->
+                    run.event(step.shown()).peer() == 1 && Protocol.of(run).isDown(step.shown(), 1))
+            .findFirst()
+            .orElseThrow();
+
+    // The two servers that are up have such a line.
+    assertThat(texts(crash)).filteredOn("wrote"::equals).hasSize(2);
   }
 
   @Test
