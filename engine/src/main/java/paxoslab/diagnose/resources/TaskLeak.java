@@ -123,7 +123,7 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
     String alike =
         "%s like it %s alive"
             .formatted(Account.count(others, "other " + noun), others == 1 ? "is" : "are");
-    String company = others == 0 ? "" : "; " + alike;
+    String company = others == 0 ? "" : "; at the end, " + alike;
     if (send != null) {
       account.show(send, "The " + noun + " " + activity + company, activity, send.at());
     } else {

@@ -432,6 +432,25 @@ final class LaneHeaders extends DiagramPainter {
         && !showsState(lane)
         && timeline.isScripted(plan.present(), lane)) {
       sketch.words(left, nextBaseline, "scripted", font, theme.second());
+    } else if (crashed
+        && content instanceof Content.Replay page
+        && protocol.isDown(page.firstEvent() - 1, lane)) {
+      // The crash is on an earlier page, and a subtitle has no room, so the lane itself says it.
+      double textWidth = sketch.width("crashed ", font);
+      Box tag =
+          new Box(
+              view.area().x() - sketch.px(2),
+              view.y(lane) - font.size() / 2,
+              textWidth,
+              font.size());
+      sketch.box(tag, /* arc= */ 0, theme.ground());
+      sketch.words(
+          tag.x(),
+          view.y(lane) + 0.36 * font.size(),
+          "crashed",
+          rowFont(14, /* bold= */ false),
+          theme.second());
+      labels.reserve(tag);
     }
   }
 

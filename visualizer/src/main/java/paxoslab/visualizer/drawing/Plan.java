@@ -403,7 +403,20 @@ record Plan(
       return Acceptors.of(timeline).instance(about);
     }
     int recent = timeline.size() == 0 ? -1 : Acceptors.of(timeline).lastInstance(present);
-    return isWhatIf() ? Math.max(recent, Protocol.of(timeline).firstInstance()) : recent;
+    if (isWhatIf()) {
+      return Math.max(recent, Protocol.of(timeline).firstInstance());
+    }
+    if (content instanceof Content.Excerpt
+        && broken >= 0
+        && Acceptors.of(timeline).instance(broken) < 0) {
+      // The run's latest instance may have nothing to do with the violation.
+      return evidence().keySet().stream()
+          .sorted()
+          .mapToInt(Acceptors.of(timeline)::instance)
+          .filter(instance -> instance >= 0)
+          .reduce(recent, (earlier, later) -> later);
+    }
+    return recent;
   }
 
   /** The table beside the lanes. */

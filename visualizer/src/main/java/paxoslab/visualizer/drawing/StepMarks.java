@@ -22,6 +22,8 @@ final class StepMarks extends DiagramPainter {
    */
   private static final double IN_FLIGHT_FRACTION = 0.92;
 
+  private static final double MAX_LANES_TO_GO = 0.3;
+
   private final Content.Replay step;
 
   /** The requests of one broadcast, or their replies, share a label if they have the same text. */
@@ -98,11 +100,17 @@ final class StepMarks extends DiagramPainter {
     Arrow arrow = route.arrow();
     Route drawn =
         arrow.isUnderWay(plan.present())
-            ? new Route(arrow, route.until(IN_FLIGHT_FRACTION))
+            ? new Route(arrow, route.until(inFlightFraction(route)))
             : route;
     paint(drawn, current);
     plan.routes().add(drawn);
     return drawn.points();
+  }
+
+  /** Across many lanes, the usual fraction would end on the lane before the receiver's. */
+  private double inFlightFraction(Route route) {
+    double lanesCrossed = Math.abs(route.end().y() - route.start().y()) / view.laneHeight();
+    return Math.max(IN_FLIGHT_FRACTION, 1 - MAX_LANES_TO_GO / lanesCrossed);
   }
 
   private void paint(Route drawn, boolean current) {

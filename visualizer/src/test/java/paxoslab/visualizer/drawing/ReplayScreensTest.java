@@ -21,6 +21,7 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -299,6 +300,62 @@ class ReplayScreensTest {
 
     // The two servers that are up have such a line.
     assertThat(texts(crash)).filteredOn("wrote"::equals).hasSize(2);
+  }
+
+  @Test
+  void aMessageInFlightEndsNearestToItsReceiver() throws IOException {
+    open("W01");
+    DiagramLayout layout = pictures.check(steps.get(0));
+
+    assertThat(layout.routes())
+        .isNotEmpty()
+        .allMatch(
+            route ->
+                Math.abs(route.end().y() - layout.y(route.arrow().to()).orElseThrow())
+                    < layout.laneHeight() / 2);
+  }
+
+  @Test
+  void aPartitionsLabelIsNotOnTheWallOfTheOneBefore() throws IOException {
+    open("D03");
+    Step step =
+        steps.stream()
+            .filter(any -> any.index() == run.cuts().get(2).start())
+            .findFirst()
+            .orElseThrow();
+    DiagramLayout layout = pictures.check(step);
+    String words = Cut.after(step.index(), run).get(0).words(run, lane -> true);
+
+    assertThat(layout.labels())
+        .filteredOn(label -> label.text().equals(words))
+        .isNotEmpty()
+        .allMatch(label -> label.box().x() + label.box().width() / 2 > layout.x(step.index()));
+  }
+
+  @Test
+  void aCrashFromAnEarlierPageIsMarkedOnLowLanes() throws IOException {
+    open("I04");
+    Step step =
+        steps.stream()
+            .filter(
+                any ->
+                    run.peerLanes().stream()
+                        .anyMatch(
+                            lane ->
+                                Protocol.of(run)
+                                    .isDown(
+                                        ((Content.Replay) any.diagram()).firstEvent() - 1, lane)))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(texts(step)).contains("crashed");
+  }
+
+  @Test
+  void theVerdictKeepsTheInstanceOfItsEvidence() throws IOException {
+    open("F19c");
+
+    assertThat(steps).allSatisfy(step -> assertThat(texts(step)).contains("#0"));
   }
 
   @Test

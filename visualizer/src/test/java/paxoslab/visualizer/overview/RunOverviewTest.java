@@ -151,20 +151,12 @@ class RunOverviewTest {
   private static void checkNode(OverviewRow row, Timeline run) {
     int lane = run.laneNames().indexOf(row.name());
     for (RowItem reply : row.items(Kind.REPLY, Kind.DROPPED_REPLY)) {
-      boolean arrives =
-          !where(
-                  run,
-                  event ->
-                      event instanceof TraceEvent.DeliverReply
-                          && run.sent(run.indexOf(event.id())) == reply.start())
-              .isEmpty();
-      boolean isDropped =
-          !where(
-                  run,
-                  event ->
-                      event instanceof TraceEvent.Drop
-                          && run.sent(run.indexOf(event.id())) == reply.start())
-              .isEmpty();
+      List<TraceEvent> ends =
+          run.trace().events().stream()
+              .filter(event -> run.sent(run.indexOf(event.id())) == reply.start())
+              .toList();
+      boolean arrives = ends.stream().anyMatch(TraceEvent.DeliverReply.class::isInstance);
+      boolean isDropped = ends.stream().anyMatch(TraceEvent.Drop.class::isInstance);
       assertThat(reply.kind() == Kind.DROPPED_REPLY).isEqualTo(isDropped && !arrives);
     }
     assertThat(row.items(Kind.OPERATION))
