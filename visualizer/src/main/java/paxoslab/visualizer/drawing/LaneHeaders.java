@@ -407,7 +407,7 @@ final class LaneHeaders extends DiagramPainter {
     double bottom = view.y(lane) + view.laneHeight() / 2 + sketch.px(MAX_OVERHANG);
     double lastLaneOverhang = MAX_OVERHANG;
     if (!plan.isWhatIf() && (plan.hasObject() || !plan.hasRuler())) {
-      lastLaneOverhang = plan.hasRuler() ? 0 : -4;
+      lastLaneOverhang = -4;
     }
     return Math.min(bottom, view.area().bottom() + sketch.px(lastLaneOverhang));
   }

@@ -223,8 +223,9 @@ record Plan(
    */
   boolean isDrawn(Arrow arrow) {
     boolean now = hasPresent() && isWith(arrow.start(), present);
+    // A numbered message has its arrow even if it is still in flight.
     boolean later =
-        arrow.start() > present
+        (arrow.start() > present || (content instanceof Content.Excerpt && arrow.end() > present))
             && !hidesFuture()
             && proof.numbers().getOrDefault(arrow.start(), 0) > 0;
     boolean matters = now || later || isCitedWhenSent(arrow);

@@ -99,7 +99,7 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
    * proves that the result still holds.
    */
   private static boolean isMinOutdated(Timeline timeline, int index, int lane) {
-    if (timeline.trace().findings().isEmpty()) {
+    if (timeline.size() == 0 || timeline.trace().findings().isEmpty()) {
       return false;
     }
     int lastMin =

@@ -55,6 +55,8 @@ class DiagramsMatchTracesTest {
       Set.of(
           "paxos/acceptor-refuses-after-own-done",
           "paxos/client-gives-up-after-minutes",
+          "paxos/proposer-resends-without-waiting",
+          "paxos/store-keys-known-by-hash",
           "paxos/store-proposes-above-max",
           "paxos/store-yields-to-who-began",
           "design/snapshot-lacks-results",

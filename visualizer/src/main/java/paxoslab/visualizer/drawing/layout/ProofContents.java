@@ -41,15 +41,17 @@ public final class ProofContents {
     this.run = run;
     this.events = selected.get(0, run.lastOfStep(run.indexOf(violation)) + 1);
     this.omittedLanes = EventSelection.of(run).idleServers(selected);
+    Set<Integer> numbered = new HashSet<>();
     for (ProofPoint point : ProofPoint.listFor(violation, run)) {
       if (point.number() > 0) {
         events.set(point.index());
+        numbered.add(point.index());
       }
     }
     Set<Integer> retries = new HashSet<>();
     // A diagram of shards draws no messages.
     if (ShardHistory.of(run).isEmpty()) {
-      addArrows(run.column(run.indexOf(violation)));
+      addArrows(run.indexOf(violation), numbered);
       gaps.addAll(Gap.inProof(events, run));
       for (Attempt attempt : new ProofRetries(run).undrawn(events)) {
         attempt.messages().forEach(request -> retries.add(request.start()));
@@ -72,12 +74,13 @@ public final class ProofContents {
     return List.copyOf(gaps);
   }
 
-  private void addArrows(int violationColumn) {
+  private void addArrows(int violationIndex, Set<Integer> numbered) {
     for (Arrow arrow : events.stream().boxed().flatMap(run.arrows()::leaving).toList()) {
       boolean isDrawn =
           arrow.end() < 0
               || events.get(arrow.end())
-              || run.column(arrow.start()) == violationColumn;
+              || run.column(arrow.start()) == run.column(violationIndex)
+              || (numbered.contains(arrow.start()) && arrow.end() > violationIndex);
       if (isDrawn && !omittedLanes.contains(arrow.to())) {
         arrows.add(arrow);
       }
