@@ -3,7 +3,6 @@ package paxoslab.visualizer.drawing;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
@@ -34,6 +33,8 @@ final class EventMarks extends DiagramPainter {
 
   /** Half the width of the cross where a peer is killed. */
   private static final double CROSS = 13;
+
+  private static final int MAX_NAMES = 6;
 
   private final Set<Integer> evidence;
   private final int playhead;
@@ -357,7 +358,7 @@ final class EventMarks extends DiagramPainter {
   private String unanswered(int index) {
     int lane = timeline.lane(index);
     long now = timeline.time(index);
-    String silent =
+    List<String> silent =
         IntStream.iterate(index, i -> i >= 0 && timeline.time(i) == now, i -> i - 1)
             .filter(i -> timeline.lane(i) == lane)
             .mapToObj(timeline::event)
@@ -367,10 +368,12 @@ final class EventMarks extends DiagramPainter {
             .sorted()
             .distinct()
             .map(timeline::laneName)
-            .collect(Collectors.joining(", "));
+            .toList();
+    String names =
+        silent.size() <= MAX_NAMES ? String.join(", ", silent) : silent.size() + " peers";
     // Above a client's bar, the words could as well belong to the server there.
     String who = timeline.isClient(lane) ? timeline.laneName(lane) + ": " : "";
-    return who + (silent.isEmpty() ? "no reply" : "no reply from " + silent);
+    return who + (silent.isEmpty() ? "no reply" : "no reply from " + names);
   }
 
   static String started(TraceEvent.Call call, Timeline timeline) {

@@ -135,8 +135,9 @@ final class LaneHeaders extends DiagramPainter {
       return paxosTableWidth(sketch, timeline);
     }
     double columnWidth = table instanceof StateTable.Declared ? COLUMN_WIDTH : KEY_COLUMN_WIDTH;
-    return sketch.px(DiagramSizes.LEFT_MARGIN + NAME_WIDTH + columns * columnWidth)
-        + logColumnWidth(sketch, timeline);
+    double cellsWidth = sketch.px(columns * columnWidth) + logColumnWidth(sketch, timeline);
+    double minWidth = ReconstructedDisks.of(timeline).areUsed() ? sketch.px(KEY_COLUMN_WIDTH) : 0;
+    return cellsLeft(sketch, timeline) + Math.max(cellsWidth, minWidth);
   }
 
   /** The column of names must also hold the number of any instance, which is its heading. */
@@ -541,8 +542,11 @@ final class LaneHeaders extends DiagramPainter {
           theme.muted());
     }
     sketch.fitted(cellsLeft, nextBaseline, room, shortened, font, ink);
-    double written = Math.min(room, sketch.width(shortened, font));
-    labels.reserve(new Box(cellsLeft, nextBaseline - font.size(), written, font.size()));
+    if (plan.isReplay()) {
+      // Only on a page, because a violation's labels must not move between its steps.
+      double written = Math.min(room, sketch.width(shortened, font));
+      labels.reserve(new Box(cellsLeft, nextBaseline - font.size(), written, font.size()));
+    }
     nextBaseline += sketch.px(LINE_HEIGHT);
   }
 }

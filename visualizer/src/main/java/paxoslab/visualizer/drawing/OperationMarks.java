@@ -179,6 +179,11 @@ final class OperationMarks extends DiagramPainter {
     return Math.min(sketch.px(DiagramSizes.BAR_HEIGHT), view.laneHeight() * 0.8);
   }
 
+  /** The font shrinks with low lanes, whose texts would overlap. */
+  private Font barFont(boolean bold) {
+    return new Font(Math.min(sketch.px(15), view.laneHeight()), bold);
+  }
+
   private void drawBar(TimelineOperation operation) {
     Box bounds = bounds(operation);
     labels.reserve(plan.isReplay() ? bounds : bounds.grown(-sketch.px(6)));
@@ -189,7 +194,7 @@ final class OperationMarks extends DiagramPainter {
             || plan.hasDisc(operation.call())
             || (hasDiscAtResult && isImmediate(operation));
 
-    Font font = plainFont(15);
+    Font font = barFont(/* bold= */ false);
     String label = operation.text(MAX_VALUE_CHARS);
     double textLeft =
         bounds.x() + sketch.px(PADDING + (hasDiscAtCall ? DiagramSizes.DISC_RADIUS : 0));
@@ -235,7 +240,7 @@ final class OperationMarks extends DiagramPainter {
   private void drawTexts(
       TimelineOperation operation, String label, Font font, double left, double right) {
     boolean completed = isCompleted(operation);
-    Font bold = boldFont(15);
+    Font bold = barFont(/* bold= */ true);
     String status;
     double statusRight;
     if (completed) {

@@ -31,7 +31,7 @@ final class PauseMarks extends DiagramPainter {
   private static final double LABEL_SHIFT = 15;
   private static final double GAP_WIDTH = 16;
   private static final double GAP_SHADE = 0.13;
-  private static final int MAX_NAMED_IN_FLIGHT = 3;
+  private static final int MAX_IN_FLIGHT_CHARS = 32;
 
   /** The label's priority, which is low because the labels of events matter more. */
   private static final double LABEL_RANK = 39;
@@ -133,10 +133,10 @@ final class PauseMarks extends DiagramPainter {
                         + MessageLabel.of(message, timeline).name())
             .distinct()
             .toList();
-    String text =
-        names.size() <= MAX_NAMED_IN_FLIGHT
-            ? String.join(", ", names)
-            : messages.size() + " earlier messages";
+    String text = String.join(", ", names);
+    if (names.size() > 1 && text.length() > MAX_IN_FLIGHT_CHARS) {
+      text = messages.size() + " messages";
+    }
     labelInCorner("still in flight: " + text);
   }
 

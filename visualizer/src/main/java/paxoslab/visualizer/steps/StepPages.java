@@ -179,8 +179,7 @@ final class StepPages {
     if (!run.isPaxos()) {
       // A candidate's term rises at its timeout, before it has saved that and sends its requests.
       for (int index = before + 1; index <= chapter.indexBefore(end); index++) {
-        if (ServerTable.ofReplication(run).beginsElection(index)
-            && !isOmittedElection(index, end)) {
+        if (ServerTable.ofReplication(run).beginsElection(index) && !isOmittedElection(index)) {
           points.add(index);
         }
       }
@@ -188,9 +187,16 @@ final class StepPages {
     return new Layer(List.copyOf(arrows), List.copyOf(points));
   }
 
-  private boolean isOmittedElection(int timer, int end) {
-    return chapter.omitted().subMap(timer, chapter.indexBefore(end)).keySet().stream()
-        .anyMatch(send -> Origins.trigger(run, send) == timer);
+  /** True if the chapter doesn't draw the requests that a candidate sends after its timeout. */
+  private boolean isOmittedElection(int timer) {
+    for (int index = timer; index < run.size(); index++) {
+      if (run.event(index) instanceof TraceEvent.Send send
+          && send.from() == run.lane(timer)
+          && send.to() != send.from()) {
+        return Origins.trigger(run, index) == timer && !arrowsByEvent.containsKey(index);
+      }
+    }
+    return false;
   }
 
   /**

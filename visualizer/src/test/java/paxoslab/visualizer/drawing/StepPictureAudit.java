@@ -193,6 +193,11 @@ final class StepPictureAudit {
     for (Mark.Words label : layout.drawing().marks(Mark.Words.class)) {
       if (label.left().y() > layout.view().area().bottom()
           && label.text().matches("[\\d.,]+ m?s")) {
+        // A label at the right edge is shifted left of its tick.
+        double right = label.left().x() + ImagePainter.measure().width(label.text(), label.font());
+        if (right >= layout.right() - 1) {
+          continue;
+        }
         double tick = label.left().x() + 10 * SLIDE.scale();
         for (int index : step.events()) {
           require(

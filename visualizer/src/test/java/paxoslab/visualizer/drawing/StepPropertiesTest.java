@@ -89,11 +89,15 @@ class StepPropertiesTest {
             .filter(bug -> lab.equals(bug.lab().isEmpty() ? bug.fault().part() : bug.lab()))
             .toList();
     assertThat(bugs).isNotEmpty();
-    for (SeededBug bug : sample(bugs, PER_LAB)) {
-      Trace trace = bug.run();
-      check(trace);
-      check(cutOff(trace, trace.events().size() / 2));
-    }
+    assertAll(
+        sample(bugs, PER_LAB).stream()
+            .map(
+                bug ->
+                    () -> {
+                      Trace trace = bug.run();
+                      check(trace);
+                      check(cutOff(trace, trace.events().size() / 2));
+                    }));
   }
 
   @ParameterizedTest
