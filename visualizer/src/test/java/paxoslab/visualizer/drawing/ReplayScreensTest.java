@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.Steps;
 
 /** Compares the screens of recorded runs with their traces, where a reader could be misled. */
+@Tag("slow")
 class ReplayScreensTest {
   private Timeline run;
   private List<Step> steps;
