@@ -133,7 +133,8 @@ public final class EventText {
     } else if (event instanceof TraceEvent.Log log) {
       return who + (log.isClaim() ? " " : " logs: ") + Brief.oneLine(log.text());
     } else if (event instanceof TraceEvent.Note note) {
-      return (note.peer() == TraceEvent.NONE ? "" : who + " ") + Brief.oneLine(note.shown());
+      return (note.peer() == TraceEvent.NONE ? "" : who + " ")
+          + Brief.oneLine(note.shown(this::name));
     }
     throw new IllegalArgumentException("no words for " + event);
   }

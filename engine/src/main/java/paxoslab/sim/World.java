@@ -296,13 +296,13 @@ public final class World implements AutoCloseable {
   /** Holds back the messages in one direction of a link, until {@link #unclog} or a heal. */
   public void clog(int from, int to) {
     network.clog(from, to, true);
-    note("the link from p" + from + " to p" + to + " is clogged");
+    note(TraceEvent.Note.ofLink(from, to, /* clogged= */ true));
   }
 
   /** Releases the messages that {@link #clog} held back. */
   public void unclog(int from, int to) {
     network.clog(from, to, false);
-    note("the link from p" + from + " to p" + to + " is open again");
+    note(TraceEvent.Note.ofLink(from, to, /* clogged= */ false));
     traffic.release();
   }
 

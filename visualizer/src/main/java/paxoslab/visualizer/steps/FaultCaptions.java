@@ -37,7 +37,7 @@ record FaultCaptions(Timeline run) {
 
   String describeNetworkEvent(int index) {
     if (run.event(index) instanceof TraceEvent.Note note) {
-      return note.shown();
+      return note.shown(run::laneName);
     }
     List<Cut> before = Cut.after(index - 1, run);
     Cut cut = run.cuts().stream().filter(any -> any.start() == index).findFirst().orElse(null);
