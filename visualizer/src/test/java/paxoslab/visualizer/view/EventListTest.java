@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import javafx.scene.Node;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -67,6 +68,18 @@ class EventListTest {
           list.show(OpenRun.of(new Timeline(Samples.brokenPromise())));
           assertThat(list.searchStatus.getText()).isEqualTo("1 event");
           assertThat(((ListView<?>) list.getCenter()).getItems()).hasSize(1);
+        });
+  }
+
+  @Test
+  void theListIsHiddenUntilARunIsRead() throws Exception {
+    Toolkit.inWindow(
+        directory,
+        pane -> {
+          Node list = pane.screens.desk.lookup(".list-view").getParent();
+          assertThat(list.getParent().isVisible()).isFalse();
+          Toolkit.show(pane, Samples.healthy());
+          assertThat(list.getParent().isVisible()).isTrue();
         });
   }
 
