@@ -34,8 +34,6 @@ final class EventMarks extends DiagramPainter {
   /** Half the width of the cross where a peer is killed. */
   private static final double CROSS = 13;
 
-  private static final int MAX_NAMES = 6;
-
   private final Set<Integer> evidence;
   private final int playhead;
 
@@ -335,7 +333,7 @@ final class EventMarks extends DiagramPainter {
       return claim.text();
     } else if (e instanceof TraceEvent.Note n) {
       // A lecture has words of its own.
-      return plan.isSlide() && !plan.isCurrent(i) ? "" : n.shown();
+      return plan.isSlide() && !plan.isCurrent(i) ? "" : n.shown(timeline::laneName);
     } else if (e instanceof TraceEvent.Heal
         && (plan.isReplay() || content instanceof Content.Excerpt)) {
       return "network heals";
@@ -370,7 +368,7 @@ final class EventMarks extends DiagramPainter {
             .map(timeline::laneName)
             .toList();
     String names =
-        silent.size() <= MAX_NAMES ? String.join(", ", silent) : silent.size() + " peers";
+        silent.size() <= Wording.MAX_NAMES ? String.join(", ", silent) : silent.size() + " peers";
     // Above a client's bar, the words could as well belong to the server there.
     String who = timeline.isClient(lane) ? timeline.laneName(lane) + ": " : "";
     return who + (silent.isEmpty() ? "no reply" : "no reply from " + names);

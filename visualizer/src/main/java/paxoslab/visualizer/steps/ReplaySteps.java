@@ -159,7 +159,7 @@ final class ReplaySteps implements Steps {
             .filter(seq -> seq >= 0)
             .findFirst()
             .orElse(-1);
-    Slide text = Slide.of(new StepCaptions(run).openingCaption(index(0), instance));
+    Slide text = Slide.of(new OpeningCaption(run).at(index(0), instance));
     return step(index(0), text, story.diagram(startIndex, startIndex, Layer.EMPTY));
   }
 

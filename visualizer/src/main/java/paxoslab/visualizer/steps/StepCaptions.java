@@ -3,13 +3,9 @@ package paxoslab.visualizer.steps;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +23,7 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
-import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.CountedVotes;
-import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.LogHistory;
@@ -51,7 +45,7 @@ import paxoslab.wire.Brief;
  * mentions lost requests. Events are given by index, and nodes by lane.
  */
 record StepCaptions(Timeline run) {
-  private static final int MAX_NAMES = 6;
+
   private static final int MAX_RESULT_LENGTH = 64;
 
   /** A caption mentions the virtual time since the previous step if it is at least this long. */
@@ -342,7 +336,9 @@ record StepCaptions(Timeline run) {
             .distinct()
             .toList();
     return "are asked to propose "
-        + (values.size() <= MAX_NAMES ? Names.joinWithAnd(values) : values.size() + " values");
+        + (values.size() <= Wording.MAX_NAMES
+            ? Names.joinWithAnd(values)
+            : values.size() + " values");
   }
 
   private Clause roleOrLogClause(String subject, Action action) {
@@ -362,15 +358,14 @@ record StepCaptions(Timeline run) {
       return new Clause(subject, "steps down");
     }
     LogHistory.Update update = ServerTable.of(run).log().updateAt(index, action.lane());
-    String entry =
-        update.entry().isEmpty() ? "a no-op" : Wording.quoted(update.entry(), Wording.LABEL_VALUE);
+
     return switch (update.action()) {
       case SNAPSHOTS -> new Clause(subject, "has a " + update.label());
       case REPLACES ->
           ServerTable.of(run).log().hasSlots()
               ? new Clause(subject, update.label())
               : Clause.whole("at %s, %s".formatted(subject, update.label()));
-      case COMMITS -> new Clause(subject, describeCommit(index, entry));
+      case COMMITS -> new Clause(subject, describeCommit(index, quoteEntry(update.entry())));
       default -> new Clause(subject, update.label());
     };
   }
@@ -381,8 +376,35 @@ record StepCaptions(Timeline run) {
    */
   private String describeCommit(int index, String entry) {
     String verb = run.event(index) instanceof TraceEvent.Send ? "announces" : "learns";
-    return "%s that %s is %s"
-        .formatted(verb, entry, ServerTable.of(run).log().hasSlots() ? "chosen" : "committed");
+    if (!ServerTable.of(run).log().hasSlots()) {
+      return "%s that %s is committed".formatted(verb, entry);
+    }
+    List<String> chosen = newlyChosen(index);
+    if (chosen.size() < 2) {
+      return "%s that %s is chosen".formatted(verb, entry);
+    }
+    return "%s that %s are chosen"
+        .formatted(
+            verb,
+            chosen.size() <= Wording.MAX_NAMES
+                ? Names.joinWithAnd(chosen)
+                : chosen.size() + " commands");
+  }
+
+  private List<String> newlyChosen(int index) {
+    LogHistory log = ServerTable.of(run).log();
+    List<LogHistory.Entry> before = log.at(index - 1, run.lane(index));
+    List<LogHistory.Entry> after = log.at(index, run.lane(index));
+    return IntStream.range(0, after.size())
+        .filter(
+            slot ->
+                after.get(slot).chosen() && (slot >= before.size() || !before.get(slot).chosen()))
+        .mapToObj(slot -> quoteEntry(after.get(slot).text()))
+        .toList();
+  }
+
+  private static String quoteEntry(String text) {
+    return text.isEmpty() ? "a no-op" : Wording.quoted(text, Wording.LABEL_VALUE);
   }
 
   private Clause operationClause(String client, TimelineOperation operation, TraceEvent event) {
@@ -398,76 +420,7 @@ record StepCaptions(Timeline run) {
     return new Clause(client, "calls " + text);
   }
 
-  /** Returns the caption of the opening step, which gives the state right after an event. */
-  String openingCaption(int index, int instance) {
-
-    String scripted =
-        run.trace().events().subList(0, index).stream()
-            .flatMap(
-                event ->
-                    event instanceof TraceEvent.Note note
-                        ? note.scripted().stream()
-                        : Stream.empty())
-            .distinct()
-            .collect(Collectors.joining(", "));
-    return describePast(index)
-        + ", "
-        + describeState(index, instance)
-        + (scripted.isEmpty() ? "" : "; the test acts as " + scripted);
-  }
-
-  /** Says how much of the run a diagram omits that begins after an event. */
-  private String describePast(int index) {
-    String time = VirtualTime.formatPrecise(run.time(index));
-    List<Arrow> ended =
-        run.arrows().crossing(0, index).stream()
-            .filter(message -> !message.loopback() && !message.isUnderWay(index))
-            .toList();
-    if (ended.isEmpty()) {
-      return run.time(index) == 0 ? "At the start" : "After " + time;
-    }
-    long lost = ended.stream().filter(Arrow::isLost).count();
-    String text =
-        String.format(
-            Locale.ROOT,
-            "After %s and %,d message%s",
-            time,
-            ended.size(),
-            ended.size() == 1 ? "" : "s");
-    return lost == 0 ? text : String.format(Locale.ROOT, "%s (%,d lost)", text, lost);
-  }
-
-  /**
-   * Says which servers lead, are down, are cut off or have accepted a value in the instance, right
-   * after an event.
-   */
-  private String describeState(int index, int instance) {
-    List<String> facts = new ArrayList<>();
-    Map<String, List<Integer>> voters = new LinkedHashMap<>();
-    for (int lane : run.peerLanes()) {
-      Roles.Role role = Roles.of(run).at(index, lane);
-      AcceptorState acceptor = Acceptors.of(run).at(index, instance, lane);
-      if (Protocol.of(run).isDown(index, lane)) {
-        continue;
-      }
-      if (role.leads()) {
-        facts.add(role.describe(run.laneName(lane)));
-      } else if (acceptor.va() != null && run.isPaxosAlone()) {
-        voters
-            .computeIfAbsent(
-                formatValue(acceptor.va()) + " at ballot " + acceptor.na(),
-                any -> new ArrayList<>())
-            .add(lane);
-      }
-    }
-    voters.forEach((vote, lanes) -> facts.add(listNames(lanes, run) + " accepted " + vote));
-    facts.addAll(new FaultCaptions(run).inForce(index));
-    return facts.isEmpty()
-        ? "every %s is up".formatted(run.hasClients() ? "server" : "peer")
-        : String.join("; ", facts);
-  }
-
-  private String formatValue(@Nullable Object value) {
+  String formatValue(@Nullable Object value) {
     return ValueLabel.format(
         value, run.hasClients() ? 2 * Wording.LABEL_VALUE : Wording.LABEL_VALUE, run);
   }
@@ -475,7 +428,7 @@ record StepCaptions(Timeline run) {
   /** Lists the nodes by name, or only counts them if there are too many. */
   static String listNames(Collection<Integer> lanes, Timeline run) {
     List<String> names = lanes.stream().distinct().sorted().map(run::laneName).toList();
-    return names.size() <= MAX_NAMES
+    return names.size() <= Wording.MAX_NAMES
         ? Names.joinWithAnd(names)
         : names.size() + (run.hasClients() ? " servers" : " peers");
   }
