@@ -83,7 +83,7 @@ class StorePictureTest {
   @Test
   void aValueThatOnlyTheLogShowsIsNotSaidToBeApplied() {
     Timeline run = new Timeline(StoreSample.healthy());
-    assertThat(texts(draw(run, run.size() - 1))).contains("key ‘k’ (log)");
+    assertThat(texts(draw(run, run.size() - 1))).contains("expected ‘k’");
   }
 
   @Test

@@ -119,7 +119,8 @@ public sealed interface StateTable {
 
     @Override
     public List<String> headings() {
-      return keys.stream().map(key -> Wording.key(key) + " (log)").toList();
+      String origin = ServerStores.of(timeline).origin();
+      return keys.stream().map(key -> origin + " ‘" + key + "’").toList();
     }
 
     @Override
