@@ -10,6 +10,7 @@ import paxoslab.trace.Header.Group;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.layout.Content;
@@ -212,6 +213,7 @@ final class LaneHeaders extends DiagramPainter {
 
     double fontSize = rowFont(20, /* bold= */ true).size();
     double previousNameBottom = top;
+    int firstMark = sketch.marks().size();
     if (view.lanes().stream().anyMatch(this::showsState)) {
       drawHeadings(view.y(view.lanes().get(0)) - sketch.px(HeadingRoom.BASELINE));
       if (moment.legendNote() != null) {
@@ -225,6 +227,39 @@ final class LaneHeaders extends DiagramPainter {
       }
       previousNameBottom = baseline - fontSize * 0.1;
       drawRow(lane, baseline, fontSize);
+    }
+    keepLabelsOff(sketch.marks().subList(firstMark, sketch.marks().size()));
+  }
+
+  /** The headers' texts may reach into the lanes. */
+  private void keepLabelsOff(List<Mark> headers) {
+    if (plan.isReplay()) {
+      for (Mark mark : headers) {
+        if (mark instanceof Mark.Words words) {
+          double height = words.font().size();
+          labels.reserve(
+              new Box(
+                  words.left().x(),
+                  words.left().y() - height,
+                  sketch.width(words.text(), words.font()),
+                  height));
+        }
+      }
+      return;
+    }
+    // A violation's labels must not move between its steps, so they avoid all that may be written.
+    boolean mayHaveLongDetails =
+        hasRoomForDetails()
+            && width < sketch.px(WIDTH_WITH_DISKS)
+            && ReconstructedDisks.of(timeline).areUsed();
+    for (int lane : view.lanes()) {
+      if (showsState(lane)) {
+        labels.reserve(new Box(0, view.y(lane), width - sketch.px(4), 1));
+        if (mayHaveLongDetails) {
+          double top = view.y(lane) + sketch.px(LINE_HEIGHT);
+          labels.reserve(new Box(0, top, width + sketch.px(LANE_OVERLAP), bottomOfRow(lane) - top));
+        }
+      }
     }
   }
 
@@ -542,11 +577,7 @@ final class LaneHeaders extends DiagramPainter {
           theme.muted());
     }
     sketch.fitted(cellsLeft, nextBaseline, room, shortened, font, ink);
-    if (plan.isReplay()) {
-      // Only on a page, because a violation's labels must not move between its steps.
-      double written = Math.min(room, sketch.width(shortened, font));
-      labels.reserve(new Box(cellsLeft, nextBaseline - font.size(), written, font.size()));
-    }
+
     nextBaseline += sketch.px(LINE_HEIGHT);
   }
 }

@@ -38,6 +38,9 @@ final class Legend extends DiagramPainter {
   private final boolean inMargin = !plan.isWhatIf();
   private double unit;
 
+  /** Below 1 where even two rows have no room for the usual letters. */
+  private double textScale = 1;
+
   /**
    * Chooses the entries for what is drawn.
    *
@@ -201,7 +204,8 @@ final class Legend extends DiagramPainter {
   }
 
   private void omitted() {
-    if (inMargin && new OperationMarks(plan).omitsAny()) {
+    // A replay draws each operation on some page.
+    if (inMargin && !plan.isReplay() && new OperationMarks(plan).omitsAny()) {
       note("some operations omitted");
     }
   }
@@ -233,22 +237,35 @@ final class Legend extends DiagramPainter {
   private record Entry(String text, double symbolWidth, Consumer<Point> symbol) {}
 
   void draw(Box place) {
-    if (shrinkToOneRow(place.width())) {
+    double room = place.width() - 2 * sketch.px(INSET);
+    if (shrinkToFit(entries.size(), room)) {
       row(entries, place.x(), place.y() + place.height() / 2);
       return;
     }
     // Too narrow for one row of texts that can be read.
-    int half = (entries.size() + 1) / 2;
+    int half = 0;
+    while (half < entries.size() && widthOfRows(half + 1) < widthOfRows(half)) {
+      half++;
+    }
+    if (!shrinkToFit(half, room)) {
+      textScale = room / widthOfRows(half);
+      unit *= textScale;
+    }
     row(entries.subList(0, half), place.x(), place.y() + place.height() * 0.27);
     row(entries.subList(half, entries.size()), place.x(), place.y() + place.height() * 0.73);
   }
 
-  /** Shrinks the entries towards a width, and returns true if they then fit in one row. */
-  private boolean shrinkToOneRow(double available) {
+  /** Shrinks the entries towards a width, and returns true if both rows then fit. */
+  private boolean shrinkToFit(int firstRowSize, double room) {
     unit = sketch.px(1);
-    double room = available - 2 * INSET * unit;
-    unit *= Math.min(1, room / width());
-    return width() <= room * 1.001;
+    unit *= Math.min(1, room / widthOfRows(firstRowSize));
+    return widthOfRows(firstRowSize) <= room * 1.001;
+  }
+
+  private double widthOfRows(int firstRowSize) {
+    return Math.max(
+        width(entries.subList(0, firstRowSize)),
+        width(entries.subList(firstRowSize, entries.size())));
   }
 
   private void row(List<Entry> some, double left, double y) {
@@ -263,11 +280,11 @@ final class Legend extends DiagramPainter {
   }
 
   private Font font() {
-    return new Font(TEXT * Math.max(Math.min(1, sketch.px(1)), unit), false);
+    return new Font(TEXT * Math.max(textScale * Math.min(1, sketch.px(1)), unit), false);
   }
 
-  private double width() {
-    return entries.stream()
+  private double width(List<Entry> row) {
+    return row.stream()
         .mapToDouble(e -> sketch.width(e.text(), font()) + (e.symbolWidth() + GAP) * unit)
         .sum();
   }

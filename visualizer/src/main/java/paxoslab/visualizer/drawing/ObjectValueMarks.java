@@ -75,6 +75,9 @@ final class ObjectValueMarks extends DiagramPainter {
       Font small = sketch.font(14, true);
       sketch.fitted(
           left, top - sketch.px(4), sketch.px(MAX_LABEL_WIDTH), heading, small, theme.text());
+      labels.reserve(
+          new Box(
+              left, top - sketch.px(4) - small.size(), sketch.width(heading, small), small.size()));
     }
   }
 

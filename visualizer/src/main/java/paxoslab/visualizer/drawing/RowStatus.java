@@ -47,6 +47,7 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
       return Optional.of(new RowStatus("holds a value", theme.violation()));
     } else if (state.fate() == Fate.FORGOTTEN && leak != null && leak.peer() < lane) {
       // The check visits the peers in order, and stops at the first leak.
+      plan.notes().add("not checked: the check stops at the first leak");
       return Optional.of(new RowStatus("not checked", theme.muted()));
     }
     if ((plan.isReplay() || plan.reveal() != null)

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.DoubleStream;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
@@ -36,6 +37,7 @@ import paxoslab.visualizer.playback.state.WrongValue;
  */
 final class ShardMarks extends DiagramPainter {
   private static final int SEGMENTS_PER_BEND = 24;
+  private static final double MIN_VALUE_FONT_SIZE = 12;
 
   /** The priority of the label of a move that involves no object, when labels compete for room. */
   private static final double MINOR_MOVE_RANK = 10;
@@ -215,6 +217,11 @@ final class ShardMarks extends DiagramPainter {
         && sketch.width(expectation, font) <= period.width() - sketch.px(8)) {
       return new BandLabel(expectation, /* unconfirmed= */ false);
     }
+    // One reply doesn't show that the group has stored the value.
+    String reply = "replies " + quoted;
+    if (isOnlyReplied(period) && sketch.width(reply, font) <= period.width() - sketch.px(8)) {
+      return new BandLabel(reply, /* unconfirmed= */ false);
+    }
     boolean unconfirmed = !isReported(object, period);
     boolean isBeforeFirstWrite = period.from() < 0 && !period.wrong();
     if (unconfirmed && isBeforeFirstWrite) {
@@ -223,8 +230,16 @@ final class ShardMarks extends DiagramPainter {
     return new BandLabel((isLeftmost(period) ? object + " = " : "") + quoted, unconfirmed);
   }
 
+  private boolean isOnlyReplied(ValuePeriod period) {
+    return period.wrong()
+        && wrongValue
+            .filter(wrong -> wrong.client() >= 0 && wrong.index() == period.from())
+            .isPresent();
+  }
+
   private void drawValueLabel(String object, ValuePeriod period, List<ValuePeriod> periods) {
-    Font font = boldFont(18);
+    double size = Math.max(MIN_VALUE_FONT_SIZE, Math.min(18, rows.bandHeight() / view.scale()));
+    Font font = boldFont(size);
     BandLabel label = chooseLabel(object, period, periods, font);
     double y = rows.y(object, period.group());
     int normalInk = period.value().isEmpty() ? theme.second() : theme.text();
@@ -252,16 +267,44 @@ final class ShardMarks extends DiagramPainter {
 
   private void writeAlongBand(BandLabel label, ValuePeriod period, double y, Font font, int ink) {
     String text = label.text();
-    boolean tight = sketch.width(text + label.suffix(), font) > period.width() - sketch.px(28);
-    double room = period.width() - sketch.px(tight ? 8 : 28) - sketch.width(label.suffix(), font);
-    double indent = isLeftmost(period) ? 10 : 20;
-    double x = period.left() + sketch.px(tight ? 5 : indent);
+    double textWidth = sketch.width(text + label.suffix(), font);
+    Box free = stretchBetweenDiscs(period, y, font, textWidth + sketch.px(8));
+    boolean tight = textWidth > free.width() - sketch.px(28);
+    double room = free.width() - sketch.px(tight ? 8 : 28) - sketch.width(label.suffix(), font);
+    double indent = isLeftmost(period) || free.x() > period.left() ? 10 : 20;
+    double x = free.x() + sketch.px(tight ? 5 : indent);
     // Prefer the end of a long value, because that is where appends change it.
     String fitted = isLeftmost(period) ? text : sketch.fitEnd(text, font, room);
     fitted = sketch.fit(fitted.isEmpty() && !label.unconfirmed() ? text : fitted, font, room);
     if (room >= 0) {
       sketch.words(x, y + font.size() * 0.36, fitted + label.suffix(), font, ink);
     }
+  }
+
+  /** The first part of a period that has the needed width and no numbered disc; else the widest. */
+  private Box stretchBetweenDiscs(ValuePeriod period, double y, Font font, double neededWidth) {
+    double radius = sketch.px(DiagramSizes.DISC_RADIUS);
+    DoubleStream discs =
+        plan.evidence().keySet().stream()
+            .filter(
+                index ->
+                    plan.hasDisc(index)
+                        && timeline.lane(index) >= 0
+                        && rows.hasRow(timeline.lane(index)))
+            .map(index -> view.at(index, timeline.lane(index)))
+            .filter(disc -> Math.abs(disc.y() - y) < radius + font.size() / 2)
+            .mapToDouble(Point::x)
+            .sorted();
+    Box widest = new Box(period.left(), y, 0, 0);
+    double left = period.left();
+    for (double x : DoubleStream.concat(discs, DoubleStream.of(Double.MAX_VALUE)).toArray()) {
+      double width = Math.min(period.right(), x - radius) - left;
+      if (widest.width() < neededWidth && width > widest.width()) {
+        widest = new Box(left, y, width, 0);
+      }
+      left = Math.max(left, x + radius);
+    }
+    return widest;
   }
 
   /**

@@ -229,7 +229,7 @@ final class ShardProofMarks extends DiagramPainter {
     double y =
         rows.y(object, group)
             + rows.bandHeight() / 2
-            + Math.min(1.15 * font.size(), rows.captionHeight() * 0.8);
+            + Math.max(0.9 * font.size(), Math.min(1.15 * font.size(), rows.captionHeight() * 0.8));
     sketch.words(x, y, text, font, theme.violation());
     labels.reserve(new Box(x, y - font.size(), textWidth, font.size() * 1.2));
   }

@@ -168,7 +168,7 @@ final class ReplayAudit {
               send.msg() instanceof PrepareArgs
                   || ServerTable.ofReplication(run).asksForVote(index);
           boolean isPartOfBallot =
-              (beginsVote || send.msg() instanceof AcceptArgs) && newToReceiver.get(index);
+              (beginsVote || send.msg() instanceof AcceptArgs) && !isResend(index);
           undrawn += !isPartOfBallot || (beginsVote && newMessages.get(index)) ? 1 : 0;
         }
       }
@@ -194,6 +194,16 @@ final class ReplayAudit {
           undrawn <= counted && counted <= undrawn + shared,
           undrawn + " omitted, but " + counted + " counted",
           step.index());
+    }
+
+    /** True if a broadcast asks any of its receivers the same again. */
+    private boolean isResend(int sent) {
+      return IntStream.rangeClosed(run.firstOfStep(sent), run.lastOfStep(sent))
+          .anyMatch(
+              index ->
+                  run.event(index) instanceof TraceEvent.Send send
+                      && send.msg().equals(run.carries(sent))
+                      && !newToReceiver.get(index));
     }
 
     /** A broadcast also stands for its sender's request to itself. */

@@ -14,13 +14,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.SeqArgs;
 import paxoslab.config.ProjectRoot;
+import paxoslab.diagnose.EventText;
+import paxoslab.diagnose.TraceIndex;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Gap;
+import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.LectureStops;
@@ -366,6 +371,67 @@ class ReplayScreensTest {
     StorageLine write = new StorageLine("writing", "round 2", /* bold= */ true, /* muted= */ true);
 
     assertThat(StorageLine.truncate(List.of(old, old, write), 2).get(0)).isEqualTo(write);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"T18", "M11", "promise-unread", "omits-snapshot", "operations-stay-behind"})
+  void noTextsOverlapInTheSmallestWindow(String name) throws IOException {
+    open(name);
+    Diagram diagram = new Diagram(run, ImagePainter.measure());
+    DrawingOptions frame = DrawingOptions.of(640, 290, Theme.DARK);
+
+    assertThat(steps)
+        .flatMap(step -> TextAudit.problems(diagram.drawLanes(frame, step.shown(), step.diagram())))
+        .isEmpty();
+  }
+
+  @Test
+  void aPageDoesNotCallTheOperationsOfEarlierPagesOmitted() throws IOException {
+    open("M11");
+    Diagram diagram = new Diagram(run, ImagePainter.measure());
+    DrawingOptions frame = DrawingOptions.of(1280, 520, Theme.DARK);
+
+    assertThat(steps)
+        .flatMap(
+            step -> LabPictureTest.texts(diagram.drawLanes(frame, step.shown(), step.diagram())))
+        .doesNotContain("some operations omitted");
+  }
+
+  @Test
+  void aCloggedLinkHasTheNamesOfItsServers() throws IOException {
+    open("T15");
+    int clog =
+        run.where(event -> event instanceof TraceEvent.Note note && note.text().contains("clogged"))
+            .nextSetBit(0);
+    Steps whole = Steps.all(run, RunSources.NONE);
+    Step step = whole.get(whole.firstStepFrom(clog));
+
+    assertThat(step.text().sentence()).contains("from s1 to s0");
+    assertThat(texts(step)).anyMatch(text -> text.contains("from s1 to s0"));
+    assertThat(new EventText(new TraceIndex(run.trace())).sentence(run.event(clog)))
+        .contains("from s1 to s0");
+  }
+
+  @Test
+  void aValueThatOnlyAReplyShowsIsNotSaidToBeStored() throws IOException {
+    open("W05");
+
+    assertThat(texts(steps.get(steps.size() - 1))).contains("replies \"\"");
+  }
+
+  @Test
+  void aValueThatABuggyServerMayLackIsCalledExpected() throws IOException {
+    open("M04");
+
+    assertThat(texts(steps.get(steps.size() - 1))).anyMatch(text -> text.startsWith("expected"));
+  }
+
+  @Test
+  void aCaptionCountsAllCommandsThatBecomeChosen() throws IOException {
+    open("H05");
+
+    assertThat(steps).anyMatch(step -> step.text().sentence().contains("7 commands"));
   }
 
   @Test

@@ -36,7 +36,8 @@ import paxoslab.visualizer.steps.Steps;
 /**
  * What must hold for the steps of any run. CI checks a seeded sample from every lab, and the
  * nightly build every graded test and seeded bug. {@code -Dlab.random.seed=N} draws another sample,
- * and {@code -Dlab.traces=FOLDER} checks the traces in a folder instead of the released ones.
+ * {@code -Dlab.screens=N} checks up to N screens of a passing run, and {@code -Dlab.traces=FOLDER}
+ * checks the traces in a folder instead of the released ones.
  */
 @Tag("slow")
 class StepPropertiesTest {
@@ -44,7 +45,7 @@ class StepPropertiesTest {
   private static final long SEED = Long.getLong("lab.random.seed", 1);
   private static final int PER_LAB = Boolean.getBoolean("lab.nightly") ? Integer.MAX_VALUE : 1;
   private static final int SINGLE_EVENTS = 8;
-  private static final int SCREENS = 60;
+  private static final int SCREENS = Integer.getInteger("lab.screens", 60);
 
   static Stream<String> labs() {
     return Stream.concat(Stream.of("A", "B", "D"), Labs.names(ROOT).stream());

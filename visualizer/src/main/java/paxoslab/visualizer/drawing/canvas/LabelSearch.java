@@ -49,6 +49,9 @@ final class LabelSearch {
    */
   private static final double MIN_COVERING_RANK = 2 * PROOF_RANK;
 
+  /** The sizes that a label without room tries. The smallest letters then have 10 pixels. */
+  private static final List<Double> FORCED_FONT_SCALES = List.of(1.0, 0.85, 0.72);
+
   /** A label with more characters than this would hide its message, so it takes two rows. */
   private static final int MAX_ROW_CHARS = 36;
 
@@ -74,6 +77,15 @@ final class LabelSearch {
    * @param fallback the label to write instead if this one has no room
    */
   record Label(String text, Font font, double rank, LabelAnchor anchor, @Nullable Label fallback) {
+    Label scaled(double factor) {
+      return new Label(
+          text,
+          new Font(factor * font.size(), font.bold(), font.monospaced()),
+          rank,
+          anchor,
+          fallback);
+    }
+
     /** A copy with one more fallback, which is tried last. */
     Label orElse(String shorter, LabelAnchor at) {
       Label next =
@@ -108,7 +120,13 @@ final class LabelSearch {
    * @param leader the ends of its leader line; empty without one
    */
   record Placement(
-      int label, List<String> rows, Box box, Point target, boolean covers, List<Point> leader) {}
+      int label,
+      Font font,
+      List<String> rows,
+      Box box,
+      Point target,
+      boolean covers,
+      List<Point> leader) {}
 
   /** A label's text, wrapped into one or two rows and measured. The index refers to the input. */
   private record TextBlock(int index, Label label, List<String> rows, Box size) {}
@@ -118,7 +136,12 @@ final class LabelSearch {
   private final List<Label> labels;
   private final List<Polyline> lines;
   private final List<Polyline> edges;
+  private final List<Box> reserved;
+  private final BitSet required;
+
+  /** The reserved areas and the placed labels. */
   private final List<Box> occupied;
+
   private final List<Placement> placements = new ArrayList<>();
 
   private LabelSearch(Input input, TextMeasure measure) {
@@ -127,15 +150,17 @@ final class LabelSearch {
     this.labels = input.labels();
     this.lines = new ArrayList<>(input.lines());
     this.edges = input.edges();
-    this.occupied = new ArrayList<>(input.occupied());
+    this.reserved = input.occupied();
+    this.required = input.required();
+    this.occupied = new ArrayList<>(reserved);
   }
 
   /** The labels that find a place, in painting order. */
   static List<Placement> run(Input input, TextMeasure measure) {
-    return new LabelSearch(input, measure).run(input.required());
+    return new LabelSearch(input, measure).run();
   }
 
-  private List<Placement> run(BitSet required) {
+  private List<Placement> run() {
     // Labels of equal rank keep their input order.
     Comparator<Integer> rank = Comparator.comparingDouble(i -> labels.get(i).rank());
     List<Integer> all =
@@ -168,7 +193,10 @@ final class LabelSearch {
   private boolean tryFirstPass(int index) {
     double rank = labels.get(index).rank();
     if (rank == CURRENT_RANK) {
-      return tryPlace(index) || tryCoverArrows(index) || tryLeaderLine(index) || forcePlace(index);
+      if (!tryPlace(index) && !tryCoverArrows(index) && !tryLeaderLine(index)) {
+        forcePlace(index);
+      }
+      return true;
     }
     boolean mayCoverArrows = !area.allowsLeaderLines() && rank >= MIN_COVERING_RANK;
     return tryPlace(index) || (mayCoverArrows && tryCoverArrows(index));
@@ -190,67 +218,69 @@ final class LabelSearch {
     }
   }
 
-  /** Places a label inside the bounds, over as few other labels and symbols as possible. */
-  private boolean forcePlace(int index) {
-    TextBlock block = wrappings(index).get(0);
-    Box bounds = area.bounds();
-    Function<Spot, Box> inside =
-        spot -> {
-          Box box = block.size().at(spot.centre());
-          double x = Math.max(bounds.x(), Math.min(box.x(), bounds.right() - box.width()));
-          double y = Math.max(bounds.y(), Math.min(box.y(), bounds.bottom() - box.height()));
-          return new Box(x, y, box.width(), box.height());
-        };
-    Optional<Spot> best =
-        spots(block)
-            .min(
-                Comparator.comparing(
-                    inside.andThen(box -> occupied.stream().filter(box::overlaps).count())));
-    if (best.isEmpty()) {
-      return false;
-    }
-    Box box = inside.apply(best.get());
-    Point target = best.get().target();
-    if (isClearOfTexts(box) || !tryAnywhere(block, target)) {
-      occupy(block, box, target, /* covers= */ true, List.of());
-    }
-    return true;
-  }
-
-  private boolean isClearOfTexts(Box box) {
-    return occupied.stream().noneMatch(box::overlaps);
-  }
-
-  /** Puts a label at the nearest place where it covers only lines, and points to its target. */
-  private boolean tryAnywhere(TextBlock block, Point target) {
-    Box bounds = area.bounds();
-    Box size = block.size();
-    double stride = block.label().font().size() / 2;
-    Box nearest = null;
-    double shortest = Double.MAX_VALUE;
-    for (double y = bounds.y(); y + size.height() <= bounds.bottom(); y += stride) {
-      for (double x = bounds.x(); x + size.width() <= bounds.right(); x += 2 * stride) {
-        Box box = new Box(x, y, size.width(), size.height());
-        double distance = target.distance(box.nearest(target));
-        if (distance < shortest && isClearOfTexts(box)) {
-          nearest = box;
-          shortest = distance;
+  /**
+   * Places a label that must be written, although it has no room. It covers lines and shrinks. If
+   * that isn't enough it replaces optional labels, and then it covers symbols.
+   */
+  private void forcePlace(int index) {
+    List<Box> essential =
+        placements.stream().filter(this::isEssential).map(LabelSearch::withMargin).toList();
+    List<Box> essentialAndReserved = Stream.concat(essential.stream(), reserved.stream()).toList();
+    Label label = labels.get(index);
+    for (List<Box> obstacles : List.of(occupied, essentialAndReserved, essential)) {
+      for (double scale : FORCED_FONT_SCALES) {
+        for (TextBlock block : wrappings(index, label.scaled(scale))) {
+          if (tryNearest(block, new FreeSpace(area.bounds(), obstacles))) {
+            return;
+          }
         }
       }
     }
-    if (nearest == null) {
+    TextBlock block = wrappings(index, label).get(0);
+    FreeSpace anywhere = new FreeSpace(area.bounds(), List.of());
+    spots(block)
+        .findFirst()
+        .ifPresent(
+            spot ->
+                replace(
+                    block,
+                    anywhere.moveInside(block.size().at(spot.centre())),
+                    spot.target(),
+                    List.of()));
+  }
+
+  private boolean isEssential(Placement placed) {
+    return required.get(placed.label()) || labels.get(placed.label()).rank() == CURRENT_RANK;
+  }
+
+  /** Puts a label at its anchor, or else at the nearest free place with a line to its target. */
+  private boolean tryNearest(TextBlock block, FreeSpace space) {
+    List<Spot> spots = spots(block).toList();
+    for (Spot spot : spots) {
+      Box box = space.moveInside(block.size().at(spot.centre()));
+      if (space.holds(box)) {
+        replace(block, box, spot.target(), List.of());
+        return true;
+      }
+    }
+    if (spots.isEmpty()) {
       return false;
     }
+    Point target = spots.get(0).target();
     // A label across the lanes, such as a gap's count, has no point to lead to.
     boolean leads =
         area.allowsLeaderLines() && !(block.label().anchor() instanceof LabelAnchor.AtPlaces);
-    occupy(
-        block,
-        nearest,
-        target,
-        /* covers= */ true,
-        leads ? List.of(target, nearest.nearest(target)) : List.of());
-    return true;
+    Optional<Box> nearest = space.nearest(block.size(), target, block.label().font().size() / 2);
+    nearest.ifPresent(
+        box ->
+            replace(block, box, target, leads ? List.of(target, box.nearest(target)) : List.of()));
+    return nearest.isPresent();
+  }
+
+  /** Removes the optional labels in a box, whose remains would be misread, and puts one there. */
+  private void replace(TextBlock block, Box box, Point target, List<Point> leader) {
+    placements.removeIf(placed -> !isEssential(placed) && placed.box().overlaps(box));
+    occupy(block, box, target, /* covers= */ true, leader);
   }
 
   /** Splits a text into two rows at its first possible line break, if it has one. */
@@ -259,8 +289,7 @@ final class LabelSearch {
   }
 
   /** Returns the ways to wrap a label, with the single row first. */
-  private List<TextBlock> wrappings(int index) {
-    Label label = labels.get(index);
+  private List<TextBlock> wrappings(int index, Label label) {
     // A role is written in the coloured ribbon on a lane, which is too low for two rows.
     List<String> rows =
         label.rank() == ROLE_RANK ? List.of(label.text()) : splitIntoRows(label.text());
@@ -284,7 +313,7 @@ final class LabelSearch {
   }
 
   private boolean tryPlace(int index) {
-    return wrappings(index).stream().anyMatch(this::tryPlace);
+    return wrappings(index, labels.get(index)).stream().anyMatch(this::tryPlace);
   }
 
   private boolean tryPlace(TextBlock block) {
@@ -362,8 +391,7 @@ final class LabelSearch {
    * name it.
    */
   private boolean mayCover(Box box) {
-    return area.bounds().holds(box)
-        && isClearOfTexts(box)
+    return new FreeSpace(area.bounds(), occupied).holds(box)
         && lines.stream().noneMatch(line -> line.isAxisAligned() && line.touches(box));
   }
 
@@ -447,7 +475,7 @@ final class LabelSearch {
         label.anchor().spots(crossing, area).limit(LabelAnchor.LINE_FRACTIONS.size());
     Predicate<Spot> clear = at -> at.line() == null || isFree(crossing.at(at.target()), at.line());
     List<Point> targets = spots.filter(clear).map(Spot::target).distinct().toList();
-    List<TextBlock> blocks = wrappings(index);
+    List<TextBlock> blocks = wrappings(index, label);
     // Search in circles around the targets. Each circle is half a row wider than the last.
     for (int step = DIRECTIONS; step <= 2 * MAX_LEADER_ROWS * DIRECTIONS; step++) {
       int circle = step / DIRECTIONS;
@@ -493,8 +521,16 @@ final class LabelSearch {
   }
 
   private void occupy(TextBlock block, Box box, Point target, boolean covers, List<Point> leader) {
-    double margin = block.label().font().size() * 0.4;
-    occupied.add(new Box(box.x() - margin, box.y(), box.width() + 2 * margin, box.height()));
-    placements.add(new Placement(block.index(), block.rows(), box, target, covers, leader));
+    Placement placed =
+        new Placement(
+            block.index(), block.label().font(), block.rows(), box, target, covers, leader);
+    occupied.add(withMargin(placed));
+    placements.add(placed);
+  }
+
+  private static Box withMargin(Placement placed) {
+    double margin = placed.font().size() * 0.4;
+    Box box = placed.box();
+    return new Box(box.x() - margin, box.y(), box.width() + 2 * margin, box.height());
   }
 }

@@ -265,7 +265,7 @@ public final class Labels {
     }
     List<String> rows = placed.rows();
     written.add(new Written(String.join(" ", rows), box, placed.target()));
-    Font font = labels.get(placed.label()).font();
+    Font font = placed.font();
     double[] widths = rows.stream().mapToDouble(row -> page.measure().width(row, font)).toArray();
     double widest = Arrays.stream(widths).max().orElse(0);
     // A short row in the middle of the box could be nearer to another message than to its own.
