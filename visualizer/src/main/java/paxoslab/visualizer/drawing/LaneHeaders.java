@@ -577,7 +577,6 @@ final class LaneHeaders extends DiagramPainter {
           theme.muted());
     }
     sketch.fitted(cellsLeft, nextBaseline, room, shortened, font, ink);
-
     nextBaseline += sketch.px(LINE_HEIGHT);
   }
 }

@@ -119,7 +119,17 @@ final class PauseMarks extends DiagramPainter {
 
   /** Writes a note about the whole diagram as near to its end as there is room. */
   private void labelInCorner(String text) {
-    labelAcrossLanes(view.area().right(), text, Double.NEGATIVE_INFINITY);
+    Box area = view.area();
+    Font font = plainFont(FONT_SIZE);
+    double margin = margin(text, font);
+    List<Point> places = new ArrayList<>();
+    for (Point row : placesAcrossLanes(area.right(), text)) {
+      places.add(row);
+      for (double x = row.x() - 2 * font.size(); x > area.x() + margin; x -= 2 * font.size()) {
+        places.add(new Point(x, row.y()));
+      }
+    }
+    requireLabel(places, text, Double.NEGATIVE_INFINITY);
   }
 
   /** Names the messages that pass a page without leaving or arriving on it. */
@@ -213,19 +223,28 @@ final class PauseMarks extends DiagramPainter {
     sketch.behind(
         new Box(middle - half, area.y(), 2 * half, area.height()),
         theme.faint(theme.text(), GAP_SHADE));
-    labelAcrossLanes(middle, Gap.describe(List.of(gap)), rank);
+    String text = Gap.describe(List.of(gap));
+    requireLabel(placesAcrossLanes(middle, text), text, rank);
   }
 
-  private void labelAcrossLanes(double middle, String text, double rank) {
+  private double margin(String text, Font font) {
+    return isVerticalDiagram() ? 0 : sketch.width(text, font) / 2 + font.size();
+  }
+
+  private List<Point> placesAcrossLanes(double middle, String text) {
     Box area = view.area();
     Font font = plainFont(FONT_SIZE);
-    double margin = isVerticalDiagram() ? 0 : sketch.width(text, font) / 2 + font.size();
+    double margin = margin(text, font);
     double x = Math.max(area.x() + margin, Math.min(middle, area.right() - margin));
     List<Point> places = new ArrayList<>();
     for (double y = area.y() - font.size() / 2; y < area.bottom(); y += font.size() / 2) {
       places.add(new Point(x, y));
     }
-    labels.over(places, text, font, theme.second(), rank);
+    return places;
+  }
+
+  private void requireLabel(List<Point> places, String text, double rank) {
+    labels.over(places, text, plainFont(FONT_SIZE), theme.second(), rank);
     labels.requireFrom(labels.size() - 1);
   }
 

@@ -45,7 +45,6 @@ import paxoslab.wire.Brief;
  * mentions lost requests. Events are given by index, and nodes by lane.
  */
 record StepCaptions(Timeline run) {
-
   private static final int MAX_RESULT_LENGTH = 64;
 
   /** A caption mentions the virtual time since the previous step if it is at least this long. */
@@ -358,7 +357,6 @@ record StepCaptions(Timeline run) {
       return new Clause(subject, "steps down");
     }
     LogHistory.Update update = ServerTable.of(run).log().updateAt(index, action.lane());
-
     return switch (update.action()) {
       case SNAPSHOTS -> new Clause(subject, "has a " + update.label());
       case REPLACES ->

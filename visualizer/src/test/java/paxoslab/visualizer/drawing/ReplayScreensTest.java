@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -20,6 +21,7 @@ import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
+import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
@@ -396,6 +398,25 @@ class ReplayScreensTest {
         .flatMap(
             step -> LabPictureTest.texts(diagram.drawLanes(frame, step.shown(), step.diagram())))
         .doesNotContain("some operations omitted");
+  }
+
+  @Test
+  void noLeaderLineBeginsInsideAnotherLabel() throws IOException {
+    open("T25");
+    Diagram diagram = new Diagram(run, ImagePainter.measure());
+    for (Step step : steps.subList(0, 100)) {
+      DiagramLayout layout =
+          diagram.layOut(
+              new DrawingOptions(1920, 720, Theme.DARK, 1.5), step.shown(), step.diagram());
+      List<Box> earlierTexts = new ArrayList<>();
+      for (Mark mark : layout.drawing().marks()) {
+        if (mark instanceof Mark.Words words) {
+          earlierTexts.add(TextAudit.boxOf(words));
+        } else if (mark instanceof Mark.Line line && line.ink() == Theme.DARK.muted()) {
+          assertThat(earlierTexts).noneMatch(Box.around(line.from(), 1, 1)::overlaps);
+        }
+      }
+    }
   }
 
   @Test

@@ -19,18 +19,21 @@ final class TextAudit {
 
   private TextAudit() {}
 
+  static Box boxOf(Mark.Words words) {
+    double height = CAP_HEIGHT * words.font().size();
+    return new Box(
+        words.left().x(),
+        words.left().y() - height,
+        MEASURE.width(words.text(), words.font()),
+        height);
+  }
+
   static List<String> problems(Drawing drawing) {
     List<String> problems = new ArrayList<>();
 
     Map<Box, String> earlierTexts = new LinkedHashMap<>();
     for (Mark.Words words : drawing.marks(Mark.Words.class)) {
-      double height = CAP_HEIGHT * words.font().size();
-      Box box =
-          new Box(
-              words.left().x(),
-              words.left().y() - height,
-              MEASURE.width(words.text(), words.font()),
-              height);
+      Box box = boxOf(words);
       if (box.x() < -1
           || box.y() < -1
           || box.right() > drawing.width() + 1

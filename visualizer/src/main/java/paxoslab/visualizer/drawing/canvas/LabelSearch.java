@@ -255,26 +255,38 @@ final class LabelSearch {
 
   /** Puts a label at its anchor, or else at the nearest free place with a line to its target. */
   private boolean tryNearest(TextBlock block, FreeSpace space) {
-    List<Spot> spots = spots(block).toList();
-    for (Spot spot : spots) {
-      Box box = space.moveInside(block.size().at(spot.centre()));
-      if (space.holds(box)) {
-        replace(block, box, spot.target(), List.of());
-        return true;
-      }
+    Function<Spot, Box> inside = spot -> space.moveInside(block.size().at(spot.centre()));
+    Optional<Spot> best =
+        spots(block)
+            .filter(spot -> space.holds(inside.apply(spot)))
+            .min(Comparator.comparing(inside.andThen(this::countArrows)));
+    if (best.isPresent()) {
+      replace(block, inside.apply(best.get()), best.get().target(), List.of());
+      return true;
     }
-    if (spots.isEmpty()) {
+    Point target = spots(block).map(Spot::target).findFirst().orElse(null);
+    if (target == null) {
       return false;
     }
-    Point target = spots.get(0).target();
     // A label across the lanes, such as a gap's count, has no point to lead to.
     boolean leads =
-        area.allowsLeaderLines() && !(block.label().anchor() instanceof LabelAnchor.AtPlaces);
+        area.allowsLeaderLines()
+            && !(block.label().anchor() instanceof LabelAnchor.AtPlaces)
+            && isUncovered(target);
     Optional<Box> nearest = space.nearest(block.size(), target, block.label().font().size() / 2);
     nearest.ifPresent(
         box ->
             replace(block, box, target, leads ? List.of(target, box.nearest(target)) : List.of()));
     return nearest.isPresent();
+  }
+
+  private long countArrows(Box box) {
+    return lines.stream().filter(line -> !line.isAxisAligned() && line.touches(box)).count();
+  }
+
+  /** A leader line from a point under another label would strike that label through. */
+  private boolean isUncovered(Point target) {
+    return placements.stream().noneMatch(placed -> contains(placed.box(), target));
   }
 
   /** Removes the optional labels in a box, whose remains would be misread, and puts one there. */
@@ -474,7 +486,8 @@ final class LabelSearch {
     Stream<Spot> spots =
         label.anchor().spots(crossing, area).limit(LabelAnchor.LINE_FRACTIONS.size());
     Predicate<Spot> clear = at -> at.line() == null || isFree(crossing.at(at.target()), at.line());
-    List<Point> targets = spots.filter(clear).map(Spot::target).distinct().toList();
+    List<Point> targets =
+        spots.filter(clear).map(Spot::target).filter(this::isUncovered).distinct().toList();
     List<TextBlock> blocks = wrappings(index, label);
     // Search in circles around the targets. Each circle is half a row wider than the last.
     for (int step = DIRECTIONS; step <= 2 * MAX_LEADER_ROWS * DIRECTIONS; step++) {
