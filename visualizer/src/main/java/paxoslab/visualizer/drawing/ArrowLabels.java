@@ -228,7 +228,10 @@ final class ArrowLabels extends DiagramPainter {
             .filter(arrow -> Operations.of(timeline).at(arrow.start()).equals(operation))
             .takeWhile(next -> next.equals(first) || (next.isLost() && !isInDiagram(next.start())))
             .count();
-    return count > 1 ? count + " requests lost" : "to " + timeline.laneName(first.to()) + ", lost";
+    boolean hasBandsForRetries = content instanceof Content.Excerpt && shownViolation().isPresent();
+    return count > 1 && !hasBandsForRetries
+        ? count + " requests lost"
+        : "to " + timeline.laneName(first.to()) + ", lost";
   }
 
   private long flightMicros(Arrow arrow) {
@@ -332,7 +335,7 @@ final class ArrowLabels extends DiagramPainter {
   /**
    * True for a lost reply or a client's lost request. A server's lost request is only crossed out.
    */
-  private boolean isNotableLoss(Arrow arrow) {
+  boolean isNotableLoss(Arrow arrow) {
     return arrow.isLost() && (arrow.kind() == Kind.REPLY || timeline.isClient(arrow.from()));
   }
 

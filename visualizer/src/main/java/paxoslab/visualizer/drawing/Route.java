@@ -90,10 +90,14 @@ public record Route(Arrow arrow, List<Point> points) {
     return new Route(arrow, List.of(start, new Point(end, start.y() + way * share)));
   }
 
-  /** The same for a message that left before the page, and enters it beside its sender's lane. */
-  Route fromEdge(Viewport view) {
+  /**
+   * The same for a message that left before the page, and enters it beside its sender's lane.
+   *
+   * @param lanes the distance from that lane, as a fraction of its height
+   */
+  Route fromEdge(Viewport view, double lanes) {
     double side = arrow.loopback() ? -1 : Math.signum(end().y() - start().y());
-    Point edge = new Point(view.area().x(), start().y() + side * view.laneHeight() / 5);
+    Point edge = new Point(view.area().x(), start().y() + side * lanes * view.laneHeight());
     return new Route(
         arrow, List.of(edge, new Point(view.x(Math.max(arrow.start(), arrow.end())), end().y())));
   }

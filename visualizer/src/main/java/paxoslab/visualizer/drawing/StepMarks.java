@@ -24,6 +24,10 @@ final class StepMarks extends DiagramPainter {
 
   private static final double MAX_LANES_TO_GO = 0.3;
 
+  // Where messages enter a page, in lanes from their sender's.
+  private static final double MIN_EDGE_DISTANCE = 0.2;
+  private static final double EDGE_SPREAD = 0.3;
+
   private final Content.Replay step;
 
   /** The requests of one broadcast, or their replies, share a label if they have the same text. */
@@ -88,11 +92,24 @@ final class StepMarks extends DiagramPainter {
   private Route route(Arrow arrow) {
     Route route = Route.of(arrow, view);
     if (arrow.start() < step.firstEvent()) {
-      route = route.fromEdge(view);
+      route = route.fromEdge(view, edgeDistance(arrow));
     }
     return plan.hasBars() && timeline.isClient(arrow.to())
         ? route.endingAt(OperationMarks.barHeight(sketch, view) / 2, false)
         : route;
+  }
+
+  /** A node's earlier messages have come further. From one point, they would seem a broadcast. */
+  private double edgeDistance(Arrow arrow) {
+    List<Integer> departures =
+        step.earlier().arrows().stream()
+            .filter(other -> other.from() == arrow.from() && other.start() < step.firstEvent())
+            .map(other -> timeline.column(other.start()))
+            .distinct()
+            .toList();
+    long later =
+        departures.stream().filter(column -> column > timeline.column(arrow.start())).count();
+    return MIN_EDGE_DISTANCE + EDGE_SPREAD * later / Math.max(1, departures.size());
   }
 
   /** Draws a message as far as it has come, and returns its line. */

@@ -65,7 +65,10 @@ record StorageLine(@Nullable String tag, String text, boolean bold, boolean mute
           tag = null;
         }
       }
-      if (unsynced != null && isListed(plan, table, unsynced.value())) {
+      // The events that undo a write follow the crash.
+      if (unsynced != null
+          && !protocol.isDown(index, lane)
+          && isListed(plan, table, unsynced.value())) {
         lines.add(
             new StorageLine(
                 "writing", protocol.describeUnsynced(entry), changed, /* muted= */ true));

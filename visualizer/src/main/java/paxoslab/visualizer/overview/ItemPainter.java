@@ -33,9 +33,16 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
       case LEARNED_LATER -> sketch.diamond(centre, sketch.px(4.5), theme.decided());
       case FORGOTTEN_BY_SOME -> ring(centre, 3);
       case FORGOTTEN -> ring(centre, 6);
-      case REPLY -> sketch.box(Box.around(centre, sketch.px(2), sketch.px(10)), 0, theme.second());
-      case DROPPED_REPLY ->
-          sketch.add(new Mark.Cross(centre, sketch.px(4), sketch.px(1.5), theme.second()));
+      case REPLY ->
+          sketch.box(
+              Box.around(centre.plus(0, sketch.px(2)), sketch.px(2), sketch.px(8)),
+              0,
+              theme.second());
+      case DROPPED_REPLY -> // Above the line, so that it doesn't merge with a reply at the same
+                            // place.
+          sketch.add(
+              new Mark.Cross(
+                  centre.plus(0, -sketch.px(7)), sketch.px(4), sketch.px(1.5), theme.second()));
       case LEADER -> sketch.box(bar, 3, theme.words(palette.termInk(item.epoch())));
       case FOLLOWER -> sketch.box(bar, 3, theme.faint(palette.termInk(item.epoch()), 0.22));
       case OPERATION, PARTITION -> sketch.box(bar, 3, theme.lane());

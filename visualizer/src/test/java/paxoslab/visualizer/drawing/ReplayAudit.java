@@ -35,10 +35,11 @@ final class ReplayAudit {
   private final StepPictureAudit pictures;
   private final List<String> problems = new ArrayList<>();
 
-  /** The sends of a message that their node has never sent before, to anybody or to that node. */
+  /** The sends of a message that their node has never sent before. */
   private final BitSet newMessages = new BitSet();
 
-  private final BitSet newToReceiver = new BitSet();
+  /** The sends of the broadcasts that ask any of their receivers the same again. */
+  private final BitSet resends = new BitSet();
 
   /** The arrivals of promises, by proposer and prepare. */
   private final Map<List<Object>, List<Integer>> promises = new HashMap<>();
@@ -51,10 +52,20 @@ final class ReplayAudit {
     this.steps = steps;
     this.pictures = pictures;
     Set<List<Object>> sent = new HashSet<>();
+    List<TraceEvent.Send> broadcast = new ArrayList<>();
+    boolean repeats = false;
     for (int index = 0; index < run.size(); index++) {
       if (run.event(index) instanceof TraceEvent.Send send) {
         newMessages.set(index, sent.add(List.of(send.from(), send.msg())));
-        newToReceiver.set(index, sent.add(List.of(send.from(), send.to(), send.msg())));
+        if (!broadcast.stream().allMatch(earlier -> areOneBroadcast(earlier, send))) {
+          broadcast.clear();
+          repeats = false;
+        }
+        broadcast.add(send);
+        repeats |= !sent.add(List.of(send.from(), send.to(), send.msg()));
+        if (repeats) {
+          broadcast.forEach(part -> resends.set(run.indexOf(part.id())));
+        }
       } else if (run.event(index) instanceof TraceEvent.DeliverReply arrival
           && arrival.from() != arrival.to()
           && trace.reply(arrival).orElseThrow().msg() instanceof PrepareReply reply
@@ -66,6 +77,13 @@ final class ReplayAudit {
             .add(index);
       }
     }
+  }
+
+  private static boolean areOneBroadcast(TraceEvent.Send first, TraceEvent.Send second) {
+    return first.from() == second.from()
+        && first.t() == second.t()
+        && first.msg().equals(second.msg())
+        && first.to() != second.to();
   }
 
   List<String> problems(List<Integer> numbers) {
@@ -168,7 +186,7 @@ final class ReplayAudit {
               send.msg() instanceof PrepareArgs
                   || ServerTable.ofReplication(run).asksForVote(index);
           boolean isPartOfBallot =
-              (beginsVote || send.msg() instanceof AcceptArgs) && !isResend(index);
+              (beginsVote || send.msg() instanceof AcceptArgs) && !resends.get(index);
           undrawn += !isPartOfBallot || (beginsVote && newMessages.get(index)) ? 1 : 0;
         }
       }
@@ -194,16 +212,6 @@ final class ReplayAudit {
           undrawn <= counted && counted <= undrawn + shared,
           undrawn + " omitted, but " + counted + " counted",
           step.index());
-    }
-
-    /** True if a broadcast asks any of its receivers the same again. */
-    private boolean isResend(int sent) {
-      return IntStream.rangeClosed(run.firstOfStep(sent), run.lastOfStep(sent))
-          .anyMatch(
-              index ->
-                  run.event(index) instanceof TraceEvent.Send send
-                      && send.msg().equals(run.carries(sent))
-                      && !newToReceiver.get(index));
     }
 
     /** A broadcast also stands for its sender's request to itself. */

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +26,7 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Gap;
@@ -417,6 +420,59 @@ class ReplayScreensTest {
         }
       }
     }
+  }
+
+  @Test
+  void aRequestIsNotCalledLostInFlightAndItsRetriesAreCountedOnce() throws IOException {
+    open("M03");
+    int inFlight = 0;
+    for (Step step : steps) {
+      for (Route route : pictures.check(step).routes()) {
+        Arrow request = route.arrow();
+        if (request.isLost() && request.start() <= step.shown() && step.shown() < request.end()) {
+          assertThat(texts(step)).noneMatch(text -> text.endsWith(", lost"));
+          inFlight++;
+        }
+      }
+      assertThat(texts(step)).noneMatch(text -> text.endsWith("requests lost"));
+    }
+    assertThat(inFlight).isPositive();
+  }
+
+  @Test
+  void aCrashedPeerIsNotWriting() throws IOException {
+    open("P01");
+
+    // Only p0 is.
+    assertThat(steps)
+        .filteredOn(step -> run.event(step.index()) instanceof TraceEvent.Kill)
+        .singleElement()
+        .satisfies(crash -> assertThat(texts(crash)).containsOnlyOnce("writing"));
+  }
+
+  @Test
+  void messagesThatLeftAtDifferentTimesEnterAPageAtDifferentPoints() throws IOException {
+    open("V03");
+    int fans = 0;
+    for (Step step : steps) {
+      Map<Point, Integer> columnByStart = new HashMap<>();
+      DiagramLayout layout = pictures.check(step);
+      for (Route route : layout.routes()) {
+        if (route.start().x() == layout.left()) {
+          int column = run.column(route.arrow().start());
+          assertThat(columnByStart.computeIfAbsent(route.start(), any -> column)).isEqualTo(column);
+        }
+      }
+      fans += columnByStart.size() > 2 ? 1 : 0;
+    }
+    assertThat(fans).isPositive();
+  }
+
+  @Test
+  void aProofThatCountsOmittedMessagesSinglesOutNoServer() throws IOException {
+    open("O03");
+
+    assertThat(steps).flatMap(this::texts).noneMatch(text -> text.startsWith("messages from"));
   }
 
   @Test

@@ -259,7 +259,7 @@ final class LabelSearch {
     Optional<Spot> best =
         spots(block)
             .filter(spot -> space.holds(inside.apply(spot)))
-            .min(Comparator.comparing(inside.andThen(this::countArrows)));
+            .min(Comparator.comparing(inside.andThen(this::countLines)));
     if (best.isPresent()) {
       replace(block, inside.apply(best.get()), best.get().target(), List.of());
       return true;
@@ -280,8 +280,8 @@ final class LabelSearch {
     return nearest.isPresent();
   }
 
-  private long countArrows(Box box) {
-    return lines.stream().filter(line -> !line.isAxisAligned() && line.touches(box)).count();
+  private long countLines(Box box) {
+    return lines.stream().filter(line -> line.touches(box)).count();
   }
 
   /** A leader line from a point under another label would strike that label through. */
@@ -382,9 +382,7 @@ final class LabelSearch {
             .filter(
                 spot ->
                     mayCover(box.apply(spot)) && !coversOtherCurrentMessage(label, box.apply(spot)))
-            .min(
-                Comparator.comparing(
-                    box.andThen(at -> lines.stream().filter(line -> line.touches(at)).count())));
+            .min(Comparator.comparing(box.andThen(this::countLines)));
     best.ifPresent(
         spot -> occupy(block, box.apply(spot), spot.target(), /* covers= */ true, List.of()));
     return best.isPresent();
