@@ -40,7 +40,7 @@ record OpeningCaption(Timeline run) {
     String time = VirtualTime.formatPrecise(run.time(index));
     List<Arrow> ended =
         run.arrows().crossing(0, index).stream()
-            .filter(message -> !message.loopback() && !message.isUnderWay(index))
+            .filter(message -> !message.isUnderWay(index))
             .toList();
     if (ended.isEmpty()) {
       return run.time(index) == 0 ? "At the start" : "After " + time;

@@ -476,6 +476,29 @@ class ReplayScreensTest {
   }
 
   @Test
+  void countsOfOmissionsIncludeHiddenClientsAndMessagesToOneself() throws IOException {
+    open("O07");
+    Gap gap =
+        ((Content.Reveal) steps.get(steps.size() - 2).diagram())
+            .gaps().stream()
+                .filter(any -> any.counts().containsKey(Gap.Unit.OPERATION))
+                .findFirst()
+                .orElseThrow();
+    BitSet calls = run.where(event -> event instanceof TraceEvent.Call call && call.isStores());
+    BitSet ends =
+        run.where(
+            event ->
+                event instanceof TraceEvent.Deliver
+                    || event instanceof TraceEvent.DeliverReply
+                    || event instanceof TraceEvent.Drop);
+
+    assertThat(gap.counts())
+        .containsEntry(Gap.Unit.OPERATION, calls.get(gap.before(), gap.after()).cardinality());
+    assertThat(steps.get(0).text().sentence())
+        .contains(ends.get(0, steps.get(0).index() + 1).cardinality() + " messages");
+  }
+
+  @Test
   void aCloggedLinkHasTheNamesOfItsServers() throws IOException {
     open("T15");
     int clog =

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.drawing.layout;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -83,6 +84,7 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
     drawn.stream()
         .forEach(
             index -> drawnByLane.computeIfAbsent(run.lane(index), any -> new BitSet()).set(index));
+    List<Integer> callsOfHiddenClients = new ArrayList<>();
     for (TimelineOperation operation : Operations.of(run).all()) {
       BitSet clientEvents = drawnByLane.get(operation.client());
       int call = operation.call();
@@ -90,6 +92,15 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
       boolean beginsInDiagram = drawn.nextSetBit(0) < call && call < drawn.length();
       if (beginsInDiagram && clientEvents != null && clientEvents.get(call, end + 1).isEmpty()) {
         around(call, drawn, gaps).counts.merge(Unit.OPERATION, 1, Integer::sum);
+      } else if (beginsInDiagram && clientEvents == null) {
+        callsOfHiddenClients.add(call);
+      }
+    }
+    // The legend names the hidden clients, so they need no gap. But a count must be complete.
+    for (int call : callsOfHiddenClients) {
+      Gap gap = gaps.get(drawn.nextSetBit(call));
+      if (gap != null) {
+        gap.counts.computeIfPresent(Unit.OPERATION, (unit, count) -> count + 1);
       }
     }
     return List.copyOf(gaps.values());
