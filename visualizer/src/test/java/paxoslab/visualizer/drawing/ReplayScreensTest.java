@@ -99,6 +99,11 @@ class ReplayScreensTest {
     assertThat(undrawn).isPositive();
   }
 
+  private List<Gap> bandsBeforeVerdict() {
+    Content.Reveal last = (Content.Reveal) steps.get(steps.size() - 2).diagram();
+    return last.gaps().stream().filter(gap -> !gap.countsMessages()).toList();
+  }
+
   private static int sumOfWrittenCounts(DiagramLayout layout) {
     return layout.drawing().marks(Mark.Words.class).stream()
         .filter(
@@ -126,9 +131,7 @@ class ReplayScreensTest {
     int get =
         run.where(event -> event instanceof TraceEvent.Call call && call.op().equals("get"))
             .nextSetBit(0);
-    List<Gap> gaps =
-        ((Content.Reveal) steps.get(steps.size() - 2).diagram())
-            .gaps().stream().filter(gap -> !gap.counts().containsKey(Gap.Unit.MESSAGE)).toList();
+    List<Gap> gaps = bandsBeforeVerdict();
 
     assertThat(gaps).hasSize(1);
     assertThat(get).isStrictlyBetween(gaps.get(0).before(), gaps.get(0).after());
@@ -478,12 +481,7 @@ class ReplayScreensTest {
   @Test
   void countsOfOmissionsIncludeHiddenClientsAndMessagesToOneself() throws IOException {
     open("O07");
-    Gap gap =
-        ((Content.Reveal) steps.get(steps.size() - 2).diagram())
-            .gaps().stream()
-                .filter(any -> any.counts().containsKey(Gap.Unit.OPERATION))
-                .findFirst()
-                .orElseThrow();
+    Gap gap = bandsBeforeVerdict().get(0);
     BitSet calls = run.where(event -> event instanceof TraceEvent.Call call && call.isStores());
     BitSet ends =
         run.where(
