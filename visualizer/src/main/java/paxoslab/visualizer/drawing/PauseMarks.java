@@ -2,8 +2,10 @@ package paxoslab.visualizer.drawing;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.IntStream;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
@@ -115,6 +117,41 @@ final class PauseMarks extends DiagramPainter {
           .reduce(Gap::joinMessages)
           .ifPresent(gap -> labelInCorner(Gap.describe(List.of(gap))));
     }
+  }
+
+  /** In a diagram without counts, marks the servers whose messages are all omitted. */
+  void labelSilentLanes() {
+    if (shownViolation().isPresent()
+        && plan.hasBars()
+        && !plan.hidesFuture()
+        && view.rows() == null) {
+      view.lanes().stream().filter(this::seemsSilent).forEach(this::labelSilentLane);
+    }
+  }
+
+  /** True for a server that sends messages between the drawn events, of which none is drawn. */
+  private boolean seemsSilent(int lane) {
+    BitSet shown = plan.shown();
+    if (shown == null || timeline.isClient(lane)) {
+      return false;
+    }
+    int first = Math.max(view.first(), shown.nextSetBit(0));
+    return plan.routes().stream().noneMatch(route -> route.arrow().from() == lane)
+        && IntStream.range(first, Math.min(view.end(), shown.length()))
+            .anyMatch(i -> timeline.lane(i) == lane && timeline.carries(i) != null);
+  }
+
+  private void labelSilentLane(int lane) {
+    String text = "messages from " + timeline.laneName(lane) + " not shown";
+    Font font = sketch.font(14, false);
+    double half = sketch.width(text, font) / 2;
+    double y = view.y(lane) + view.ribbon() / 2 + font.size();
+    // After its crash, a server has no messages to omit.
+    int killed = timeline.killedAt(lane);
+    double right = killed < timeline.size() ? view.clamp(view.x(killed)) : view.area().right();
+    Point first = new Point(view.area().x() + half, y);
+    Point last = new Point(right - half, y);
+    labels.near(List.of(first, last, first.toward(last, 0.5)), text, font, theme.muted(), 0);
   }
 
   /** Writes a note about the whole diagram as near to its end as there is room. */

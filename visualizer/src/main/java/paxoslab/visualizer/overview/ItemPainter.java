@@ -38,8 +38,8 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
               Box.around(centre.plus(0, sketch.px(2)), sketch.px(2), sketch.px(8)),
               0,
               theme.second());
-      case DROPPED_REPLY -> // Above the line, so that it doesn't merge with a reply at the same
-                            // place.
+      case DROPPED_REPLY ->
+          // Above the line, so that it doesn't merge with a delivered reply.
           sketch.add(
               new Mark.Cross(
                   centre.plus(0, -sketch.px(7)), sketch.px(4), sketch.px(1.5), theme.second()));

@@ -496,6 +496,42 @@ class ReplayScreensTest {
         .contains(ends.get(0, steps.get(0).index() + 1).cardinality() + " messages");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {320, 340, 360, 380, 400})
+  void theCountOfAGapStaysAtItsBand(int height) throws IOException {
+    open("Z07");
+    Gap gap = bandsBeforeVerdict().get(0);
+    Step verdict = steps.get(steps.size() - 1);
+    DiagramLayout layout =
+        new Diagram(run, ImagePainter.measure())
+            .layOut(
+                new DrawingOptions(1280, height, Theme.DARK, 1.3),
+                verdict.shown(),
+                verdict.diagram());
+    double band = (layout.x(gap.before()) + layout.x(gap.after())) / 2;
+
+    assertThat(layout.labels())
+        .filteredOn(label -> label.text().equals(Gap.describe(List.of(gap))))
+        .singleElement()
+        .satisfies(label -> assertThat(band).isBetween(label.box().x(), label.box().right()));
+  }
+
+  @Test
+  void aWaitThatIsFarLongerThanThePagesOthersHasABreak() throws IOException {
+    open("F22-passing");
+    int done =
+        run.where(event -> event instanceof TraceEvent.Call call && call.op().equals("done"))
+            .nextSetBit(0);
+
+    assertThat(steps)
+        .filteredOn(step -> step.events().contains(done))
+        .first()
+        .satisfies(
+            step ->
+                assertThat(pictures.check(step).view().axis().pauses())
+                    .anyMatch(pause -> pause.after() == done));
+  }
+
   @Test
   void aCloggedLinkHasTheNamesOfItsServers() throws IOException {
     open("T15");

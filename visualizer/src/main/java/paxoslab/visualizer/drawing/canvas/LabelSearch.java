@@ -226,25 +226,37 @@ final class LabelSearch {
     List<Box> essential =
         placements.stream().filter(this::isEssential).map(LabelSearch::withMargin).toList();
     List<Box> essentialAndReserved = Stream.concat(essential.stream(), reserved.stream()).toList();
+    List<FreeSpace> spaces =
+        Stream.of(occupied, essentialAndReserved, essential)
+            .map(obstacles -> new FreeSpace(area.bounds(), obstacles))
+            .toList();
     Label label = labels.get(index);
-    for (List<Box> obstacles : List.of(occupied, essentialAndReserved, essential)) {
-      for (double scale : FORCED_FONT_SCALES) {
-        for (TextBlock block : wrappings(index, label.scaled(scale))) {
-          if (tryNearest(block, new FreeSpace(area.bounds(), obstacles))) {
-            return;
-          }
+    List<TextBlock> blocks =
+        FORCED_FONT_SCALES.stream()
+            .flatMap(scale -> wrappings(index, label.scaled(scale)).stream())
+            .toList();
+    if (!hasTarget(label)) {
+      // Without a leader line, it would seem to describe another place.
+      for (FreeSpace space : spaces.subList(0, 2)) {
+        if (blocks.stream().anyMatch(block -> tryAtAnchor(block, space))) {
+          return;
         }
       }
     }
-    TextBlock block = wrappings(index, label).get(0);
-    FreeSpace anywhere = new FreeSpace(area.bounds(), List.of());
+    for (FreeSpace space : spaces) {
+      if (blocks.stream()
+          .anyMatch(block -> tryAtAnchor(block, space) || tryNearest(block, space))) {
+        return;
+      }
+    }
+    TextBlock block = blocks.get(0);
     spots(block)
         .findFirst()
         .ifPresent(
             spot ->
                 replace(
                     block,
-                    anywhere.moveInside(block.size().at(spot.centre())),
+                    spaces.get(0).moveInside(block.size().at(spot.centre())),
                     spot.target(),
                     List.of()));
   }
@@ -253,26 +265,29 @@ final class LabelSearch {
     return required.get(placed.label()) || labels.get(placed.label()).rank() == CURRENT_RANK;
   }
 
-  /** Puts a label at its anchor, or else at the nearest free place with a line to its target. */
-  private boolean tryNearest(TextBlock block, FreeSpace space) {
+  /** A label across the lanes, such as a gap's count, has no point to lead to. */
+  private static boolean hasTarget(Label label) {
+    return !(label.anchor() instanceof LabelAnchor.AtPlaces);
+  }
+
+  /** Puts a label at the one of its own places that hides the fewest lines. */
+  private boolean tryAtAnchor(TextBlock block, FreeSpace space) {
     Function<Spot, Box> inside = spot -> space.moveInside(block.size().at(spot.centre()));
     Optional<Spot> best =
         spots(block)
             .filter(spot -> space.holds(inside.apply(spot)))
             .min(Comparator.comparing(inside.andThen(this::countLines)));
-    if (best.isPresent()) {
-      replace(block, inside.apply(best.get()), best.get().target(), List.of());
-      return true;
-    }
+    best.ifPresent(spot -> replace(block, inside.apply(spot), spot.target(), List.of()));
+    return best.isPresent();
+  }
+
+  /** Puts a label at the nearest free place, with a line to its target. */
+  private boolean tryNearest(TextBlock block, FreeSpace space) {
     Point target = spots(block).map(Spot::target).findFirst().orElse(null);
     if (target == null) {
       return false;
     }
-    // A label across the lanes, such as a gap's count, has no point to lead to.
-    boolean leads =
-        area.allowsLeaderLines()
-            && !(block.label().anchor() instanceof LabelAnchor.AtPlaces)
-            && isUncovered(target);
+    boolean leads = area.allowsLeaderLines() && hasTarget(block.label()) && isUncovered(target);
     Optional<Box> nearest = space.nearest(block.size(), target, block.label().font().size() / 2);
     nearest.ifPresent(
         box ->

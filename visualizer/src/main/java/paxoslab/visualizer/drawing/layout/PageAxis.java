@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
@@ -27,8 +28,8 @@ public final class PageAxis {
   private static final double OMISSION_WIDTH = 4;
   private static final double MIN_OPERATION_WIDTH = 5;
 
-  /** A wait of at least this much virtual time gets a break in the lanes. */
-  private static final long MIN_PAUSE_MICROS = 50_000;
+  /** A wait of at least this much virtual time always gets a break in the lanes. */
+  private static final long LONG_WAIT_MICROS = 50_000;
 
   private PageAxis() {}
 
@@ -37,6 +38,7 @@ public final class PageAxis {
     Map<Integer, Double> nextFreeByLane = new HashMap<>();
     Map<Integer, Double> callPositionByLane = new HashMap<>();
     List<Pause> pauses = new ArrayList<>();
+    long minPauseMicros = minPauseMicros(events, run);
     double minCallPosition = 0;
     double position = MARGIN;
     int previous = -1;
@@ -51,12 +53,12 @@ public final class PageAxis {
       } else if (column > run.column(previous)) {
         Arrays.fill(positions, run.column(previous), column, position);
         long elapsed = run.time(index) - run.time(previous);
-        if (elapsed >= MIN_PAUSE_MICROS) {
+        if (elapsed >= minPauseMicros) {
           pauses.add(new Pause(previous, index));
         }
         if (followsGap) {
           position += OMISSION_WIDTH;
-        } else if (elapsed >= MIN_PAUSE_MICROS || lane < 0 || run.lane(previous) < 0) {
+        } else if (elapsed >= minPauseMicros || lane < 0 || run.lane(previous) < 0) {
           position += WIDE_GAP;
         } else if (elapsed > 0) {
           position += STEP_GAP;
@@ -87,5 +89,15 @@ public final class PageAxis {
     Arrays.fill(
         positions, previous < 0 ? 0 : run.column(previous) + 1, positions.length, length + MARGIN);
     return new Axis(run, positions, length, pauses);
+  }
+
+  /** A shorter wait gets a break if it is far longer than the page's median. */
+  private static long minPauseMicros(BitSet events, Timeline run) {
+    long[] times = events.stream().mapToLong(run::time).distinct().toArray();
+    long[] waits =
+        IntStream.range(1, times.length).mapToLong(i -> times[i] - times[i - 1]).sorted().toArray();
+    long median = waits.length == 0 ? 0 : waits[(waits.length - 1) / 2];
+    return Math.min(
+        LONG_WAIT_MICROS, Math.max(Pause.MIN_MICROS, Pause.MIN_RATIO_TO_TYPICAL * median));
   }
 }
