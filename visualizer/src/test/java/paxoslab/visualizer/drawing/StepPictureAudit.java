@@ -69,6 +69,7 @@ final class StepPictureAudit {
                     previous.labels().stream()
                         .filter(finalLabels::contains)
                         .filter(label -> !label.text().endsWith("omitted"))
+                        .filter(label -> !isReplaced(label, layout))
                         .toList()),
             "label moves",
             step);
@@ -76,6 +77,12 @@ final class StepPictureAudit {
       previous = step.diagram() instanceof Content.Reveal ? layout : null;
     }
     return problems;
+  }
+
+  /** A label that must be written may take the place of an optional one, for its own step. */
+  private static boolean isReplaced(Labels.Written label, DiagramLayout layout) {
+    return layout.labels().stream()
+        .anyMatch(other -> !other.text().equals(label.text()) && other.box().overlaps(label.box()));
   }
 
   /** Checks one step by itself, and returns its diagram. */
