@@ -140,7 +140,12 @@ public final class FaultTrial {
 
   /** Ends at the first run that violates the bug's rule, so the verdict has no detection rate. */
   public FaultVerdict runUntilDetected(FaultFile fault) {
-    return run(fault, broken(fault), Extent.DETECTING_RUN);
+    return runUntilDetected(fault, broken(fault));
+  }
+
+  /** The same for any solution that has this bug. */
+  public FaultVerdict runUntilDetected(FaultFile fault, Solution broken) {
+    return run(fault, broken, Extent.DETECTING_RUN);
   }
 
   /** What a trial completes once the bug is detected. */

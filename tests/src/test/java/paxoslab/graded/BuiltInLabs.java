@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import paxoslab.config.ProjectRoot;
+import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
@@ -22,6 +23,16 @@ public final class BuiltInLabs {
   public static List<Assignment> all() {
     return Stream.concat(Stream.of(Part.values()).map(Part::name), Labs.names(ROOT).stream())
         .map(name -> Assignment.of(name, ROOT))
+        .toList();
+  }
+
+  public static List<FaultFile> seededBugs(Assignment assignment) {
+    InstalledLab lab = assignment.lab();
+    if (lab != null) {
+      return FaultFile.all(lab.seededBugFolder());
+    }
+    return FaultFile.all(ROOT.resolve("reference-solution/src/faults")).stream()
+        .filter(bug -> bug.part().equals(assignment.name()))
         .toList();
   }
 

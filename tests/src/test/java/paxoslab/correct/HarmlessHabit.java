@@ -1,0 +1,101 @@
+package paxoslab.correct;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import paxoslab.solution.SolutionCompiler;
+import paxoslab.solution.Sources;
+
+/** An edit that the handout allows, and that changes nothing in what a solution sends. */
+enum HarmlessHabit {
+  /** Each peer and server has a task that wakes every 10 ms, and does nothing. */
+  IDLE_LOOP,
+  /** Each public method, such as a handler, prints its first argument. */
+  PRINTING,
+  /** An enum has a table that is only read, but that the scan can't prove constant. */
+  CONSTANT_TABLE,
+  /** The public methods that never wait are {@code synchronized}. */
+  SYNCHRONIZED;
+
+  private static final Pattern NODE_FILE = Pattern.compile("\\w+(Peer|Server)\\.java");
+  private static final Pattern CONSTRUCTOR =
+      Pattern.compile("public \\w+(Peer|Server)\\([^)]*Env env\\) \\{(?!\\s*this\\()");
+
+  /** Group 1 is the method's name, and groups 2 and 3 are its first parameter's type and name. */
+  private static final Pattern PUBLIC_METHOD =
+      Pattern.compile("public [\\w.<>]+ (\\w+)\\((?:([\\w.]+) (\\w+))?[^)]*\\) \\{");
+
+  /** The methods of Paxos's application and of a state machine. */
+  private static final Set<String> MUST_NOT_WAIT =
+      Set.of("start", "status", "done", "max", "min", "kill", "apply", "save", "restore");
+
+  private static final String TABLE =
+      """
+      package %s;
+      import java.util.*;
+      enum Mood {
+        CALM, BUSY;
+        static final Map<Mood, Set<Mood>> NEXT =
+            Map.of(CALM, EnumSet.of(BUSY), BUSY, EnumSet.allOf(Mood.class));
+        void checkChangeTo(Mood next) {
+          if (!NEXT.get(this).contains(next)) throw new IllegalStateException();
+        }
+      }
+      """;
+
+  /** The sources with these habits. */
+  static Sources applyAll(List<HarmlessHabit> habits, Sources sources) {
+    Sources edited = sources;
+    for (HarmlessHabit habit : habits) {
+      edited = habit.applyTo(edited);
+    }
+    return edited;
+  }
+
+  private Sources applyTo(Sources sources) {
+    Set<String> handledWithoutWait =
+        this == SYNCHRONIZED ? SolutionCompiler.compile(sources).withoutWait() : Set.of();
+    Map<String, String> files = new TreeMap<>(sources.files());
+    files.replaceAll(
+        (file, text) -> NODE_FILE.matcher(file).matches() ? edit(text, handledWithoutWait) : text);
+    assertThat(files).as("the files with %s", this).isNotEqualTo(sources.files());
+    if (this == CONSTANT_TABLE) {
+      files.put("Mood.java", TABLE.formatted(sources.packageName()));
+    }
+    return sources.with(sources.name(), files);
+  }
+
+  private String edit(String text, Set<String> handledWithoutWait) {
+    return switch (this) {
+      case IDLE_LOOP ->
+          beginConstructor(
+              text,
+              "env.spawn(() -> { while (true) { env.sleep(java.time.Duration.ofMillis(10)); } });");
+      case CONSTANT_TABLE -> beginConstructor(text, "Mood.CALM.checkChangeTo(Mood.BUSY);");
+      case PRINTING -> PUBLIC_METHOD.matcher(text).replaceAll(HarmlessHabit::printing);
+      case SYNCHRONIZED ->
+          PUBLIC_METHOD
+              .matcher(beginConstructor(text, "synchronized (this) {}"))
+              .replaceAll(
+                  method -> neverWaits(method, handledWithoutWait) ? "synchronized $0" : "$0");
+    };
+  }
+
+  private static String printing(MatchResult method) {
+    return method.group(3) == null ? "$0" : "$0 System.out.println(\"$1: \" + $3);";
+  }
+
+  private static boolean neverWaits(MatchResult method, Set<String> handledWithoutWait) {
+    return MUST_NOT_WAIT.contains(method.group(1))
+        || handledWithoutWait.stream().anyMatch(type -> type.endsWith("." + method.group(2)));
+  }
+
+  private static String beginConstructor(String text, String statement) {
+    return CONSTRUCTOR.matcher(text).replaceAll("$0 " + statement);
+  }
+}
