@@ -200,17 +200,15 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
   }
 
   /**
-   * As {@link #run}, for a fault that should outlast every timeout. It ends early after 40,000
-   * events, so that busy but correct code doesn't reach the simulator's limits.
+   * As {@link #run}, for a fault that should outlast every timeout. So that busy but correct code
+   * doesn't reach the simulator's limits, it ends early after 40,000 events, with a warning. A loop
+   * that only polls, every 5 ms or more slowly, doesn't count.
    */
   public void runUpTo(Duration time) {
     player.runUpTo(time);
   }
 
-  /**
-   * Lets {@code max} pass, but ends early once {@code min} has passed and there have been 150,000
-   * events. So the wait stays cheap for a node that polls, and still outlasts its timeouts.
-   */
+  /** As {@link #runUpTo}, but allows 150,000 events, and never ends before {@code min}. */
   public void runBetween(Duration min, Duration max) {
     player.runBetween(min, max);
   }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import paxoslab.diagnose.Hints;
 import paxoslab.rules.Cause;
+import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
@@ -81,7 +82,10 @@ record AdviceList(Palette palette, Hints hints) {
     String sentence =
         rule.map(r -> r.sentence() + r.section(" (") + (r.handout().isEmpty() ? "" : ")"))
             .orElse("");
-    String lessons = alone ? "" : ", seen in " + ScoredBug.formatTestIds(seen.lessons);
+    // These tests checked less than their titles say, so each one is named.
+    boolean namesAll = first.rule().equals(HostRules.SHORTENED_WAIT.id());
+    String ids = namesAll ? String.join(" ", seen.lessons) : ScoredBug.formatTestIds(seen.lessons);
+    String lessons = alone ? "" : ", seen in " + ids;
     out.append("  ")
         .append(
             LineWrap.hangingIndent(

@@ -67,6 +67,10 @@ public final class HostRules {
       rule(ADVICE, PERMITTED, "fast-polling", "A loop doesn't poll every few milliseconds")
           .says("A task that waits for long should sleep for 10 ms or more, or await a future.")
           .asks("Which code changes what this loop checks? Could it complete a future instead?");
+  public static final RuleEntry SHORTENED_WAIT =
+      rule(ADVICE, PERMITTED, "shortened-wait", "A long wait isn't cut short")
+          .says("Code that waits for minutes should pause between its retries, and poll slowly.")
+          .asks("What keeps sending or waking up while nothing changes?");
 
   public static final RuleEntry DEEP_RECURSION =
       rule(HARD, PERMITTED, "deep-recursion", "Recursion ends")
@@ -118,6 +122,7 @@ public final class HostRules {
           STUCK,
           BUSY_LOOP,
           FAST_POLLING,
+          SHORTENED_WAIT,
           DEEP_RECURSION,
           TASK_LEAK,
           RUN_LIMITS,

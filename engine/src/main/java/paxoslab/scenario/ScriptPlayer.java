@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MICROSECONDS;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.sim.Channel;
 import paxoslab.sim.World;
@@ -28,11 +29,11 @@ public final class ScriptPlayer {
     OPERATION
   }
 
-  /** The most events during {@link #runUpTo}, which is far below a run's limit on events. */
-  private static final int MAX_LONG_WAIT_EVENTS = 40_000;
+  /** The events that end {@link #runUpTo}, which a randomized test may call several times. */
+  private static final int MAX_EVENTS_UP_TO = 40_000;
 
-  /** The events after which {@link #runBetween} may end. No reference solution has as many. */
-  private static final int MAX_FULL_WAIT_EVENTS = 150_000;
+  /** The events that end {@link #runBetween}. */
+  private static final int MAX_EVENTS_BETWEEN = 150_000;
 
   private final World world;
   private final Supervisor supervisor;
@@ -149,25 +150,35 @@ public final class ScriptPlayer {
     }
   }
 
-  /** Lets a long time pass, or less if the nodes are so busy that it would be expensive. */
+  /** Lets a long time pass, or less if the nodes are very busy; see {@link LongWait}. */
   public void runUpTo(Duration time) {
-    step("run", () -> world.runBetween(0, MICROSECONDS.convert(time), MAX_LONG_WAIT_EVENTS));
+    step("run", () -> runLongWait(Duration.ZERO, time, MAX_EVENTS_UP_TO, () -> true));
   }
 
   /** Lets at least {@code min} pass, and up to {@code max} unless the nodes are very busy. */
   public void runBetween(Duration min, Duration max) {
-    step(
-        "run",
-        () -> {
-          long latest = world.now() + MICROSECONDS.convert(max);
-          boolean isBusy =
-              world.runBetween(
-                  MICROSECONDS.convert(min), MICROSECONDS.convert(max), MAX_FULL_WAIT_EVENTS);
-          // A trace from before tests could end such a wait replays with the whole wait.
-          if (isBusy && !hasAddition("early-end/" + script.nextOccurrence("early-end"))) {
-            world.run(latest - world.now());
-          }
-        });
+    step("run", () -> runLongWait(min, max, MAX_EVENTS_BETWEEN, () -> isAdded("early-end")));
+  }
+
+  /**
+   * Runs a long wait, or repeats what an earlier release did if this run replays one of its traces.
+   *
+   * @param couldEndEarly false if the release that recorded the trace never shortened this wait
+   */
+  private void runLongWait(
+      Duration min, Duration max, int maxEvents, BooleanSupplier couldEndEarly) {
+    LongWait wait = new LongWait(world, supervisor, MICROSECONDS.convert(max), maxEvents);
+    if (!wait.runCountingAllEvents(MICROSECONDS.convert(min))) {
+      return;
+    } else if (isAdded("free-polling")) {
+      wait.finish();
+    } else if (!couldEndEarly.getAsBoolean()) {
+      wait.finishWithoutLimit();
+    }
+  }
+
+  private boolean isAdded(String kind) {
+    return hasAddition(kind + '/' + script.nextOccurrence(kind));
   }
 
   /** False in the replay of a trace that is older than this addition to its test. */

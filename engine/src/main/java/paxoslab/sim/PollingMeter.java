@@ -19,6 +19,13 @@ public final class PollingMeter {
   /** The most exempt wake-ups in a run, whose events must fit into memory. */
   private static final int MAX_EXEMPT_WAKE_UPS = 4_000_000;
 
+  /**
+   * The most wake-ups in a run that neither count against those limits nor shorten a long wait.
+   * Five nodes that poll every 10 ms need 1,800,000 for an hour. More wouldn't fit into the
+   * smallest heap that the grader accepts.
+   */
+  private static final int MAX_FREE_WAKE_UPS = 2_600_000;
+
   /** A loop with shorter sleeps makes the tests several times slower. */
   private static final long MIN_CHEAP_SLEEP_MICROS = 5_000;
 
@@ -42,6 +49,8 @@ public final class PollingMeter {
 
   private int longestStreak;
   private int exemptWakeUps;
+  private int freeWakeUps;
+  private boolean inLongWait;
   private @Nullable FastLoop fastLoop;
 
   PollingMeter(World world) {
@@ -50,7 +59,17 @@ public final class PollingMeter {
 
   /** The idle wake-ups so far that don't count against the limits on events. */
   public int exemptWakeUps() {
-    return exemptWakeUps;
+    return exemptWakeUps + freeWakeUps;
+  }
+
+  /** Those of them that happened in a test's long waits, in loops that poll slowly. */
+  public int freeWakeUps() {
+    return freeWakeUps;
+  }
+
+  /** Sets whether the test is in a long wait. */
+  public void setLongWait(boolean isWaiting) {
+    inLongWait = isWaiting;
   }
 
   /** The run's first loop that polled too often. */
@@ -70,10 +89,13 @@ public final class PollingMeter {
     if (effects.size() != 1 || !(effects.get(0) instanceof Effect.SetTimer sleep)) {
       return;
     }
-    if (sleep.micros() >= MIN_EXEMPT_SLEEP_MICROS && exemptWakeUps < MAX_EXEMPT_WAKE_UPS) {
+    boolean isCheap = sleep.micros() >= MIN_CHEAP_SLEEP_MICROS;
+    if (inLongWait && isCheap && freeWakeUps < MAX_FREE_WAKE_UPS) {
+      freeWakeUps++;
+    } else if (sleep.micros() >= MIN_EXEMPT_SLEEP_MICROS && exemptWakeUps < MAX_EXEMPT_WAKE_UPS) {
       exemptWakeUps++;
     }
-    if (fastLoop == null && sleep.micros() < MIN_CHEAP_SLEEP_MICROS) {
+    if (fastLoop == null && !isCheap) {
       int wakeUps = streak == null ? 1 : streak + 1;
       streaks.put(new Timer(node, sleep.timer()), wakeUps);
       longestStreak = Math.max(longestStreak, wakeUps);

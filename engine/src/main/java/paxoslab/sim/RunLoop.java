@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Conductor;
 import paxoslab.host.Cue;
@@ -60,10 +61,11 @@ final class RunLoop implements Conductor {
   /** The loop takes no more items from the agenda once this holds. */
   private BooleanSupplier endCondition = () -> false;
 
-  /** The end condition is false before this time, and up to this number of events; else 0. */
+  /** The end condition is false before this time; else 0. */
   private long earliestEnd;
 
-  private int eventLimit;
+  /** The end condition is also false for this many further events; else 0. */
+  private IntSupplier eventsLeft = () -> 0;
 
   /** How much of their state the peers report at the end of a step. */
   private Stimulus.Scope queryScope = Stimulus.Scope.STEP;
@@ -187,14 +189,14 @@ final class RunLoop implements Conductor {
   }
 
   /** See {@link World#runBetween}. */
-  boolean runBetween(long minMicros, long maxMicros, int maxEvents) {
+  boolean runBetween(long minMicros, long maxMicros, IntSupplier remaining) {
     earliestEnd = Math.addExact(world.now(), minMicros);
-    eventLimit = (int) Math.min(Integer.MAX_VALUE, (long) world.length() + maxEvents);
+    eventsLeft = remaining;
     try {
-      return runUntil(() -> world.length() > eventLimit && world.now() >= earliestEnd, maxMicros);
+      return runUntil(() -> world.now() >= earliestEnd && remaining.getAsInt() < 0, maxMicros);
     } finally {
       earliestEnd = 0;
-      eventLimit = 0;
+      eventsLeft = () -> 0;
     }
   }
 
@@ -337,7 +339,7 @@ final class RunLoop implements Conductor {
       if (world.now() < earliestEnd) {
         planner.onTimer(timer, Math.min(earliestEnd, deadline), Integer.MAX_VALUE);
       } else {
-        planner.onTimer(timer, deadline, eventLimit - world.length());
+        planner.onTimer(timer, deadline, eventsLeft.getAsInt());
       }
       return world.traffic.ring(timer);
     } else if (item instanceof Agenda.DiskSynced sync) {

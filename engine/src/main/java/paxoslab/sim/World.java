@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 import paxoslab.host.Effect;
@@ -374,17 +375,18 @@ public final class World implements AutoCloseable {
   }
 
   public void run(long micros) {
-    runBetween(micros, micros, Integer.MAX_VALUE);
+    runBetween(micros, micros, () -> Integer.MAX_VALUE);
   }
 
   /**
-   * Lets the longer time pass, but ends early once the shorter one has passed and there have been
-   * more than {@code maxEvents} further events.
+   * Lets the longer time pass, but ends early once the shorter one has passed and {@code
+   * eventsLeft} is negative.
    *
+   * @param eventsLeft falls by at most one with each event
    * @return true if the events ended it
    */
-  public boolean runBetween(long minMicros, long maxMicros, int maxEvents) {
-    return loop.runBetween(minMicros, maxMicros, maxEvents);
+  public boolean runBetween(long minMicros, long maxMicros, IntSupplier eventsLeft) {
+    return loop.runBetween(minMicros, maxMicros, eventsLeft);
   }
 
   /**

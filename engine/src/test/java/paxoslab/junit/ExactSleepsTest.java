@@ -28,6 +28,7 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
 import paxoslab.sim.Channel;
 import paxoslab.solution.Solution;
+import paxoslab.trace.Choice;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
@@ -87,6 +88,16 @@ class ExactSleepsTest {
       cluster.runBetween(ofSeconds(160), ofSeconds(170));
       cluster.note("ended at its minimum");
       cluster.runUpTo(ofSeconds(50));
+    }
+
+    @Lesson(id = "T07")
+    void longWaitsWithSlowLoops(@Peers(2) Cluster cluster) {
+      cluster.peer(0).start(10_000, "x");
+      cluster.peer(1).start(10_000, "x");
+      cluster.runUpTo(ofSeconds(300));
+      cluster.note("after the first wait");
+      cluster.runBetween(ofSeconds(1), ofSeconds(800));
+      cluster.note("after the second wait");
     }
 
     @Lesson(id = "T03")
@@ -173,11 +184,34 @@ class ExactSleepsTest {
     List<Long> ends = secondsOfNotes(run);
     assertThat(ends.get(0)).isBetween(145L, 150L);
     assertThat(ends.get(1) - ends.get(0)).isEqualTo(160);
+    assertThat(shortenedWaits(run)).hasSize(3);
     assertThat(secondsOfNotes(runner.replay(test("longWaits"), run).trace())).isEqualTo(ends);
 
     Trace older = new Trace(run.header(), List.of(), List.of(), List.of());
     assertThat(secondsOfNotes(runner.replay(test("longWaits"), older).trace()))
         .containsExactly(170L, 340L);
+  }
+
+  @Tag("slow")
+  @Test
+  void slowPollingShortensNoWaitUnlessItsTraceIsOlder() {
+    LessonMethod test = test("longWaitsWithSlowLoops");
+    Trace run = runner.run(test, 1).trace();
+
+    assertThat(secondsOfNotes(run)).containsExactly(300L, 1_100L);
+    assertThat(shortenedWaits(run)).isEmpty();
+    assertThat(TraceDiff.first(run, runner.replay(test, run).trace())).isEmpty();
+
+    // 40,000 and 150,000 events, at a little over 200 in a second.
+    List<Choice> choices = List.of(new Choice("added/early-end/0", 1));
+    Trace older = new Trace(run.header(), choices, List.of(), List.of());
+    assertThat(secondsOfNotes(runner.replay(test, older).trace())).containsExactly(199L, 946L);
+  }
+
+  private static List<Finding> shortenedWaits(Trace run) {
+    return run.findings().stream()
+        .filter(finding -> finding.rule().equals(HostRules.SHORTENED_WAIT.id()))
+        .toList();
   }
 
   @Tag("ci")
@@ -188,6 +222,7 @@ class ExactSleepsTest {
       seeds().forEach(seed -> assertSameRun(inChild, test("randomLoops"), seed));
       assertSameRun(inChild, test("fastLoop"), 1);
       assertSameRun(inChild, test("longWaits"), 1);
+      assertSameRun(inChild, test("longWaitsWithSlowLoops"), 1);
     }
   }
 

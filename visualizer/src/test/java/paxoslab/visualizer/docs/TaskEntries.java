@@ -127,6 +127,9 @@ final class TaskEntries {
         said(
             HostRules.FAST_POLLING,
             "A task woke 1,000 times in a row, only to sleep for less than 5 ms again. The simulator runs every wake-up, so the tests take minutes instead of seconds."),
+        said(
+            HostRules.SHORTENED_WAIT,
+            "Some tests let minutes or an hour pass. Such a wait ends early if your code is so busy that it might reach the simulator's limits, and the test may then miss a bug. Polling every 10 ms doesn't count."),
         coded(
             HostRules.DEEP_RECURSION,
             "Start the next round in a loop or in a new task.",
