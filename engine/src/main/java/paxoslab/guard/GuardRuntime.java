@@ -48,6 +48,9 @@ public interface GuardRuntime {
 
   int holds(Object monitor);
 
+  /** The current task would wait forever to upgrade a read lock: recorded; throws an Error. */
+  Error deadlockOnUpgrade();
+
   /**
    * The current task waits, in virtual time, until the future is done. Refused (recorded, throws an
    * Error) in callbacks, constructors and API calls.

@@ -6,15 +6,16 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
  * Replaces {@link ReentrantReadWriteLock} in a student's code. It consists of two {@link
- * LocalLock}s, which needn't exclude each other, because only one task runs at a time and no task
- * may wait while it holds a lock. Each node's class loader defines its own copy of this class.
+ * LocalLock}s. They needn't keep other tasks out, because only one task runs at a time and no task
+ * may wait while it holds a lock. But as in Java, a task that holds only the read lock doesn't get
+ * the write lock. Each node's class loader defines its own copy of this class.
  */
 public class LocalReadWriteLock extends ReentrantReadWriteLock {
 
   @SuppressWarnings("this-escape") // Its constructor reads only a field of the superclass.
   private final Read read = new Read(this);
 
-  @SuppressWarnings("this-escape") // Its constructor reads only a field of the superclass.
+  @SuppressWarnings("this-escape") // Its constructor reads only fields that are set by now.
   private final Write write = new Write(this);
 
   public LocalReadWriteLock() {}
@@ -108,29 +109,42 @@ public class LocalReadWriteLock extends ReentrantReadWriteLock {
 
   private static final class Write extends WriteLock {
     private final LocalLock lock = new LocalLock();
+    private final LocalLock readLock;
 
-    Write(ReentrantReadWriteLock owner) {
+    Write(LocalReadWriteLock owner) {
       super(owner);
+      readLock = owner.read.lock;
+    }
+
+    private boolean wouldUpgrade() {
+      return readLock.isHeldByCurrentThread() && !lock.isHeldByCurrentThread();
     }
 
     @Override
     public void lock() {
+      if (wouldUpgrade()) {
+        throw Guard.runtime().deadlockOnUpgrade();
+      }
       lock.lock();
     }
 
     @Override
     public void lockInterruptibly() {
-      lock.lock();
+      lock();
     }
 
     @Override
     public boolean tryLock() {
+      if (wouldUpgrade()) {
+        Guard.takeLockLine();
+        return false;
+      }
       return lock.tryLock();
     }
 
     @Override
     public boolean tryLock(long timeout, TimeUnit unit) {
-      return lock.tryLock();
+      return tryLock();
     }
 
     @Override

@@ -309,6 +309,14 @@ final class HostRuntime implements GuardRuntime {
   }
 
   @Override
+  public Error deadlockOnUpgrade() {
+    return fault(
+        HostRules.LOCK_HELD_WHILE_WAITING,
+        "a task would wait forever for a write lock, because it holds the read lock, which Java"
+            + " never upgrades");
+  }
+
+  @Override
   public Executor tasks() {
     return tasks;
   }

@@ -3,6 +3,7 @@ package paxoslab.host.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.junit.jupiter.api.Test;
 import paxoslab.host.PeerSource;
 import paxoslab.sim.Rig;
@@ -300,6 +301,53 @@ class TasksTest {
                 }
                 """))
         .containsExactly("true 1", "false 1", "read lock (free), write lock (free)");
+  }
+
+  @Test
+  void readLockIsUpgradedExactlyWhenTheJdkAllowsIt() {
+    ReentrantReadWriteLock real = new ReentrantReadWriteLock();
+    real.readLock().lock();
+    boolean withReadLock = real.writeLock().tryLock();
+    real.readLock().unlock();
+    real.writeLock().lock();
+    real.readLock().lock();
+    boolean withBothLocks = real.writeLock().tryLock();
+
+    assertThat(
+            inTask(
+                """
+                var lock = new ReentrantReadWriteLock();
+                lock.readLock().lock();
+                env.log("%s", lock.writeLock().tryLock());
+                lock.readLock().unlock();
+                lock.writeLock().lock();
+                lock.readLock().lock();
+                env.log("%s", lock.writeLock().tryLock());
+                lock.readLock().unlock();
+                lock.writeLock().unlock();
+                lock.writeLock().unlock();
+                """))
+        .containsExactly(String.valueOf(withReadLock), String.valueOf(withBothLocks));
+  }
+
+  @Test
+  void waitingToUpgradeAReadLockFailsAtItsLine() {
+    String code =
+        """
+        public void start(int seq, Object value) {
+          var lock = new ReentrantReadWriteLock();
+          lock.readLock().lock();
+          lock.writeLock().lock(); // here
+          lock.writeLock().unlock();
+          lock.readLock().unlock();
+        }
+        """;
+    try (Rig rig = new Rig(1, code)) {
+      rig.play();
+
+      assertThat(rig.world().fault().fault().rule()).isEqualTo("lock-held-while-waiting");
+      assertThat(rig.world().fault().fault().where()).endsWith(PeerSource.here(code));
+    }
   }
 
   @Test

@@ -154,6 +154,11 @@ public final class FakeRuntime implements GuardRuntime {
   }
 
   @Override
+  public Error deadlockOnUpgrade() {
+    throw new Ended("upgrade");
+  }
+
+  @Override
   public Error refuse(String message) {
     notes.add("refused " + message);
     throw new Ended(message);
