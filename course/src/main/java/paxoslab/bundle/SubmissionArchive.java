@@ -22,7 +22,7 @@ import paxoslab.solution.Sources;
 /**
  * A student's submission: the sources that will be graded with their lengths, and nothing else.
  *
- * @param unusable notes on packed code that has errors, but is outside the checked scope
+ * @param warnings notes on errors outside the checked scope, and on code that slows down the tests
  * @param stubs the files among the three of the lab that are missing or as the student got them
  */
 @SuppressWarnings("ArrayRecordComponent") // the bytes are written, never compared
@@ -30,7 +30,7 @@ public record SubmissionArchive(
     Solution solution,
     SortedMap<String, Integer> files,
     List<LeftOut> leftOut,
-    List<String> unusable,
+    List<String> warnings,
     List<String> stubs,
     byte[] zip) {
   private static final String PEER = "PaxosPeer.java";
@@ -95,7 +95,7 @@ public record SubmissionArchive(
     }
     List<String> stubs = wanted.stream().filter(file -> isStub(sources, file)).toList();
     return new SubmissionArchive(
-        solution, sizes, sources.leftOut(), solution.omittedFrom(sources), stubs, zip);
+        solution, sizes, sources.leftOut(), solution.buildNotes(sources), stubs, zip);
   }
 
   public boolean untouched() {

@@ -295,6 +295,7 @@ public final class HostCodecs {
                 out.text(solution.peerClass()).text(solution.serverClass()), solution.classes());
             // The types of request whose handlers never wait.
             list(TEXT).write(out, List.copyOf(solution.withoutWait()));
+            BOOL.write(out, solution.reusable());
             KIT.write(out, solution.kit());
           },
           in ->
@@ -303,6 +304,7 @@ public final class HostCodecs {
                   in.text(),
                   CLASSES.read(in),
                   new LinkedHashSet<>(list(TEXT).read(in)),
+                  BOOL.read(in),
                   KIT.read(in)));
 
   private HostCodecs() {}

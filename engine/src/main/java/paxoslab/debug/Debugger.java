@@ -264,6 +264,7 @@ public final class Debugger {
             solution.serverClass(),
             code.classes(),
             solution.withoutWait(),
+            solution.reusable(),
             solution.kit());
     return new ReplayedRun(new ReplayedStimuli(trace, replayedTrace, stimuli), traced, code, jail);
   }

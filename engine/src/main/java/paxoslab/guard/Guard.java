@@ -3,8 +3,10 @@ package paxoslab.guard;
 import java.io.PrintStream;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +73,8 @@ public final class Guard implements GuardControl {
 
   /** For each static initializer that has begun and not returned, its next object's hash code. */
   private static final Deque<Integer> initializers = new ArrayDeque<>();
+
+  private static final List<Class<?>> initializedClasses = new ArrayList<>();
 
   /** Made once for each peer's class loader. */
   public Guard() {}
@@ -312,8 +316,9 @@ public final class Guard implements GuardControl {
   }
 
   /** A static initializer returns. One that throws doesn't: its class is lost for this peer. */
-  public static void initialized() {
+  public static void initialized(Class<?> type) {
     initializers.pop();
+    initializedClasses.add(type);
   }
 
   /** The host that this peer belongs to. */
@@ -403,6 +408,11 @@ public final class Guard implements GuardControl {
   @Override
   public boolean isInitializing() {
     return !initializers.isEmpty();
+  }
+
+  @Override
+  public List<Class<?>> initializedClasses() {
+    return List.copyOf(initializedClasses);
   }
 
   @Override

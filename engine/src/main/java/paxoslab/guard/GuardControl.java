@@ -1,5 +1,6 @@
 package paxoslab.guard;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The host's control over one peer's copy of {@link Guard}. */
@@ -31,6 +32,9 @@ public interface GuardControl {
 
   /** True if a static initializer runs, or has thrown, so that its class is lost for this peer. */
   boolean isInitializing();
+
+  /** The classes whose static initializers have returned, so that reading a field runs no code. */
+  List<Class<?>> initializedClasses();
 
   /** The line of the latest call of Env ({@code PaxosPeer.java:88}), or null; forgets it. */
   @Nullable String takeLine();

@@ -1,11 +1,13 @@
 package paxoslab.solution;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.Supplier;
 import org.objectweb.asm.MethodTooLargeException;
+import paxoslab.intake.LeftOut;
 import paxoslab.solution.bytecode.CompiledClasses;
 import paxoslab.solution.bytecode.Refusal;
 import paxoslab.solution.bytecode.Suspect;
@@ -29,6 +31,10 @@ final class SolutionBuilder {
     List<Refusal> refusals = student.refusals(sources.files());
     List<Suspect> suspects = student.suspects();
     Set<String> withoutWait = student.handledWithoutWait();
+    boolean reusable = student.isReusable();
+    List<LeftOut> notes = new ArrayList<>();
+    student.uncertainFields().forEach((file, fields) -> notes.add(slownessNote(file, fields)));
+    notes.addAll(sources.leftOut());
     Supplier<Map<String, byte[]>> steppable = student.steppable();
     return new Solution(
         name,
@@ -37,13 +43,21 @@ final class SolutionBuilder {
         sources.kit().isPaxos() ? SolutionRole.SERVER.classNameBeside(peerClass) : peerClass,
         refusals,
         suspects,
-        sources.leftOut(),
+        notes,
         rewritten(name, student), // Last, because it changes the classes.
         peerClass.startsWith(SolutionCompiler.STUDENT_PACKAGE) ? sources.files() : Map.of(),
         withoutWait,
+        reusable,
         sources.kit(),
         new SteppableSolution(usual -> usual.with(steppable.get())),
         new PriorityBlockingQueue<>());
+  }
+
+  private static LeftOut slownessNote(String file, List<String> fields) {
+    String reason =
+        "can't prove that %s never changes, so each run loads your classes afresh. That costs no"
+            + " points, but the tests take longer (handout §11)";
+    return new LeftOut(file, reason.formatted(String.join(" or ", fields)), /* counts= */ true);
   }
 
   private static Map<String, byte[]> rewritten(String name, CompiledClasses student) {

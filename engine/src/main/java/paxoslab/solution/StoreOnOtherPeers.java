@@ -81,6 +81,7 @@ final class StoreOnOtherPeers {
         classes,
         sources,
         requestsHandledWithoutWaiting(store, peers),
+        store.reusable() && peers.reusable(),
         store.kit(),
         steppableVariant,
         new PriorityBlockingQueue<>());

@@ -43,7 +43,7 @@ class ScopedBuildTest {
     Solution solution = SolutionCompiler.compile(sources);
 
     assertThat(solution.refusals()).isEmpty();
-    assertThat(solution.omittedFrom(sources)).singleElement().asString().startsWith("Later.java: ");
+    assertThat(solution.buildNotes(sources)).singleElement().asString().startsWith("Later.java: ");
     assertThat(sources.wereIn(solution.sha256())).isTrue();
     for (Solution form : List.of(solution, solution.stopping())) {
       assertThatThrownBy(() -> form.load().loader().loadClass("paxoslab.student.Later"))

@@ -15,6 +15,7 @@ public final class UncheckedSolution {
   public static Solution compile(Map<String, String> files) {
     Sources sources = new Sources("hostile", SolutionCompiler.STUDENT_PACKAGE, files, List.of());
     String peer = SolutionCompiler.STUDENT_PACKAGE + ".PaxosPeer";
-    return Solution.ofClasses(peer, peer, SolutionCompiler.javac(sources), Set.of(), LabKit.PAXOS);
+    return Solution.ofClasses(
+        peer, peer, SolutionCompiler.javac(sources), Set.of(), /* reusable= */ true, LabKit.PAXOS);
   }
 }

@@ -162,6 +162,30 @@ class LeaksAndBudgetsTest {
   }
 
   @Test
+  void valueInAStaticFieldIsFoundThereAlsoInTheChild() throws IOException {
+    use(PEER);
+    sources.put(
+        "Archive.java",
+        """
+        package paxoslab.student;
+        import java.util.*;
+        record Archive(List<Object> values) {
+          static final Archive ALL = new Archive(new ArrayList<>());
+        }
+        """);
+    edit("accept(AcceptArgs args) {", "accept(AcceptArgs args) { Archive.ALL.values().add(args);");
+    Solution solution = solution();
+    Trace trace = run(solution, "F22");
+
+    assertThat(failure(trace).toString()).contains("Archive.ALL");
+    try (ChildHosts child = new ChildHosts(solution, Jail.NONE, ChildLimits.DEFAULT)) {
+      LessonRunner runner = new LessonRunner(solution, pool, child);
+      runner.run(test("A01"), 1); // Its values must not reach the next run.
+      assertThat(runner.run(test("F22"), 1).trace()).isEqualTo(trace);
+    }
+  }
+
+  @Test
   void valueThatStaysForWantOfDoneIsTheServersBug() throws IOException {
     use(PEER, SERVER, CLIENT);
     edit("paxos.done(", "Math.abs(");

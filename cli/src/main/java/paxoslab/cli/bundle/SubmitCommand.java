@@ -105,7 +105,7 @@ public final class SubmitCommand extends ZipCommand {
     SubmissionArchive submission =
         other == null ? paxosArchive(part, course) : archive(other, course);
     if (hasOwnBase) {
-      submission.unusable().forEach(note -> printNotice("warning: " + note));
+      submission.warnings().forEach(note -> printNotice("warning: " + note));
     }
     Solution store = other == null ? usableStore(submission, course) : null;
     boolean ownPeer =
@@ -165,7 +165,7 @@ public final class SubmitCommand extends ZipCommand {
 
   /** The solution for part B; null, after a warning, if the grader would reject it. */
   private @Nullable Solution usableStore(SubmissionArchive checked, CourseFile course) {
-    if (checked.unusable().isEmpty() || !hasOwnBase) {
+    if (checked.warnings().isEmpty() || !hasOwnBase) {
       return checked.solution();
     }
     try {

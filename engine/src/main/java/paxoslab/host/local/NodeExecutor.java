@@ -1,6 +1,8 @@
 package paxoslab.host.local;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -55,6 +57,8 @@ final class NodeExecutor {
 
   /** Controls the instrumentation in the student's classes, which tracks steps, depth and lines. */
   final GuardControl guard;
+
+  private final Solution.LoadedPeer loaded;
 
   /** Converts the simulator's immutable values to objects of this node's classes. */
   final Marshal marshal;
@@ -123,11 +127,19 @@ final class NodeExecutor {
     this.nodes = nodes;
     this.me = me;
     this.code = code;
+    this.loaded = loaded;
     this.guard = loaded.guard();
     this.marshal = new Marshal(loaded.loader());
     this.probes = new Probes(guard);
     this.watches = new Watches(guard::takeAnswerLine);
     this.effects = new TurnEffects(this::halt, code::here);
+  }
+
+  /** The roots for a search of the node's memory: these objects, and its static fields. */
+  List<Object> withStaticRoots(List<Object> objects) {
+    List<Object> roots = new ArrayList<>(objects);
+    roots.addAll(loaded.classesWithState());
+    return roots;
   }
 
   /** Whether the node was stopped or has committed an error, so that its code must not continue. */

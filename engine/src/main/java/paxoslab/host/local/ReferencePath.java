@@ -48,7 +48,7 @@ record ReferencePath(
     Optional<FieldLine> line(Class<?> owner, String field, boolean preferAdding);
   }
 
-  /** The shortest path from one of the roots to a wanted object. */
+  /** The shortest path to a wanted object. A root that is a class stands for its static fields. */
   static Optional<ReferencePath> find(List<Object> roots, Predicate<Object> wanted) {
     return new Search().find(roots, wanted);
   }
@@ -147,7 +147,9 @@ record ReferencePath(
 
     private void expand(ReferencePath step) {
       Object object = step.object;
-      if (object instanceof Object[] array) {
+      if (object instanceof Class<?> type) {
+        visitStaticFields(type, step);
+      } else if (object instanceof Object[] array) {
         for (int i = 0; i < array.length; i++) {
           visit(array[i], step, "[" + i + "]");
         }
@@ -155,6 +157,14 @@ record ReferencePath(
         boolean isJdkContainer = belongsToJdk(object.getClass()) && visitContents(step);
         if (!isJdkContainer) {
           visitFields(step);
+        }
+      }
+    }
+
+    private void visitStaticFields(Class<?> type, ReferencePath step) {
+      for (Field field : type.getDeclaredFields()) {
+        if (Modifier.isStatic(field.getModifiers()) && !field.isSynthetic()) {
+          visit(read(field, type), step, simpleName(type) + "." + field.getName(), field);
         }
       }
     }

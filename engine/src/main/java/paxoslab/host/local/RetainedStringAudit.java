@@ -62,7 +62,8 @@ final class RetainedStringAudit {
    * @param inTasks false to search only the fields
    */
   Optional<Effect.Holds> findRetained(List<Object> roots, boolean inTasks) {
-    ReferencePath path = ReferencePath.find(roots, this::isFollowed).orElse(null);
+    ReferencePath path =
+        ReferencePath.find(node.withStaticRoots(roots), this::isFollowed).orElse(null);
     if (path != null) {
       Effect.Holder holder =
           path.holder(node.code, lineFinder, /* preferAdding= */ false, /* inPeer= */ false);

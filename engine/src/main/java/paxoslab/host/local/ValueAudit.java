@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.AppendArgs;
 import paxoslab.api.ChooseArgs;
-import paxoslab.api.KvService;
 import paxoslab.api.Paxos;
 import paxoslab.api.PrepareReply;
 import paxoslab.api.PutArgs;
@@ -113,7 +113,11 @@ final class ValueAudit {
         values.add(value);
       }
     }
-    return !values.isEmpty() && ReferencePath.find(List.of(peer), values::contains).isPresent();
+    return !values.isEmpty() && findInFields(List.of(peer), values::contains).isPresent();
+  }
+
+  private Optional<ReferencePath> findInFields(List<Object> objects, Predicate<Object> wanted) {
+    return ReferencePath.find(node.withStaticRoots(objects), wanted);
   }
 
   private void followTexts(@Nullable Object value) {
@@ -145,7 +149,7 @@ final class ValueAudit {
     Handed first = held.keySet().iterator().next();
     Object text = held.values().iterator().next();
     Effect.Holder holder =
-        ReferencePath.find(List.of(server, peer), object -> object == text)
+        findInFields(List.of(server, peer), object -> object == text)
             .map(this::holderOfText)
             .orElse(null);
     int others = Set.copyOf(held.values()).size() - 1;
@@ -158,8 +162,7 @@ final class ValueAudit {
         keys.stream().anyMatch(key -> path.edge().endsWith(ReferencePath.describeLookup(key)));
     ReferencePath.FieldLineFinder lines =
         isUnderKey ? (owner, field, adding) -> Optional.empty() : keepers;
-    return path.holder(
-        node.code, lines, /* preferAdding= */ false, !(path.root() instanceof KvService));
+    return path.holder(node.code, lines, /* preferAdding= */ false, path.root() instanceof Paxos);
   }
 
   private Optional<Effect.Holds> heldValue(Paxos peer, int min) {
@@ -172,7 +175,7 @@ final class ValueAudit {
     Object value = held.values().iterator().next();
     int lateInput = returned.getOrDefault(first.seq(), -1);
     Effect.Holder holder =
-        ReferencePath.find(List.of(peer), object -> object == value)
+        findInFields(List.of(peer), object -> object == value)
             .map(path -> path.holder(node.code, keepers, lateInput >= 0, /* inPeer= */ true))
             .orElse(null);
     int others = (int) held.keySet().stream().mapToInt(Handed::seq).distinct().count() - 1;

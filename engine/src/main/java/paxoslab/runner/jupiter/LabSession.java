@@ -120,7 +120,7 @@ final class LabSession {
     // The class path has the solution too, but an editor's compiler differs from the grader's.
     Solution solution = SolutionFinder.find(solutionName, scope, root);
     if (!solution.leftOut().isEmpty()) {
-      solution.omittedFrom(SolutionFinder.sources(solutionName, root)).forEach(this::show);
+      solution.buildNotes(SolutionFinder.sources(solutionName, root)).forEach(this::show);
     }
     Solution runnable =
         scope == SourceScope.SERVICE

@@ -27,7 +27,6 @@ final class ClassScan {
 
   private final StudentClasses student;
   private final SourceLines sources;
-  private final StaticState staticState;
   private final List<Found> found = new ArrayList<>();
   private String file = "";
   private int line;
@@ -35,12 +34,12 @@ final class ClassScan {
   ClassScan(StudentClasses student, SourceLines sources) {
     this.student = student;
     this.sources = sources;
-    this.staticState = new StaticState(student);
   }
 
   /** The refusals by file and line; one for each line and advice. */
-  List<Refusal> refusals() {
+  List<Refusal> refusals(List<StaticState.UnprovedField> unprovedFields) {
     student.all().forEach(this::scan);
+    unprovedFields.forEach(this::refuseChange);
     if (student.allowsOwnMessages()) {
       found.addAll(new MessageScan(student, sources).problems());
     }
@@ -63,14 +62,18 @@ final class ClassScan {
     inherits(node.superName);
     node.interfaces.forEach(this::inherits);
     node.methods.forEach(this::scan);
-    for (StaticState.Shared shared : staticState.of(node)) {
-      line = shared.setAt();
-      if (line == 0) {
-        line = sources.lineOf(file, node.name, shared.field()).orElse(shared.usedAt());
-      }
-      // An instance field is no remedy if the type itself is forbidden.
-      Type type = Type.getType(shared.field().desc);
-      refuse(shared.what(), adviceOnType(type).orElse(shared.advice()));
+  }
+
+  private void refuseChange(StaticState.UnprovedField unproved) {
+    FieldUses.Site change = unproved.change();
+    if (change != null) {
+      file = Lines.fileOf(change.owner());
+      line = Lines.of(change.instruction());
+      // Removing "static" wouldn't compile in an enum, a record or an interface.
+      refuse(
+          "changing " + unproved.describe(),
+          "keep this state in an instance field of your peer, server or client, and pass it to"
+              + " the code that needs it");
     }
   }
 

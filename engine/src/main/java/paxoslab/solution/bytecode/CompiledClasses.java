@@ -1,11 +1,14 @@
 package paxoslab.solution.bytecode;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -14,6 +17,7 @@ import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import paxoslab.solution.bytecode.StaticState.UnprovedField;
 
 /** A solution's class files as the compiler made them, to be scanned and rewritten. */
 public final class CompiledClasses {
@@ -24,6 +28,7 @@ public final class CompiledClasses {
   private final Map<String, byte[]> api;
   private final String apiPackage;
   private final StudentClasses student;
+  private @Nullable List<UnprovedField> unprovedFields;
 
   /**
    * Both maps hold class files by binary name; {@code api} has the lab's messages and interfaces.
@@ -64,10 +69,35 @@ public final class CompiledClasses {
 
   /**
    * Finds forbidden code. {@code sources} maps file names to their text, and is used to find the
-   * line numbers of fields.
+   * line numbers of records' components.
    */
   public List<Refusal> refusals(Map<String, String> sources) {
-    return new ClassScan(student, new SourceLines(sources)).refusals();
+    return new ClassScan(student, new SourceLines(sources)).refusals(unprovedFields());
+  }
+
+  /** True if all static state is proved constant, so that runs may share loaded classes. */
+  public boolean isReusable() {
+    return unprovedFields().isEmpty();
+  }
+
+  /** By source file: the legal fields that keep the classes from being reused, as in a message. */
+  public Map<String, List<String>> uncertainFields() {
+    Map<String, List<String>> byFile = new TreeMap<>();
+    for (UnprovedField field : unprovedFields()) {
+      if (field.change() == null) {
+        byFile
+            .computeIfAbsent(Lines.fileOf(field.owner()), file -> new ArrayList<>())
+            .add(field.describe());
+      }
+    }
+    return byFile;
+  }
+
+  private List<UnprovedField> unprovedFields() {
+    if (unprovedFields == null) {
+      unprovedFields = StaticState.unprovedFields(student);
+    }
+    return unprovedFields;
   }
 
   /** Legal code that may make two runs differ, the likeliest first. */

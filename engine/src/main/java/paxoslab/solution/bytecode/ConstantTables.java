@@ -3,13 +3,15 @@ package paxoslab.solution.bytecode;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Recognizes arrays and collections of immutable elements that are only read once their class is
- * initialized. Students may use them although mutable static state is forbidden, because they carry
- * no state from one run to the next.
+ * initialized, and so carry no state from one run to the next.
  */
 record ConstantTables(StudentClasses student, FieldUses uses, Predicate<Type> isImmutable) {
   /**
@@ -21,13 +23,32 @@ record ConstantTables(StudentClasses student, FieldUses uses, Predicate<Type> is
   boolean isConstant(ClassNode owner, FieldNode field) {
     Type type = Type.getType(field.desc);
     int mutableLevels = type.getSort() == Type.ARRAY ? type.getDimensions() : 1;
-    return hasImmutableElements(field) && isOnlyRead(owner, field, mutableLevels);
+    return hasImmutableElements(field)
+        && isOnlyRead(owner, field, mutableLevels)
+        && (type.getSort() == Type.ARRAY
+            || student.all().stream().noneMatch(this::makesCollectionThatReadsChange));
   }
 
-  private boolean isCollection(String type) {
-    return !student.contains(type)
-        && (student.isSubtype(type, "java/util/Collection")
-            || student.isSubtype(type, "java/util/Map"));
+  /** True for a collection with its own methods, and for a class that makes a map in LRU order. */
+  private boolean makesCollectionThatReadsChange(ClassNode node) {
+    for (MethodNode method : node.methods) {
+      if (!method.name.startsWith("<") && extendsCollection(node.name)) {
+        return true;
+      }
+      for (AbstractInsnNode insn : method.instructions) {
+        if (insn instanceof MethodInsnNode call
+            && call.owner.equals("java/util/LinkedHashMap")
+            && call.desc.equals("(IFZ)V")) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private boolean extendsCollection(String type) {
+    return student.isSubtype(type, "java/util/Collection")
+        || student.isSubtype(type, "java/util/Map");
   }
 
   /** True if a field is declared as an array or a JDK collection of an immutable type. */
@@ -36,7 +57,8 @@ record ConstantTables(StudentClasses student, FieldUses uses, Predicate<Type> is
     if (type.getSort() == Type.ARRAY) {
       return isImmutable.test(type.getElementType());
     }
-    return isCollection(type.getInternalName())
+    return !student.contains(type.getInternalName())
+        && extendsCollection(type.getInternalName())
         && field.signature != null
         && TYPE_ARGUMENT
             .matcher(field.signature)

@@ -35,6 +35,7 @@ final class ImmutabilityAnalysis {
           java/util/ List.of List.copyOf Set.of Set.copyOf Map.of Map.copyOf Map.ofEntries Map.entry
           java/util/Optional. empty of ofNullable
           java/util/Collections. emptyList emptyMap emptySet singleton singletonList singletonMap
+          java/util/Collections.empty NavigableMap NavigableSet SortedMap SortedSet
           java/util/stream/Stream.toList
           """);
 
@@ -55,14 +56,14 @@ final class ImmutabilityAnalysis {
     this.tables = new ConstantTables(student, uses, this::isImmutable);
   }
 
-  /** True if a static field, or a field of an enum constant, holds nothing that can change. */
-  boolean holdsConstant(ClassNode owner, FieldNode field) {
-    if (isEnumConstant(field)) {
-      return hasPureWrites(field);
+  /** True if neither a static field or an enum's field, nor anything that it holds, can change. */
+  boolean isConstant(ClassNode owner, FieldNode field) {
+    if (!uses.isEffectivelyFinal(owner, field)) {
+      return false;
     } else if (isAlwaysImmutable(owner, field)) {
       return true;
     } else if (ValueTypes.isStatic(field)) {
-      return hasPureWrites(field);
+      return hasPureWrites(field) || tables.isConstant(owner, field);
     }
     // A constant with a body is a subclass of its enum.
     ClassNode enumClass = student.find(owner.superName).orElse(owner);
@@ -72,7 +73,7 @@ final class ImmutabilityAnalysis {
   }
 
   /** True if all objects of a type, including those of its subclasses, are immutable. */
-  boolean isImmutable(Type type) {
+  private boolean isImmutable(Type type) {
     if (type.getSort() != Type.OBJECT) {
       return type.getSort() != Type.ARRAY;
     }
@@ -132,7 +133,7 @@ final class ImmutabilityAnalysis {
   }
 
   /** The call that yields an instruction's last operand on every path; null if there is none. */
-  private static @Nullable MethodInsnNode producingCall(AbstractInsnNode insn) {
+  static @Nullable MethodInsnNode producingCall(AbstractInsnNode insn) {
     AbstractInsnNode previous = insn.getPrevious();
     // A frame marks a place where branches join.
     while (!(previous instanceof FrameNode)
@@ -197,8 +198,7 @@ final class ImmutabilityAnalysis {
     }
     ClassNode owner = student.find(call.owner).orElse(null);
     if (owner == null) {
-      return FACTORIES.contains(member(call))
-          || isUnmodifiableView(call)
+      return returnsUnmodifiable(call)
           || member(call).equals("java/util/Objects.requireNonNull")
           || ValueTypes.isFunction(result);
     }
@@ -276,6 +276,11 @@ final class ImmutabilityAnalysis {
 
   private static boolean isEnumConstant(FieldNode field) {
     return (field.access & Opcodes.ACC_ENUM) != 0;
+  }
+
+  /** True if a call's result has no method that changes it; a view may still show changes. */
+  static boolean returnsUnmodifiable(MethodInsnNode call) {
+    return FACTORIES.contains(member(call)) || isUnmodifiableView(call);
   }
 
   private static boolean isUnmodifiableView(MethodInsnNode call) {

@@ -37,6 +37,16 @@ final class Lines {
     return 0;
   }
 
+  /** The line of an instruction, or 0 if it was compiled without lines. */
+  static int of(AbstractInsnNode insn) {
+    for (AbstractInsnNode earlier = insn; earlier != null; earlier = earlier.getPrevious()) {
+      if (earlier instanceof LineNumberNode number) {
+        return number.line;
+      }
+    }
+    return 0;
+  }
+
   /** The first line of a class that is known from its code, or 0. */
   static int ofClass(ClassNode node) {
     return node.methods.stream().mapToInt(Lines::first).filter(n -> n > 0).min().orElse(0);

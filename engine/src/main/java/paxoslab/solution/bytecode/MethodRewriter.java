@@ -370,7 +370,8 @@ final class MethodRewriter extends GeneratorAdapter {
       guardWithLine("answered");
     }
     if (isInitializer) {
-      guard("initialized", "()V");
+      push(Type.getObjectType(owner.name));
+      guard("initialized", "(Ljava/lang/Class;)V");
     }
     if (isLocked) {
       loadMonitor();

@@ -19,7 +19,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Proves that a method only reads an array or collection, and neither changes it nor lets it
- * escape. {@link ConstantTables} uses this to allow static lookup tables in a student's code.
+ * escape. {@link ConstantTables} uses this to prove a static lookup table constant.
  *
  * <p>Starting at the instruction that pushes the reference, the analysis finds the instruction that
  * consumes it. That must be a known read-only use, and anything unknown counts as a change. If the

@@ -5,28 +5,13 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.FieldNode;
 
 /**
- * Finds the line that declares a field: class files give lines for code, not for declarations.
+ * Finds the line that declares a record's component, because class files have lines only for code.
  *
  * @param texts sources by file name; none if only classes are at hand
  */
 record SourceLines(Map<String, String> texts) {
-  /** The first line of a class that looks like a field's declaration; empty if there is none. */
-  OptionalInt lineOf(String file, String owner, FieldNode field) {
-    List<String> lines = texts.getOrDefault(file, "").lines().toList();
-    int from = beginOf(owner, lines);
-    String declared = "[\\w>\\]]\\s+" + Pattern.quote(field.name) + "\\s*(?:[=;,\\[].*)?";
-    // A local variable can have the name of a static field.
-    OptionalInt inStatic =
-        (field.access & Opcodes.ACC_STATIC) != 0
-            ? first(lines, from, "[^/*]*\\bstatic\\b[^/*]*" + declared)
-            : OptionalInt.empty();
-    return inStatic.isPresent() ? inStatic : first(lines, from, "[^/*]*" + declared);
-  }
-
   /** The line that declares a record's component, or else the record; 0 without its source. */
   int lineOfComponent(String file, String owner, String component) {
     List<String> lines = texts.getOrDefault(file, "").lines().toList();

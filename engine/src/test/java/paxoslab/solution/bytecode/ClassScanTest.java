@@ -107,18 +107,6 @@ class ClassScanTest {
       class Code<R> extends RpcFuture<R> {}               | extending RpcFuture
       class Code { native void f(); }                     | native method f
       class Code { protected void finalize() {} }         | finalize
-      class Code { static int next; void f() { next++; } } | static field next that isn't final
-      class Code { int f() { return next++; } static int next = 3; } | static field next
-      class Code { static final int[] A = {1}; void f() { A[0]++; } } | static field A of mutable type int[]
-      class Code { static final Map<String, String> M = new TreeMap<>(); void f() { M.clear(); } } | type Map
-      class Code { static final List<String> L = Arrays.asList("a"); void f() { L.sort(null); } } | type List
-      class Code { static final AtomicInteger N = new AtomicInteger(); } | AtomicInteger
-      class Code { static final StringBuilder B = new StringBuilder(); } | StringBuilder
-      class Code { int n; void f() { n++; } static final Code C = new Code(); } | static field C of mutable type Code
-      class Code { static final IntSupplier N = new AtomicInteger()::incrementAndGet; } | static field N
-      record Code(int[] a) { static final Code C = new Code(new int[1]); } | static field C
-      enum Code { A; int count; void f() { count++; } } | field of an enum constant, count
-      enum Code { A; final List<String> l = null; final int[] a = {}; } | constant, a of mutable
       """;
 
   private static final List<String> LEGAL =
@@ -241,24 +229,6 @@ class ClassScanTest {
                 """))
         .extracting(Refusal::at)
         .containsExactly("Code.java:3", "Code.java:4", "Code.java:5");
-  }
-
-  @Test
-  void fieldThatLooksLikeAnotherIsStillFoundInItsLine() {
-    assertThat(
-            scan(
-                "class Code { int f() { int next = 1;\nreturn next; }\nstatic int next;\nvoid g() { next++; } }"))
-        .extracting(Refusal::at)
-        .containsExactly("Code.java:4");
-  }
-
-  @Test
-  void fieldOfAnEnumIsNotTakenForOneOfAnotherClass() {
-    assertThat(
-            scan(
-                "class Code {\nint n;\nenum Kind { A;\nint n; }\nstatic class In { int n = Kind.A.n++; } }"))
-        .extracting(Refusal::at)
-        .containsExactly("Code.java:5");
   }
 
   @Test

@@ -2,35 +2,18 @@ package paxoslab.solution.bytecode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConstantTablesTest {
-  private static String classWith(String statements, int number) {
-    return """
-      class C%d { static final int[] A = {1}; static final long[][] G = {{1}}; \
+  private static final String FRAME =
+      """
+      class C { static final int[] A = {1}; static final long[][] G = {{1}}; \
       static final Set<Fate> S = EnumSet.of(Fate.CHOSEN); \
       static final Map<String, Integer> M = new HashMap<>(); static { M.put("a", 1); } \
-      Object kept; static void keep(Object o) {} void f(int i, int[] own) { %s } }
-      """
-        .formatted(number, statements);
-  }
-
-  /** The rows that the scan rejects. They share one file, because javac is slow to start. */
-  private static List<String> rejected(String table) {
-    List<String> rows = table.lines().toList();
-    String code =
-        IntStream.range(0, rows.size())
-            .mapToObj(i -> classWith(rows.get(i), i))
-            .collect(Collectors.joining());
-    List<String> lines = Peers.solution(code).refusals().stream().map(Refusal::at).toList();
-    return IntStream.range(0, rows.size())
-        .filter(i -> lines.contains("Code.java:" + (i + 2)))
-        .mapToObj(rows::get)
-        .toList();
-  }
+      Object kept; static void keep(Object o) {} void f(int i, int[] own) { %s } }\
+      """;
 
   @Test
   void tableThatIsOnlyReadIsAConstant() {
@@ -52,11 +35,11 @@ class ConstantTablesTest {
         for (var entry : M.entrySet()) { kept = entry.getValue(); }
         kept = new TreeMap<>(M); M.keySet().forEach(key -> keep(key));
         """;
-    assertThat(rejected(reads)).isEmpty();
+    assertThat(StaticRows.scan(reads, FRAME).constant()).isEqualTo(reads.lines().toList());
   }
 
   @Test
-  void tableThatMayChangeIsRejected() {
+  void tableThatMayChangeIsNoConstant() {
     String writes =
         """
         A[0] = 1;
@@ -94,6 +77,18 @@ class ConstantTablesTest {
         class Deep { static final Map<String, int[]> N = new HashMap<>(); }
         class Deep { static final Map<String, List<String>> N = new HashMap<>(); }
         """;
-    assertThat(rejected(writes)).isEqualTo(writes.lines().toList());
+    assertThat(StaticRows.scan(writes, FRAME).constant()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "new LinkedHashMap<>(4, 1, true)",
+        "new HashMap<>() { int reads; public Integer get(Object key) { return reads++; } }"
+      })
+  void tableThatAReadChangesIsNoConstant(String table) {
+    String frame = "class C { static final Map<String, Integer> M = %s; int n = M.get(\"a\"); }";
+
+    assertThat(StaticRows.scan(table, frame).unproved()).containsExactly(table);
   }
 }

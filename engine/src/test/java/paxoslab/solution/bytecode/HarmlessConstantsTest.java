@@ -2,33 +2,19 @@ package paxoslab.solution.bytecode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.solution.Solution;
 
-/** Static state that can't change is allowed, and its near misses are forbidden. */
+/**
+ * Static state is proved constant, or forbidden because code visibly changes it, or else loaded
+ * afresh for each run.
+ */
 class HarmlessConstantsTest {
-  /** The rows that the scan rejects. Each row is the body of a class {@code C}. */
-  private static List<String> rejected(String table) {
-    List<String> rows = table.lines().toList();
-    StringBuilder code = new StringBuilder();
-    for (int row = 0; row < rows.size(); row++) {
-      code.append("interface Row%d { class C { %s } }\n".formatted(row, rows.get(row)));
-    }
-    List<String> lines =
-        Peers.solution(code.toString()).refusals().stream().map(Refusal::at).toList();
-    List<String> rejected = new ArrayList<>();
-    for (int row = 0; row < rows.size(); row++) {
-      if (lines.contains("Code.java:" + (row + 2))) {
-        rejected.add(rows.get(row));
-      }
-    }
-    return rejected;
-  }
+  private static final String FRAME = "class C { %s }";
 
   @Test
-  void stateThatCannotChangeIsAllowed() {
+  void stateThatCannotChangeIsProvedConstant() {
     String harmless =
         """
         static boolean DEBUG;
@@ -58,16 +44,16 @@ class HarmlessConstantsTest {
         static final Set<Fate> S = Set.copyOf(EnumSet.allOf(Fate.class)); Object f() { return S; }
         static final Set<Fate> S = Stream.of(Fate.values()).collect(Collectors.toUnmodifiableSet()); Object f() { return S; }
         static final Set<Integer> S = Collections.unmodifiableSet(new TreeSet<>(Set.of(1, 2))); Object f() { return S; }
+        static final List<Integer> L = Collections.unmodifiableList(new ArrayList<>()); void f() { L.add(1); }
         static final Map<String, IntSupplier> M = Map.of("a", () -> 1, "b", () -> 2);
         """;
-    assertThat(rejected(harmless)).isEmpty();
+    assertThat(StaticRows.scan(harmless, FRAME).constant()).isEqualTo(harmless.lines().toList());
   }
 
   @Test
-  void nearMissesAreForbidden() {
+  void nearMissesAreLegalButNotConstant() {
     String shared =
         """
-        static boolean DEBUG; C() { DEBUG = true; }
         static int n = 1; static class Other { static { n = 2; } }
         static int n = 1; static class Sub extends C { static { Sub.n = 2; } }
         static int n; static final Runnable R = () -> n++;
@@ -76,10 +62,7 @@ class HarmlessConstantsTest {
         static List<String> L = "".isEmpty() ? new ArrayList<>() : List.of(); Object f() { return L; }
         static Object O; static class Sub extends C {} static { Sub.O = new int[1]; }
         static Object O; static { Object local = new int[1]; O = local; }
-        static int[] A = {1}; void f() { A[0]++; }
         static Status P = new Status(Fate.CHOSEN, new int[1]);
-        enum E { A; String label; void set() { label = ""; } }
-        enum E { A; int n; } C() { E.A.n++; }
         enum E { A; int n; final Runnable r; E() { r = () -> n++; } }
         enum E { A(new StringBuilder()); Object o; E(Object o) { this.o = o; } }
         enum E { A(new int[1]); final int[] a; E(int[] a) { this.a = a; } void f() { a[0]++; } }
@@ -105,8 +88,72 @@ class HarmlessConstantsTest {
         static final Set<Object> S = Set.of(new StringBuilder(), 1);
         static final Map<String, Object> M = Map.ofEntries(Map.entry("a", new Object[1]));
         static final Set<List<String>> S = Set.copyOf(List.of(new ArrayList<>()));
+        static final AtomicInteger N = new AtomicInteger(); int f() { return N.get(); }
+        static final ReentrantLock LOCK = new ReentrantLock(); void f() { LOCK.lock(); }
+        static final Optional<List<Integer>> O = Optional.of(new ArrayList<>());
+        static final Map<Fate, Set<Fate>> NEXT = Map.of(Fate.CHOSEN, EnumSet.of(Fate.FORGOTTEN));
+        static final Map<String, Fate> M = new HashMap<>(); static { add("a"); } static void add(String s) { M.put(s, null); }
+        static final Map<String, Fate> M = new HashMap<>(); static { Stream.of(Fate.values()).forEach(f -> M.put(f.name(), f)); }
+        static final List<Object> ALL = new ArrayList<>(); enum E { A; E() { ALL.add(this); } }
+        record R(List<Integer> l) { static R none() { return new R(new ArrayList<>()); } } static final R A = R.none(); void f() { A.l().add(1); }
+        static final List<Integer> L = "".isEmpty() ? new ArrayList<>() : Collections.emptyList(); void f() { L.add(1); }
+        enum E { A; final Set<Fate> s = EnumSet.noneOf(Fate.class); void f() { s.add(Fate.CHOSEN); } }
+        enum E { A(new ArrayList<>()); final List<Integer> l; E(List<Integer> l) { this.l = l; } }
         """;
-    assertThat(rejected(shared)).containsExactlyElementsOf(shared.lines().toList());
+    assertThat(StaticRows.scan(shared, FRAME).unproved()).isEqualTo(shared.lines().toList());
+  }
+
+  @Test
+  void visibleChangesAreForbidden() {
+    String changes =
+        """
+        static boolean DEBUG; C() { DEBUG = true; }
+        static int[] A = {1}; void f() { A[0]++; }
+        enum E { A; String label; void set() { label = ""; } }
+        enum E { A; int n; } C() { E.A.n++; }
+        static int n = 1; static class In extends C { void f() { In.n++; } }
+        static int next; int id = next++;
+        static C first; static C get() { if (first == null) first = new C(); return first; }
+        static int n; static { count(); } static void count() { n++; } void f() { count(); }
+        static List<String> L = new ArrayList<>(); void f() { L.clear(); }
+        static final List<String> L = Arrays.asList("a"); void f() { L.sort(null); }
+        static final Set<String> S = ConcurrentHashMap.newKeySet(); void f() { S.add("a"); }
+        static final AtomicInteger N = new AtomicInteger(); int id = N.incrementAndGet();
+        static final StringBuilder B = new StringBuilder(); void f() { B.append(1); }
+        static final Random R = new Random(3); int n = R.nextInt(5);
+        interface I { int[] SHARED = {1}; static void f() { SHARED[0] = 2; } }
+        record R(int n) { static final Map<Integer, R> CACHE = new HashMap<>(); void f() { CACHE.put(n, this); } }
+        record R() { static int n; R { n++; } }
+        enum E { A { int n; int f() { return n++; } }; abstract int f(); }
+        """;
+    assertThat(StaticRows.scan(changes, FRAME).forbidden()).isEqualTo(changes.lines().toList());
+  }
+
+  @Test
+  void refusalNamesTheFieldAndTheLineThatChangesIt() {
+    assertThat(Peers.solution("class Code { static int next;\nvoid f() { next++; } }").refusals())
+        .singleElement()
+        .satisfies(refusal -> assertThat(refusal.at()).isEqualTo("Code.java:3"))
+        .satisfies(refusal -> assertThat(refusal.what()).contains("Code.next"));
+  }
+
+  @Test
+  void unprovedStateIsNamedInANoteAndStartsAfreshInEachRun() {
+    Solution solution =
+        Peers.solution(
+            """
+            record Code(List<Integer> seen) {
+              static final Code SHARED = new Code(new ArrayList<>());
+              static int next() { SHARED.seen().add(1); return SHARED.seen().size(); }
+            }
+            """);
+    Peers.Loaded earlier = Peers.load(solution);
+    earlier.call("next");
+    earlier.peer().release();
+
+    assertThat(Peers.load(solution).call("next")).isEqualTo(1);
+    assertThat(solution.refusals()).isEmpty();
+    assertThat(solution.leftOut()).singleElement().asString().contains("Code.SHARED");
   }
 
   @Test

@@ -24,27 +24,7 @@ class StudentHabitsTest {
   /** Each row has a declaration and its expected treatment. */
   private static final String DECLARATIONS =
       """
-      class Code { static List<String> L = new ArrayList<>(); void f() { L.clear(); } } | static field L of mutable type List is forbidden; make it an instance field: each peer has its own
-      class Code { static int n = 1; static class In extends Code { void f() { In.n++; } } } | static field n that isn't final is forbidden; make it an instance field: each peer has its own
-      class Code { static class In { static int counter; int id = counter++; } } | static field counter that isn't final is forbidden; make it an instance field: each peer has its own
-      class Code { static Code one; static Code get() { if (one == null) one = new Code(); return one; } } | static field one that isn't final is forbidden; make it an instance field: each peer has its own
-      class Code { int n; void f() { n++; } static class Holder { static final Code ONE = new Code(); } } | static field ONE of mutable type Code is forbidden; make it an instance field: each peer has its own
-      class Code { static final LongAdder N = new LongAdder(); } | static field N of mutable type LongAdder is forbidden; make it an instance field: each peer has its own
-      class Code { static final ReentrantLock LOCK = new ReentrantLock(); } | static field LOCK of mutable type ReentrantLock is forbidden; make it an instance field: each peer has its own
-      class Code { static final Random R = new Random(3); } | static field R of mutable type Random is forbidden; make it an instance field: each peer has its own
-      class Code { static final List<List<Integer>> L = List.of(new ArrayList<>()); } | static field L with an ArrayList in it is forbidden; make it an instance field: each peer has its own
-      class Code { static final Map<String, AtomicInteger> M = Map.of("a", new AtomicInteger()); } | static field M with an AtomicInteger in it is forbidden; make it an instance field: each peer has its own
       class Code { static { System.setProperty("a", "b"); } } | System.setProperty is forbidden; a peer may reach the outside world only through Env
-      interface Code { List<String> SHARED = new ArrayList<>(); static void f() { SHARED.clear(); } } | static field SHARED of mutable type List is forbidden; make it an instance field: each peer has its own
-      interface Code { int[] SHARED = {1}; static void f() { SHARED[0] = 2; } } | static field SHARED of mutable type int[] is forbidden; make it an instance field: each peer has its own
-      record Code(int n) { static final Map<Integer, Code> CACHE = new HashMap<>(); void f() { CACHE.put(n, this); } } | static field CACHE of mutable type Map is forbidden; make it an instance field: each peer has its own
-      record Code(int n) { static Code last; void f() { last = this; } } | static field last that isn't final is forbidden; make it an instance field: each peer has its own
-      record Code(Map<Integer, Integer> seen) { static final Code ONE = new Code(new HashMap<>()); } | static field ONE with a HashMap in it is forbidden; make it an instance field: each peer has its own
-      sealed interface Code { record A() implements Code { static int n; public A { n++; } } } | static field n that isn't final is forbidden; make it an instance field: each peer has its own
-      enum Code { A; final AtomicInteger n = new AtomicInteger(); } | field of an enum constant, n of mutable type AtomicInteger is forbidden; keep it in the peer: enum constants are shared
-      enum Code { A; final List<Integer> seen = new ArrayList<>(); void f() { seen.add(1); } } | field of an enum constant, seen with an ArrayList in it is forbidden; keep it in the peer: enum constants are shared
-      enum Code { A(new ArrayList<>()); final List<Integer> l; Code(List<Integer> s) { l = s; } } | enum constant A with an ArrayList in it is forbidden; keep it in the peer: enum constants are shared
-      enum Code { A { int n; int f() { return n++; } }; abstract int f(); } | field of an enum constant, n that isn't final is forbidden; keep it in the peer: enum constants are shared
       class Code extends RecursiveTask<Integer> { protected Integer compute() { return 1; } } | extending RecursiveTask is forbidden; use env.spawn(Runnable)
       class Code extends ThreadLocal<Integer> { } | extending ThreadLocal is forbidden; use a field: one task of a peer runs at a time
       enum Code { A(1, 2); final List<Integer> l; Code(int... s) { l = IntStream.of(s).boxed().toList(); } } | allowed
@@ -53,7 +33,6 @@ class StudentHabitsTest {
       class Code { static final List<Object> L; static { List<Object> l = new ArrayList<>(); L = Collections.unmodifiableList(l); } } | allowed
       record Code(List<Integer> seen) { static final Code NONE = new Code(List.of()); } | allowed
       class Code { static final Optional<String> O = Optional.of("a"); static final OptionalInt N = OptionalInt.empty(); } | allowed
-      class Code { static final Optional<List<Integer>> O = Optional.of(new ArrayList<>()); } | static field O with an ArrayList in it is forbidden; make it an instance field: each peer has its own
       class Code { static final java.util.logging.Logger LOG = java.util.logging.Logger.getGlobal(); } | Logger.getGlobal is forbidden; use env.log(String, Object...)
       class Code implements Runnable { public void run() {} } | allowed
       class Code extends CompletableFuture<Integer> { } | rewritten: paxoslab/guard/LocalFuture
@@ -159,7 +138,9 @@ class StudentHabitsTest {
         new Sources("habits", "paxoslab.student", Peers.sources(code.toString()), List.of());
     StudentClasses student =
         StudentClasses.read(SolutionCompiler.classes(sources), Map.of(), LabKit.PAXOS.apiPackage());
-    List<Refusal> refusals = new ClassScan(student, new SourceLines(sources.files())).refusals();
+    List<Refusal> refusals =
+        new ClassScan(student, new SourceLines(sources.files()))
+            .refusals(StaticState.unprovedFields(student));
     List<DynamicTest> tests = new ArrayList<>();
     for (int i = 0; i < habits.size(); i++) {
       Habit habit = habits.get(i);
