@@ -239,7 +239,10 @@ public final class MavenReport implements LessonListener {
     return new Grading(
         solution(played),
         Objects.requireNonNull(played.solutionSha256(), "the replayed run has a digest"),
-        some);
+        some,
+        /* notRun= */ 0,
+        /* numbered= */ List.of(),
+        LabProperties.fromSystem().options().inThisJvm().debugged());
   }
 
   private void print(Section section, String text) {

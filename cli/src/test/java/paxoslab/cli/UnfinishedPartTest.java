@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.cli.common.Lab;
 import paxoslab.config.ProjectRoot;
@@ -58,6 +59,17 @@ class UnfinishedPartTest {
     assertThat(lab.run("test", "--lab", "B")).isNotZero();
     assertThat(lab.out() + lab.err()).contains(CLIENT + ":");
     assertThat(lab.run("submit", "--test", "--lab", "B")).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"class Ids { double id = Math.random(); }, 1", "class {, 2"})
+  void selectionOfBothPartsStillRunsPartA(String line, int status) throws IOException {
+    solutionWith(CLIENT, line);
+    Lab lab = new Lab(root);
+
+    assertThat(lab.run("test", "--only", "K01,A01", "--seed", "1")).as(lab::err).isEqualTo(status);
+    assertThat(lab.out()).containsPattern("ok +A01").doesNotContainPattern("ok +K01");
+    assertThat(lab.out() + lab.err()).contains(CLIENT + ":");
   }
 
   @Tag("ci")

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonResult;
+import paxoslab.runner.RunOptions;
 
 /**
  * The results of a solution.
@@ -15,9 +16,15 @@ import paxoslab.runner.LessonResult;
  * @param results one for each lesson that was played, by stage and id
  * @param notRun the number of selected tests without a result; unless it is 0, this is no grade
  * @param numbered the ids of failed tests that the user has seen as problems 1, 2 and so on
+ * @param debugged true if a debugger turned off some checks; see {@link RunOptions#debugged}
  */
 public record Grading(
-    String solution, String sha256, List<LessonResult> results, int notRun, List<String> numbered) {
+    String solution,
+    String sha256,
+    List<LessonResult> results,
+    int notRun,
+    List<String> numbered,
+    boolean debugged) {
   public Grading {
     results = List.copyOf(results);
     numbered = List.copyOf(numbered);
@@ -25,7 +32,7 @@ public record Grading(
 
   /** A grading in which every selected test ran. */
   public Grading(String solution, String sha256, List<LessonResult> results) {
-    this(solution, sha256, results, 0, List.of());
+    this(solution, sha256, results, 0, List.of(), /* debugged= */ false);
   }
 
   public boolean isComplete() {
@@ -63,9 +70,11 @@ public record Grading(
     return all;
   }
 
-  /** True if code of the solution is refused, so that nothing was played. */
+  /** True if forbidden code has stopped every test. */
   public boolean refused() {
-    return mistakes().stream().anyMatch(m -> m.finding().rule().equals(HostRules.REFUSED.id()));
+    return !results.isEmpty()
+        && passed() == 0
+        && mistakes().stream().allMatch(m -> m.finding().rule().equals(HostRules.REFUSED.id()));
   }
 
   Map<String, List<LessonResult>> byTopic() {

@@ -51,6 +51,12 @@ public record Report(
   /** The steps of a run that fit a screen. */
   private static final int MOST_STEPS = 40;
 
+  private static final String UNCHECKED_UNDER_DEBUGGER =
+      """
+      Not your grade: a debugger turns off the limit on processor time, and the
+      checks that need further runs, such as the rule "deterministic".
+      """;
+
   /** A report without notes. */
   public Report(
       Palette palette,
@@ -305,7 +311,8 @@ public record Report(
   }
 
   private String highlighted(String total, Grading grading) {
-    return (grading.allPassed() ? palette.good(total) : palette.strong(total)) + "\n";
+    String line = (grading.allPassed() ? palette.good(total) : palette.strong(total)) + "\n";
+    return grading.debugged() ? line + UNCHECKED_UNDER_DEBUGGER : line;
   }
 
   private static String topic(

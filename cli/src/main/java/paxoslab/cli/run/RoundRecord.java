@@ -21,6 +21,7 @@ import paxoslab.report.Report;
 import paxoslab.report.WhyFile;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
+import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
 
 /**
@@ -32,6 +33,7 @@ final class RoundRecord implements AutoCloseable {
   private final List<WhyFile> whyFiles;
   private final Solution solution;
   private final List<String> selectedIds;
+  private final boolean debugged;
   private final Report report;
   private final FirstFailure firstFailure = new FirstFailure();
   private final Surroundings surroundings;
@@ -52,11 +54,13 @@ final class RoundRecord implements AutoCloseable {
       List<WhyFile> whyFiles,
       Solution solution,
       List<LessonMethod> selected,
+      RunOptions options,
       Report report,
       Surroundings surroundings) {
     this.whyFiles = whyFiles;
     this.solution = solution;
     this.selectedIds = selected.stream().map(LessonMethod::id).toList();
+    this.debugged = options.debugged();
     this.report = report;
     this.surroundings = surroundings;
   }
@@ -78,7 +82,8 @@ final class RoundRecord implements AutoCloseable {
         solution.sha256(),
         results,
         selectedIds.size() - results.size(),
-        firstFailure.announcedTestIds());
+        firstFailure.announcedTestIds(),
+        debugged);
   }
 
   /** Saves the results so far for {@code ./lab why}, with a note that more tests are running. */

@@ -2,8 +2,6 @@ package paxoslab.cli.run;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +23,6 @@ import paxoslab.host.Processors;
 import paxoslab.host.StuckThreads;
 import paxoslab.intake.LeftOut;
 import paxoslab.report.BaseComparison;
-import paxoslab.report.CodeLines;
 import paxoslab.report.FailedTests;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
@@ -43,7 +40,6 @@ import paxoslab.runner.PeerOutput;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
-import paxoslab.solution.Sources;
 
 /**
  * One round of {@code ./lab test}: it compiles a solution, runs the selected tests, and prints the
@@ -83,7 +79,7 @@ final class TestRound {
    */
   private final BaseComparison baseComparison = new BaseComparison(this::passesOnReference);
 
-  private final List<TestedLab> labs = new ArrayList<>();
+  private final BuiltLabs labs;
 
   /** The compiled solution of the first lab. The results are saved under its name and checksum. */
   private final Solution solution;
@@ -106,48 +102,24 @@ final class TestRound {
     this.notices = notices;
     files = new RoundFiles(surroundings, request);
     files.clearPreviousRound(); // First, so that a compile error leaves no stale report.
-    CodeLines sourceLines = compileLabs();
-    solution = labs.get(0).solution;
+    labs = new BuiltLabs(request, surroundings.root(), notices, this::printLeftOutFiles);
+    solution = labs.labOf(labs.tests().get(0)).solution;
     report =
         new Report(
             surroundings.palette(),
             rerunCommandsWithBase(),
             files.traces()::traceOf,
             request.hints(),
-            sourceLines,
+            labs.sourceLines(),
             baseComparison::note);
     // For each test that failed last time, the seeds with which it failed.
     Map<LessonMethod, List<Long>> failedSeeds =
         request.onlyFailed() || request.isWatched()
-            ? FailedTests.in(surroundings.output()).failedSeeds(request.tests(), solution.name())
+            ? FailedTests.in(surroundings.output()).failedSeeds(labs.tests(), solution.name())
             : Map.of();
     testsToRun = chooseTests(List.copyOf(failedSeeds.keySet()));
     boolean repeatsSeeds = request.onlyFailed() && request.options().hasDefaultSeeds();
     options = repeatsSeeds ? request.options().including(failedSeeds) : request.options();
-  }
-
-  /**
-   * Compiles the solution of each lab into {@link #labs}, and returns the source code that the
-   * report may quote.
-   */
-  private CodeLines compileLabs() {
-    Map<String, String> textByFileName = new HashMap<>();
-    for (TestRequest.LabTests selected : request.labs()) {
-      boolean usesOwnBase = selected.base() == null;
-      Sources sources =
-          selected.assignment().sources(request.solution(), usesOwnBase, surroundings.root());
-      // Print these before compiling, because an ignored file may explain a missing class.
-      printLeftOutFiles(sources.leftOut());
-      labs.add(new TestedLab(request, selected, sources, surroundings.root(), notices));
-      // If two labs have different files with the same name, the report quotes neither.
-      sources
-          .quoted()
-          .forEach(
-              (file, text) ->
-                  textByFileName.merge(
-                      file, text, (first, second) -> first.equals(second) ? first : ""));
-    }
-    return new CodeLines(textByFileName);
   }
 
   /**
@@ -156,10 +128,10 @@ final class TestRound {
    */
   private List<LessonMethod> chooseTests(List<LessonMethod> failedLastTime) {
     if (!request.onlyFailed()) {
-      return Stream.concat(failedLastTime.stream(), request.tests().stream()).distinct().toList();
+      return Stream.concat(failedLastTime.stream(), labs.tests().stream()).distinct().toList();
     } else if (failedLastTime.isEmpty()) {
       notices.accept("none of these tests failed last time, so all of them run");
-      return request.tests();
+      return labs.tests();
     }
     return failedLastTime;
   }
@@ -177,7 +149,8 @@ final class TestRound {
    */
   Grading run(BooleanSupplier cancelled) throws IOException {
     RoundRecord results =
-        new RoundRecord(files.beginWhyFiles(), solution, request.tests(), report, surroundings);
+        new RoundRecord(
+            files.beginWhyFiles(), solution, labs.tests(), options, report, surroundings);
     Progress progress = new Progress(surroundings);
     Listener listener = new Listener(progress, results, cancelled);
     if (options.debugged()) {
@@ -201,6 +174,7 @@ final class TestRound {
           "stopped early, because loops inside the JDK still use the processors; ./lab test --child runs all tests");
     }
     files.rethrowFirstError();
+    labs.throwIfIncomplete();
     return grading;
   }
 
@@ -227,17 +201,9 @@ final class TestRound {
 
   private void gradeAllLabs(Listener listener) {
     Processors.pin(/* job= */ 0); // Keeps this thread on one processor, if pinning is enabled.
-    List<TestedLab> labsToRun = testsToRun.stream().map(this::labOf).distinct().toList();
-    // If some labs use forbidden code, grade only those, so that the round just reports that error.
-    List<TestedLab> rejected =
-        labsToRun.stream().filter(lab -> usesForbiddenCode(lab.solution)).toList();
-    for (TestedLab lab : rejected.isEmpty() ? labsToRun : rejected) {
+    for (TestedLab lab : testsToRun.stream().map(labs::labOf).distinct().toList()) {
       gradeLab(lab, listener);
     }
-  }
-
-  private static boolean usesForbiddenCode(Solution solution) {
-    return !solution.refusals().isEmpty();
   }
 
   /**
@@ -282,16 +248,12 @@ final class TestRound {
     try (CarrierPool pool = new CarrierPool()) {
       // The section gets a runner for that rerun, and the command that runs a single test.
       return peerOutput.text(
-          test -> new LessonRunner(labOf(test).solution, pool), report.again()::only);
+          test -> new LessonRunner(labs.labOf(test).solution, pool), report.again()::only);
     }
   }
 
-  private TestedLab labOf(LessonMethod test) {
-    return labs.stream().filter(lab -> lab.has(test)).findFirst().orElseThrow();
-  }
-
   private boolean passesOnReference(LessonMethod test) {
-    return !options.debugged() && labOf(test).passesOnReference(test, options);
+    return !options.debugged() && labs.labOf(test).passesOnReference(test, options);
   }
 
   /** Returns the builder of the commands that a report suggests for repeating or viewing a run. */
@@ -400,7 +362,8 @@ final class TestRound {
     @Override
     public void decided(LessonResult result) {
       String id = result.lesson().id();
-      if (request.isWatched() && finishedTests == 0 && !usesForbiddenCode(solution)) {
+      boolean hasRun = !labs.labOf(result.lesson()).usesForbiddenCode();
+      if (request.isWatched() && finishedTests == 0 && hasRun) {
         Palette palette = surroundings.palette();
         show(result.passed() ? palette.good(id + " passes.") : palette.bad(id + " fails."));
         show("\n\n");
@@ -428,7 +391,7 @@ final class TestRound {
       if (firstFailureText.isPresent() && finishedTests < testsToRun.size() && !stops()) {
         showEarly(firstFailureText.get());
       }
-      rootCommand.resultListener().ended(result, labOf(result.lesson()).solution, report);
+      rootCommand.resultListener().ended(result, labs.labOf(result.lesson()).solution, report);
     }
 
     private boolean reachedStuckThreadLimit() {

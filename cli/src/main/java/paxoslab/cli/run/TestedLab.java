@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.child.ChildHosts;
 import paxoslab.child.ChildLimits;
 import paxoslab.child.Jail;
-import paxoslab.cli.common.LessonChoice;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
 import paxoslab.report.Grader;
@@ -47,7 +46,7 @@ final class TestedLab {
     boolean hasClients = selected.tests().stream().anyMatch(LessonMethod::isStore);
     Solution compiled =
         SolutionFinder.compile(sources.scopedTo(SourceScope.of(hasClients, base == null)), root);
-    compiled.omittedFrom(sources).forEach(notices);
+    compiled.buildNotes(sources).forEach(notices);
     InstalledLab lab = selected.tests().get(0).lab();
     solution =
         base == null ? compiled : compiled.onPeersOf(Assignment.compilePeers(base, lab, root));
@@ -59,7 +58,11 @@ final class TestedLab {
   }
 
   boolean has(LessonMethod test) {
-    return LessonChoice.labOf(test).equals(LessonChoice.labOf(selected.tests().get(0)));
+    return selected.tests().stream().anyMatch(candidate -> candidate.id().equals(test.id()));
+  }
+
+  boolean usesForbiddenCode() {
+    return !solution.refusals().isEmpty();
   }
 
   /**

@@ -49,6 +49,7 @@ class DebuggedTestsTest {
 
     assertThat(stops(Main.class, "test", "--only", "A01", "--seed", "1")).hasSize(1);
     assertThat(root.resolve("target/lab/A01-1.jsonl")).exists();
+    assertThat(output()).containsPattern("Total .*\\R.*debugger");
     assertThat(output()).containsIgnoringWhitespaces(RunOptions.DEBUGGER_NOTICE);
   }
 
@@ -66,7 +67,7 @@ class DebuggedTestsTest {
     writePeer(CORRECT_MAX);
 
     assertThat(stops(Editor.class)).hasSize(2);
-    assertThat(output()).contains("5 / 5");
+    assertThat(output()).containsPattern("Total .* 5 / 5\\R.*debugger");
   }
 
   private void writePeer(String max) throws IOException {

@@ -42,5 +42,12 @@ class SeveralLabsTest {
     assertThat(lab.out()).contains("1 of 2");
     assertThat(lab.run("why", "1")).isZero();
     assertThat(lab.out()).contains("Z03", "labs/counter/CounterLessons.java:");
+
+    // An error in one lab doesn't stop the other.
+    sources.merge("CounterClient.java", "class {", String::concat);
+    solution = lab.solution("broken", sources).toString();
+    assertThat(lab.run("test", "--only", "Z03,A01", "--solution", solution)).isEqualTo(2);
+    assertThat(lab.out()).containsPattern("ok +A01");
+    assertThat(lab.err()).contains("CounterClient.java:");
   }
 }
