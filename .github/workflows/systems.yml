@@ -1,4 +1,4 @@
-# Runs the linters, and the README's commands where people have them: each system, each long-lived JDK.
+# Runs .ci/run, and the README's commands where people have them: each system, each long-lived JDK.
 # Its jobs for macOS and Windows have never run.
 # In a private copy, where minutes cost money, it runs only when started by hand.
 name: Systems
@@ -10,19 +10,29 @@ on:
 permissions:
   contents: read
 jobs:
-  lint:
+  ci:
     if: github.event_name == 'workflow_dispatch' || github.event.repository.private == false
     runs-on: ubuntu-24.04
-    timeout-minutes: 20
+    # The script runs as root, and installs Debian's Wine and Chromium.
+    container:
+      image: debian:12
+      # Chromium needs more shared memory than the default, and ended processes must be reaped.
+      options: --shm-size=1g --init
+    timeout-minutes: 60
     steps:
+      - name: Java, Maven and tools
+        run: >-
+          apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git
+          maven openjdk-17-jdk procps
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
+      - uses: mamba-org/setup-micromamba@v3
         with:
-          distribution: temurin
-          java-version: "17"
-          cache: maven
-      - name: Error Prone, NullAway and the format
-        run: mvn -B verify -Pci -DskipTests
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - name: The linters and the tests of every feature
+        run: |
+          git config --global --add safe.directory '*'
+          .ci/run
   readme:
     if: github.event_name == 'workflow_dispatch' || github.event.repository.private == false
     strategy:
