@@ -3,12 +3,9 @@ package paxoslab.cli.run;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.run.TestRequest.LabTests;
 import paxoslab.intake.LeftOut;
@@ -25,7 +22,6 @@ final class BuiltLabs {
   private final TestRequest request;
   private final Path root;
   private final Consumer<String> notices;
-  private final Set<String> shownNotices = new HashSet<>();
   private final List<TestedLab> labs = new ArrayList<>();
   private final Map<String, String> textByFileName = new HashMap<>();
   private @Nullable SolutionException firstError;
@@ -50,7 +46,7 @@ final class BuiltLabs {
         Sources sources = selected.assignment().sources(request.solution(), usesOwnBase, root);
         leftOutFiles.accept(sources.leftOut());
         sources.quoted().forEach(this::addQuotableFile);
-        addParts(selected, sources);
+        add(selected, sources);
       } catch (SolutionException e) {
         firstError = firstError == null ? e : firstError;
       }
@@ -60,34 +56,32 @@ final class BuiltLabs {
     }
   }
 
-  /** Paxos's parts share one solution, unless only the peer is usable. */
-  private void addParts(LabTests selected, Sources sources) {
-    LabTests peerPart = selected.only(Predicate.not(LessonMethod::isStore));
-    LabTests storePart = selected.only(LessonMethod::isStore);
-    if (peerPart.tests().isEmpty() || storePart.tests().isEmpty()) {
-      labs.add(compile(selected, sources));
+  private void add(LabTests selected, Sources sources) {
+    TestedLab whole;
+    try {
+      whole = new TestedLab(request, selected, sources, root, notices);
+    } catch (SolutionException e) {
+      addPeerAlone(selected, sources);
+      throw e;
+    }
+    if (whole.usesForbiddenCode()) {
+      addPeerAlone(selected, sources);
+    }
+    labs.add(whole);
+  }
+
+  /** Paxos's parts share one solution. If only its store is unusable, the peer's tests can run. */
+  private void addPeerAlone(LabTests selected, Sources sources) {
+    List<LessonMethod> peerTests =
+        selected.tests().stream().filter(test -> !test.isStore()).toList();
+    if (peerTests.isEmpty() || peerTests.size() == selected.tests().size()) {
       return;
     }
-    try {
-      TestedLab whole = compile(selected, sources);
-      if (!whole.usesForbiddenCode()) {
-        labs.add(whole);
-        return;
-      }
-    } catch (SolutionException e) {
-      // Compiling the parts separately throws this error again, after any part that it spares.
-    }
-    labs.add(compile(peerPart, sources));
-    labs.add(compile(storePart, sources));
-  }
-
-  private TestedLab compile(LabTests selected, Sources sources) {
-    return new TestedLab(request, selected, sources, root, this::showOnce);
-  }
-
-  private void showOnce(String notice) {
-    if (shownNotices.add(notice)) {
-      notices.accept(notice);
+    LabTests peerPart = new LabTests(peerTests, selected.base(), selected.offersReference());
+    // Its note would only repeat the store's error.
+    TestedLab peer = new TestedLab(request, peerPart, sources, root, note -> {});
+    if (!peer.usesForbiddenCode()) {
+      labs.add(peer);
     }
   }
 
@@ -110,6 +104,7 @@ final class BuiltLabs {
     return labs.stream().anyMatch(lab -> lab.has(test));
   }
 
+  /** The first lab that has this test, because a peer that runs alone precedes its whole lab. */
   TestedLab labOf(LessonMethod test) {
     return labs.stream().filter(lab -> lab.has(test)).findFirst().orElseThrow();
   }

@@ -1,7 +1,6 @@
 package paxoslab.cli.run;
 
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Hints;
 import paxoslab.runner.LessonMethod;
@@ -76,10 +75,6 @@ record TestRequest(
     Assignment assignment() {
       boolean crashes = tests.stream().anyMatch(test -> test.isOwn() || Part.of(test) == Part.D);
       return new Assignment(crashes ? Part.D : null, tests.get(0).lab());
-    }
-
-    LabTests only(Predicate<LessonMethod> isKept) {
-      return new LabTests(tests.stream().filter(isKept).toList(), base, offersReference);
     }
   }
 

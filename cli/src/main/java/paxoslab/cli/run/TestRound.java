@@ -210,7 +210,7 @@ final class TestRound {
    * Runs a lab's tests: in a sandboxed child JVM with {@code --child}, and otherwise in this one.
    */
   private void gradeLab(TestedLab lab, Listener listener) {
-    List<LessonMethod> tests = testsToRun.stream().filter(lab::has).toList();
+    List<LessonMethod> tests = testsToRun.stream().filter(test -> labs.labOf(test) == lab).toList();
     if (request.child()) {
       Jail jail = Jail.best();
       notices.accept(jail.describe());
