@@ -36,6 +36,9 @@ final class DeterminismCheck {
   /** The limit for a failed run is higher, because a reported failure must be reproducible. */
   private static final int MAX_FAILING_EVENTS = 20_000;
 
+  /** Slow polling is counted separately, so that an idle loop doesn't turn off this check. */
+  private static final int MAX_SLOW_WAKE_UPS = 1_000_000;
+
   /** The most characters of values in a repeated run, because long values are slow to copy. */
   private static final int MAX_VALUE_CHARACTERS = 100_000;
 
@@ -85,7 +88,8 @@ final class DeterminismCheck {
     int maxEvents = run.passed() ? MAX_PASSING_EVENTS : MAX_FAILING_EVENTS;
     return !conclusive
         && run.trace().length() == run.events()
-        && run.events() <= maxEvents
+        && run.events() - run.slowWakeUps() <= maxEvents
+        && run.slowWakeUps() <= MAX_SLOW_WAKE_UPS
         && Shrinker.valueCharacters(run.trace()) <= MAX_VALUE_CHARACTERS;
   }
 

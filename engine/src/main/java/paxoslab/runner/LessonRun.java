@@ -291,6 +291,7 @@ final class LessonRun implements ReplayableRun {
     return new SeedRun(
         ReplayExplainer.withSources(TruncatedTrace.truncateIfRunTooLong(trace), solution),
         world.length(),
+        world.polling.slowWakeUps(),
         printed,
         world.remoteCalls(),
         stack,

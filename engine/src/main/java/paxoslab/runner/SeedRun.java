@@ -13,6 +13,7 @@ import paxoslab.trace.Trace;
  *
  * @param trace its events and findings
  * @param events the number of events without output, kept or not
+ * @param slowWakeUps those of them in which a loop that polls slowly only slept again
  * @param printed the number of lines that the nodes logged or printed
  * @param remoteCalls requests sent to other peers
  * @param stack where it failed
@@ -21,13 +22,21 @@ import paxoslab.trace.Trace;
 public record SeedRun(
     Trace trace,
     int events,
+    int slowWakeUps,
     int printed,
     long remoteCalls,
     FailureStack stack,
     List<Measurement> measurements) {
   /** A run that passed, or whose stack is unknown. */
   public SeedRun(Trace trace, int events, long remoteCalls) {
-    this(trace, events, 0, remoteCalls, FailureStack.NONE, List.of());
+    this(
+        trace,
+        events,
+        /* slowWakeUps= */ 0,
+        /* printed= */ 0,
+        remoteCalls,
+        FailureStack.NONE,
+        List.of());
   }
 
   /** The seed of the run. */
@@ -58,7 +67,7 @@ public record SeedRun(
 
   /** The same run with more, or less, of what is known about it. */
   SeedRun with(Trace told) {
-    return new SeedRun(told, events, printed, remoteCalls, stack, measurements);
+    return new SeedRun(told, events, slowWakeUps, printed, remoteCalls, stack, measurements);
   }
 
   /** The same run without its events, which take memory and are in no report. */

@@ -50,6 +50,7 @@ public final class PollingMeter {
   private int longestStreak;
   private int exemptWakeUps;
   private int freeWakeUps;
+  private int slowWakeUps;
   private boolean inLongWait;
   private @Nullable FastLoop fastLoop;
 
@@ -65,6 +66,11 @@ public final class PollingMeter {
   /** Those of them that happened in a test's long waits, in loops that poll slowly. */
   public int freeWakeUps() {
     return freeWakeUps;
+  }
+
+  /** The idle wake-ups so far of loops that poll slowly, whatever the test did meanwhile. */
+  public int slowWakeUps() {
+    return slowWakeUps;
   }
 
   /** Sets whether the test is in a long wait. */
@@ -89,13 +95,14 @@ public final class PollingMeter {
     if (effects.size() != 1 || !(effects.get(0) instanceof Effect.SetTimer sleep)) {
       return;
     }
-    boolean isCheap = sleep.micros() >= MIN_CHEAP_SLEEP_MICROS;
-    if (inLongWait && isCheap && freeWakeUps < MAX_FREE_WAKE_UPS) {
+    boolean isSlow = sleep.micros() >= MIN_CHEAP_SLEEP_MICROS;
+    slowWakeUps += isSlow ? 1 : 0;
+    if (inLongWait && isSlow && freeWakeUps < MAX_FREE_WAKE_UPS) {
       freeWakeUps++;
     } else if (sleep.micros() >= MIN_EXEMPT_SLEEP_MICROS && exemptWakeUps < MAX_EXEMPT_WAKE_UPS) {
       exemptWakeUps++;
     }
-    if (fastLoop == null && !isCheap) {
+    if (fastLoop == null && !isSlow) {
       int wakeUps = streak == null ? 1 : streak + 1;
       streaks.put(new Timer(node, sleep.timer()), wakeUps);
       longestStreak = Math.max(longestStreak, wakeUps);

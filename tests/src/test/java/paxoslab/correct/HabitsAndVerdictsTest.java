@@ -17,12 +17,14 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.faults.FaultVerdict;
+import paxoslab.faults.FaultVerdict.Noticed;
 import paxoslab.graded.BuiltInLabs;
 import paxoslab.junit.TestLevel;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.LabStyles;
 import paxoslab.report.Grader;
 import paxoslab.report.GradingListener;
+import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.RunOptions;
@@ -47,9 +49,10 @@ class HabitsAndVerdictsTest {
   private static final int SAMPLED_SOLUTIONS = 5;
   private static final int SAMPLED_TESTS = 3;
 
-  /** CI always has these with an idle loop, because they show only after a long wait. */
-  private static final Set<String> SLOW_BUGS =
-      Set.of("proposer-loses-patience", "client-gives-up-after-minutes");
+  /** CI always has these with an idle loop, because a limit on events could hide them. */
+  private static final Set<String> LONG_RUNNING_BUGS =
+      Set.of(
+          "proposer-loses-patience", "client-gives-up-after-minutes", "java-object-hash-decides");
 
   record BugWithHabit(Assignment lab, FaultFile bug, HarmlessHabit habit) {
     @Override
@@ -71,12 +74,13 @@ class HabitsAndVerdictsTest {
     for (Assignment lab : BuiltInLabs.all()) {
       for (FaultFile bug : BuiltInLabs.seededBugs(lab)) {
         for (HarmlessHabit habit : HarmlessHabit.values()) {
-          boolean isAlways = habit == HarmlessHabit.IDLE_LOOP && SLOW_BUGS.contains(bug.name());
+          boolean isAlways =
+              habit == HarmlessHabit.IDLE_LOOP && LONG_RUNNING_BUGS.contains(bug.name());
           (isAlways ? always : others).add(new BugWithHabit(lab, bug, habit));
         }
       }
     }
-    assertThat(always).map(combination -> combination.bug.name()).containsAll(SLOW_BUGS);
+    assertThat(always).map(combination -> combination.bug.name()).containsAll(LONG_RUNNING_BUGS);
     always.addAll(sample(others, SAMPLED_BUGS));
     return always;
   }
@@ -91,7 +95,10 @@ class HabitsAndVerdictsTest {
 
     FaultVerdict verdict = trial.runUntilDetected(bug, SolutionCompiler.compile(buggy));
 
-    assertThat(verdict.asDemanded())
+    // While a loop polls, nothing proves that a task is stuck, so the time limit reports it.
+    boolean isLate =
+        bug.rule().equals(HostRules.STUCK.id()) && verdict.noticed() == Noticed.BY_A_BOUND_ONLY;
+    assertThat(verdict.asDemanded() || isLate)
         .as("%s reports %s, but found %s", test.id(), bug.rule(), verdict.finding())
         .isTrue();
   }
