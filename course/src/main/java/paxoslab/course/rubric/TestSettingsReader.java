@@ -96,6 +96,16 @@ final class TestSettingsReader {
         Visibility.read(entry, "secretVisibility"));
   }
 
+  /** Points that the file gives to the original of an unlisted split-off test cover both tests. */
+  private static int pointsOf(LessonMethod test, Map<String, TestSettings> settings) {
+    TestSettings listed = settings.get(test.id());
+    if (listed != null) {
+      return orDefault(listed.points(), test.points());
+    }
+    TestSettings origin = settings.getOrDefault(test.splitFrom(), TestSettings.DEFAULT);
+    return origin.points() == null ? test.points() : 0;
+  }
+
   private int pointsSplitOffFrom(String id) {
     return suite.values().stream()
         .filter(test -> test.splitFrom().equals(id))
@@ -114,8 +124,7 @@ final class TestSettingsReader {
     long attestedPoints = 0;
     List<String> attestedIds = new ArrayList<>();
     for (LessonMethod test : suite.values()) {
-      int points =
-          orDefault(settings.getOrDefault(test.id(), TestSettings.DEFAULT).points(), test.points());
+      int points = pointsOf(test, settings);
       totalPoints += points;
       if (test.attested() && points > 0) {
         attestedPoints += points;
