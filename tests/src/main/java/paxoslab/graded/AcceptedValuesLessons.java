@@ -253,4 +253,15 @@ class AcceptedValuesLessons {
     cluster.run(millis(400));
     clearFaultsAndDecide(cluster, 0);
   }
+
+  @Lesson(id = "B28", splitFrom = "B17")
+  void acceptorAfterALongSilence(@Peers(5) Cluster cluster) {
+    // First require a normal decision, because an acceptor that never votes would pass the rest.
+    PeerGroup.agreeOn(cluster, 1);
+    cluster.run(seconds(1));
+    AbandonedRounds rounds = new AbandonedRounds(new ScriptedProposers(cluster), /* firstSeq= */ 1);
+    Silence.pass(cluster);
+    rounds.accept(/* seq= */ 4);
+    rounds.revisit();
+  }
 }

@@ -335,4 +335,21 @@ class ForgettingLessons {
     PeerGroup.agreeOnOneMore(cluster, 1);
     cluster.awaitMin(1);
   }
+
+  @Lesson(id = "F25", splitFrom = "F21")
+  void doneNumbersAfterALongSilence(@Peers(3) Cluster cluster) {
+    PeerGroup.agreeOn(cluster, 2);
+    PeerGroup.forgetBelow(cluster, 2);
+    // p0 and p1 report their done numbers now, and need not repeat them once they are acknowledged.
+    cluster.peer(0).done(2);
+    cluster.peer(1).done(2);
+    PeerGroup.agreeOnOneMore(cluster, 3);
+    Silence.pass(cluster);
+    PeerGroup.agreeOnOneMore(cluster, 4);
+    PeerGroup.expectMinStays(cluster, 2);
+    PeerGroup.expectForgottenEverywhere(cluster, 1);
+    cluster.peer(2).done(3);
+    PeerGroup.agreeOnOneMore(cluster, 5);
+    cluster.awaitMin(3);
+  }
 }

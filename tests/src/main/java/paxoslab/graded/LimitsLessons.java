@@ -3,6 +3,9 @@ package paxoslab.graded;
 import static paxoslab.graded.Durations.seconds;
 
 import java.time.Duration;
+import paxoslab.api.AcceptArgs;
+import paxoslab.api.PrepareArgs;
+import paxoslab.api.Request;
 import paxoslab.junit.Attested;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
@@ -123,5 +126,47 @@ class LimitsLessons {
   @Lesson(id = "G09")
   void fourRivals(@Peers(4) Cluster cluster) {
     rivals(cluster);
+  }
+
+  @Lesson(id = "G10", splitFrom = "G07")
+  @Attested
+  void tasksEndAfterFaults(@Peers(3) Cluster cluster) {
+    int instances = 30;
+    PeerGroup.agreeOn(cluster, 3);
+    cluster.run(seconds(5));
+
+    int before = cluster.tasksAlive();
+    cluster.partition("0 | 1 2");
+    decideOnceHealed(cluster, 100, 100 + instances);
+    cluster.expectNoTaskLeak(before, instances);
+
+    before = cluster.tasksAlive();
+    cluster.rule(MessageFilter.repliesTo(Request.class).lost());
+    decideOnceHealed(cluster, 200, 200 + instances);
+    cluster.expectNoTaskLeak(before, instances);
+
+    // p2 never votes again, like a dead peer. But it still acknowledges decisions, because
+    // resending those forever is only a warning.
+    before = cluster.tasksAlive();
+    cluster.rule(MessageFilter.requests(PrepareArgs.class).to(2).lost());
+    cluster.rule(MessageFilter.requests(AcceptArgs.class).to(2).lost());
+    for (int seq = 300; seq < 300 + instances; seq++) {
+      cluster.peer(seq % 2).start(seq, "v" + seq);
+    }
+    cluster.awaitRangeDecided(300, 300 + instances, 2);
+    cluster.runBetween(Duration.ofMinutes(1), Duration.ofMinutes(10));
+    cluster.expectNoTaskLeak(before, instances);
+  }
+
+  /** Every peer proposes in these instances during a fault, which ends after five seconds. */
+  private static void decideOnceHealed(Cluster cluster, int from, int to) {
+    for (int seq = from; seq < to; seq++) {
+      PeerGroup.startEverywhere(cluster, seq, "v" + seq);
+    }
+    cluster.run(seconds(5));
+    cluster.heal();
+    cluster.clearRules();
+    cluster.awaitRangeDecided(from, to, 3);
+    cluster.settle(Duration.ofMinutes(1));
   }
 }

@@ -6,6 +6,7 @@ import static paxoslab.graded.Durations.seconds;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import paxoslab.api.ChooseArgs;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
@@ -241,6 +242,31 @@ class PartitionLessons {
               or = {4, 5})
           Cluster cluster) {
     Swarm.of(cluster).play();
+  }
+
+  @Lesson(id = "D15", splitFrom = "D06")
+  void chosenValueAfterALongSilence(@Peers(3) Cluster cluster) {
+    // p2 can find the three chosen values only in p1's promises.
+    cluster.rule(MessageFilter.requests(ChooseArgs.class).to(2).below(3).lost());
+    cluster.partition("0 1 | 2");
+    // p1 proposes the first value, learns the second, and only accepts the third.
+    cluster.peer(1).start(0, "old0");
+    cluster.peer(0).start(1, "old1");
+    cluster.awaitAllDecided(2, 2);
+    cluster.rule(MessageFilter.requests(ChooseArgs.class).from(0).to(1).lost());
+    cluster.peer(0).start(2, "old2");
+    cluster.awaitDecided(2, 1);
+    Silence.pass(cluster);
+    cluster.partition("0 | 1 2");
+    cluster.peer(2).start(3, "new");
+    cluster.awaitDecided(3, 2);
+    for (int seq = 0; seq < 3; seq++) {
+      cluster.peer(2).start(seq, "rival");
+    }
+    cluster.awaitAllDecided(3, 2);
+    // p1 has missed a decision, so it need not learn before it starts the instance.
+    cluster.peer(1).start(2, "rival");
+    cluster.awaitAllDecided(3, 3);
   }
 
   private static String randomGroups(Cluster cluster) {

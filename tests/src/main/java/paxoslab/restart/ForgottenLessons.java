@@ -9,6 +9,7 @@ import java.util.List;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
 import paxoslab.api.SeqArgs;
+import paxoslab.graded.Silence;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.CrashPoint;
 import paxoslab.junit.Lesson;
@@ -179,5 +180,27 @@ class ForgottenLessons {
     // The handout requires a peer to send its done number only when that number is new.
     cluster.peer(0).done(second + 1);
     cluster.awaitMin(second + 1);
+  }
+
+  @Lesson(id = "Q07", splitFrom = "Q02")
+  void idleDoneNumbers(@Peers(3) Cluster cluster) {
+    cluster.peer(0).start(0, "a");
+    cluster.peer(0).start(1, "b");
+    cluster.awaitAllDecided(2, 3);
+    CrashGroup.doneEverywhere(cluster, 0);
+    cluster.awaitMin(1);
+    // p0 need not repeat this number. p2 crashes before the silence, and p1 after it.
+    cluster.peer(0).done(1);
+    cluster.run(seconds(15));
+    CrashGroup.crash(cluster, 2);
+    cluster.peer(2).done(1);
+    Silence.pass(cluster);
+    cluster.peer(0).start(2, "c"); // Its syncs also make any deletion durable.
+    cluster.awaitDecided(2, 3);
+    CrashGroup.crash(cluster, 1);
+    cluster.peer(1).start(0, "d"); // the application lost its state
+    cluster.run(seconds(3));
+    cluster.peer(1).done(1);
+    cluster.awaitMin(2);
   }
 }

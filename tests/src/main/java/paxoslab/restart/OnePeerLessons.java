@@ -16,12 +16,15 @@ import paxoslab.api.ChooseArgs;
 import paxoslab.api.Fate;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.Status;
+import paxoslab.graded.AbandonedRounds;
+import paxoslab.graded.ScriptedProposers;
+import paxoslab.graded.ScriptedProposers.Round;
+import paxoslab.graded.Silence;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.CrashPoint;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
 import paxoslab.junit.Topic;
-import paxoslab.restart.ScriptedProposers.Round;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
 
@@ -388,5 +391,51 @@ class OnePeerLessons {
           CrashGroup.startEverywhere(cluster, seq, "v");
           cluster.awaitDecided(seq, 3);
         });
+  }
+
+  @Lesson(id = "P13", splitFrom = "P07")
+  void idleAcceptor(@Peers(5) Cluster cluster) {
+    // Promises and votes don't expire, whether the crash comes before the silence or after it.
+    // First require a normal decision, because an acceptor that never votes would pass the rest.
+    cluster.peer(0).start(0, "first");
+    cluster.awaitDecided(0, 5);
+    cluster.run(seconds(1));
+    ScriptedProposers others = new ScriptedProposers(cluster);
+    AbandonedRounds restored = new AbandonedRounds(others, /* firstSeq= */ 1);
+    CrashGroup.crash(cluster, 0);
+    AbandonedRounds written = new AbandonedRounds(others, /* firstSeq= */ 4);
+    Silence.pass(cluster);
+    written.accept(/* seq= */ 7); // Its sync also makes any deletion durable.
+    restored.revisit();
+    CrashGroup.crash(cluster, 0);
+    written.revisit();
+  }
+
+  @Lesson(id = "P14", splitFrom = "P06")
+  void idleDecisions(@Peers(3) Cluster cluster) {
+    // Chosen values stay on the disks of p0, which is down for long, and of p1, which is idle.
+    cluster.rule(requests(ChooseArgs.class).to(2).below(3).lost());
+    cluster.partition("0 1 | 2");
+    for (int seq = 0; seq < 3; seq++) {
+      cluster.peer(seq % 2).start(seq, "old" + seq);
+    }
+    cluster.awaitAllDecided(3, 2);
+    cluster.peer(0).crash();
+    Silence.pass(cluster);
+    cluster.partition("0 | 1 2");
+    cluster.peer(2).start(3, "new"); // Its syncs also make any deletion durable.
+    cluster.awaitDecided(3, 2);
+    CrashGroup.crash(cluster, 1);
+    for (int seq = 0; seq < 2; seq++) {
+      cluster.peer(2).start(seq, "rival");
+      cluster.peer(1).start(seq, "rival");
+    }
+    cluster.awaitAllDecided(2, 2);
+    cluster.peer(1).crash();
+    cluster.peer(0).restart();
+    cluster.heal();
+    cluster.peer(2).start(2, "rival");
+    cluster.peer(0).start(2, "rival");
+    cluster.awaitDecided(2, 2);
   }
 }

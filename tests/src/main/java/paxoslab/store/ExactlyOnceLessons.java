@@ -6,8 +6,10 @@ import static paxoslab.graded.Durations.seconds;
 import java.time.Duration;
 import java.util.List;
 import paxoslab.api.AppendArgs;
+import paxoslab.api.GetArgs;
 import paxoslab.api.PutArgs;
 import paxoslab.graded.MessageFilter;
+import paxoslab.graded.Silence;
 import paxoslab.junit.Client;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
@@ -254,5 +256,24 @@ class ExactlyOnceLessons {
     store.client(1).get("k");
     store.client(11).get("j");
     store.await();
+  }
+
+  @Lesson(id = "M12", splitFrom = "M03")
+  void retryAfterALongSilence(@Servers(value = 3, clients = 3) Store store) {
+    store.client(2).put("read", "value");
+    store.await();
+    // A get and an append take effect, but their clients get no reply and are then cut off.
+    store.rule(MessageFilter.repliesTo(GetArgs.class).lost());
+    store.rule(MessageFilter.repliesTo(AppendArgs.class).lost());
+    store.client(0).get("read");
+    store.client(1).append("written", ClientGroup.mark(1, 0));
+    store.run(seconds(5));
+    store.partition("c0 c1 | s0 s1 s2 c2");
+    Silence.pass(store);
+    // Each server may clean up its duplicate table at a different time, so all are read.
+    ClientGroup.readAtEach(store, /* client= */ 2, List.of(0, 1, 2), "written");
+    store.heal();
+    store.await();
+    ClientGroup.readAtEach(store, /* client= */ 2, List.of(0, 1, 2), "written");
   }
 }

@@ -4,6 +4,8 @@ import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 
 import java.util.List;
+import paxoslab.api.AppendArgs;
+import paxoslab.graded.MessageFilter;
 import paxoslab.junit.Client;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
@@ -157,5 +159,55 @@ class StoreLimitsLessons {
     store.run(seconds(15));
     store.expectNobodyWaits(tasksBefore);
     ClientGroup.read(store, 0, "k");
+  }
+
+  @Lesson(id = "O10", splitFrom = "O02")
+  void tasksEndAfterFaults(@Servers(value = 3, clients = 5) Store store) {
+    // A solution may start a permanent task at a client's first request, or at the first fault.
+    for (int client = 0; client < store.clients(); client++) {
+      ClientGroup.readAtEach(store, client, List.of(0, 1, 2), "k");
+    }
+    appendDuringFaults(store, "warm-up", /* clients= */ 1);
+    int tasksBefore = store.tasksAlive();
+    appendDuringFaults(store, "k", store.clients());
+    store.expectNobodyWaits(tasksBefore);
+  }
+
+  /** This many clients append during four faults in turn. Then their tasks get time to end. */
+  private static void appendDuringFaults(Store store, String key, int clients) {
+    // Retries wait at s0 until it has a majority again.
+    store.clearRules();
+    store.partition("s0 c0 c1 c2 c3 c4 | s1 s2");
+    appendOnce(store, key, clients, 0);
+    store.run(seconds(10));
+    store.heal();
+    store.await();
+    // This time the clients complete the operation elsewhere, and the next one too.
+    store.partition("s0 c0 c1 c2 c3 c4 | s1 s2");
+    appendOnce(store, key, clients, 1);
+    store.run(seconds(5));
+    store.partition("s0 | s1 s2");
+    appendOnce(store, key, clients, 2);
+    store.await();
+    store.heal();
+    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), key);
+    // Retries arrive for operations that have taken effect.
+    store.rule(MessageFilter.repliesTo(AppendArgs.class).lost());
+    appendOnce(store, key, clients, 3);
+    store.run(seconds(5));
+    store.clearRules();
+    store.await();
+    // To the clients s0 is dead. Its peer still replies, because resending a decision to a dead
+    // peer is only a warning.
+    store.rule(MessageFilter.requests(AppendArgs.class).to(0).lost());
+    appendOnce(store, key, clients, 4);
+    store.await();
+    store.run(seconds(15));
+  }
+
+  private static void appendOnce(Store store, String key, int clients, int number) {
+    for (int client = 0; client < clients; client++) {
+      store.client(client).append(key, ClientGroup.mark(client, number));
+    }
   }
 }

@@ -144,8 +144,8 @@ class CourseFileTest {
     CourseFile course = CourseFile.ofProject(root);
     CourseRubric first = course.rubric().orElseThrow().forStage("week 1");
 
-    assertThat(course.includedTests(Part.A.lessons())).hasSize(11 + 27 + 1);
-    assertThat(first.selectTests(Part.A.lessons())).hasSize(11 + 27);
+    assertThat(course.includedTests(Part.A.lessons())).hasSize(11 + 28 + 1);
+    assertThat(first.selectTests(Part.A.lessons())).hasSize(11 + 28);
     assertThat(first.due()).isEqualTo("2027-01-08T00:00:00Z");
     assertThat(first.assignment()).isEqualTo("Systems, Week 1");
     assertThat(text(StudentsCourse.files(root), "handout.md"))
@@ -263,7 +263,7 @@ class CourseFileTest {
     assertThat(text(files, "handout.md"))
         .startsWith("# " + course.rubric().orElseThrow().assignment() + "\n\nWork through")
         .containsSubsequence(
-            "1. **Lock.**", "2. **Paxos.**", "| all | 106 | 760 |", "Run `./lab test --lab A`.");
+            "1. **Lock.**", "2. **Paxos.**", "| all | 110 | 760 |", "Run `./lab test --lab A`.");
   }
 
   @Test

@@ -76,7 +76,7 @@ class StudentLoopTest {
     assertThat(run("test --fail-fast")).isEqualTo(ExitStatus.FAILED);
 
     assertThat(lab.out())
-        .contains("A01: ", "1 failed, 105 not run")
+        .contains("A01: ", "1 failed, 109 not run")
         .doesNotContain("Total", "points");
     assertThat(root.resolve("target/lab/results.json")).doesNotExist();
     assertThat(run("why 1")).isZero();
@@ -93,7 +93,7 @@ class StudentLoopTest {
     assertThat(run("test --failed --only A02,A03")).isZero();
     assertThat(lab.out()).contains("1 passed, 0 failed, 1 not run").doesNotContain("Total");
     assertThat(run("test --failed")).isZero();
-    assertThat(lab.out()).contains("1 passed, 0 failed, 105 not run");
+    assertThat(lab.out()).contains("1 passed, 0 failed, 109 not run");
     assertThat(run("test --failed --only A01,A02")).isZero();
     assertThat(lab.out()).contains("10 / 10");
   }

@@ -1,4 +1,4 @@
-package paxoslab.restart;
+package paxoslab.graded;
 
 import static paxoslab.graded.Durations.millis;
 
@@ -13,13 +13,14 @@ import paxoslab.junit.Cluster;
  * which runs the student's code. So no value is chosen, and each ballot may propose a different
  * one.
  */
-final class ScriptedProposers {
+public final class ScriptedProposers {
   private static final int PEERS = 5;
 
   private final Cluster cluster;
   private @Nullable PrepareArgs currentPrepare;
 
-  ScriptedProposers(Cluster cluster) {
+  /** Replaces the student's code at p1 to p4. */
+  public ScriptedProposers(Cluster cluster) {
     this.cluster = cluster;
     for (int peer = 1; peer < PEERS; peer++) {
       cluster.play(peer, this::answer);
@@ -34,13 +35,13 @@ final class ScriptedProposers {
   }
 
   /** One round of a scripted proposer. */
-  record Round(int proposer, PrepareArgs prepare, AcceptArgs accept) {}
+  public record Round(int proposer, PrepareArgs prepare, AcceptArgs accept) {}
 
   /**
    * Runs phase 1 without p0. A higher proposer has a higher ballot, so call this in ascending
    * order.
    */
-  Round round(int proposer, int seq, String value) {
+  public Round round(int proposer, int seq, String value) {
     int ballot = PEERS + proposer;
     PrepareArgs prepare = new PrepareArgs(seq, ballot);
     currentPrepare = prepare;
@@ -53,7 +54,7 @@ final class ScriptedProposers {
   }
 
   /** Sends a round's request to p0, and leaves time for the reply. */
-  void deliver(Round round, Record request) {
+  public void deliver(Round round, Record request) {
     cluster.say(round.proposer(), 0, request);
     cluster.run(millis(50));
   }
