@@ -10,8 +10,8 @@ import paxoslab.junit.LessonNetwork;
 public final class Silence {
   private Silence() {}
 
-  /** Lets 15 minutes pass, or at least two if the nodes are very busy. */
+  /** Lets 15 minutes pass, or at least 30 s if the nodes are very busy. */
   public static void pass(LessonNetwork network) {
-    network.runBetween(Duration.ofMinutes(2), Duration.ofMinutes(15));
+    network.runBetween(Duration.ofSeconds(30), Duration.ofMinutes(15));
   }
 }
