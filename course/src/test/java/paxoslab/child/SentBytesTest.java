@@ -124,6 +124,7 @@ class SentBytesTest {
             }
             assertThat(frame.list(FrameReader::text))
                 .containsExactlyElementsOf(solution.withoutWait());
+            assertThat(frame.bool()).isEqualTo(solution.reusable());
             assertThat(frame.text()).as("the name of a lab that isn't Paxos").isEmpty();
             for (String part : List.of("servers", "clients", "classes", "the lab below")) {
               assertThat(frame.i32()).as(part + " of that lab").isZero();
