@@ -54,7 +54,7 @@ class CounterLessons {
     counter.await();
   }
 
-  @Lesson(id = "Z05", points = 4, title = "A duplicate request arrives late")
+  @Lesson(id = "Z05", points = 3, title = "A duplicate request arrives late")
   void copyComesLate(@Servers(value = 1, clients = 2) Service<Adder> counter) {
     counter.rule(requests(AddArgs.class).twice(seconds(2)));
     counter.client(0).ask(c -> c.add(5));
@@ -157,6 +157,27 @@ class CounterLessons {
     var sum = counter.client(0).ask(c -> c.add(0));
     counter.await();
     counter.expect(sum.get() == 45, "the sum is " + sum.get() + ", and should be 45");
+  }
+
+  @Lesson(
+      id = "Z10",
+      splitFrom = "Z05",
+      points = 1,
+      seeds = 1,
+      title = "Duplicates arrive after an hour of silence")
+  void duplicatesAfterSilence(@Servers(value = 1, clients = 2) Service<Adder> counter) {
+    Duration silence = Duration.ofHours(1);
+    counter.rule(requests(AddArgs.class).twice(silence.plusSeconds(1)));
+    counter.client(0).ask(c -> c.add(5));
+    counter.client(0).ask(c -> c.add(3));
+    counter.await();
+    counter.clearRules();
+    counter.runBetween(seconds(10), silence);
+    // The duplicates arrive between these two operations.
+    counter.client(1).ask(c -> c.add(1));
+    counter.run(seconds(2));
+    counter.client(1).ask(c -> c.add(1));
+    counter.await();
   }
 
   /** Each client adds 1, 2, 3, 4 and 5. */
