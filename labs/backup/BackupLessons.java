@@ -11,6 +11,7 @@ import backup.api.PingArgs;
 import backup.api.PingReply;
 import backup.api.Teller;
 import backup.api.View;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import paxoslab.graded.MessageFilter;
@@ -32,6 +33,9 @@ import paxoslab.junit.swarm.EdgeValues;
  */
 @Topic(value = "Primary and backup", stage = 1)
 class BackupLessons {
+  /** Outlasts a timeout of ten minutes, even one that is checked only once a minute. */
+  private static final Duration SILENCE = Duration.ofMinutes(12);
+
   @Lesson(id = "V01", points = 3, seeds = 1, title = "A primary without a backup")
   void oneServer(@Servers(value = 2, clients = 2) Service<Teller> bank) {
     bank.client(0).ask(c -> c.deposit("ada", 5));
@@ -84,7 +88,7 @@ class BackupLessons {
     bank.await();
   }
 
-  @Lesson(id = "V06", points = 4, title = "The primary crashes, and its last reply is lost")
+  @Lesson(id = "V06", points = 2, title = "The primary crashes, and its last reply is lost")
   void answerIsLost(@Servers(value = 3, clients = 2) Service<Teller> bank) {
     waitForBackup(bank);
     bank.rule(repliesTo(DepositArgs.class).lost());
@@ -216,7 +220,7 @@ class BackupLessons {
     bank.await();
   }
 
-  @Lesson(id = "V10", points = 4, title = "A backup without the state must not take over")
+  @Lesson(id = "V10", points = 2, title = "A backup without the state must not take over")
   void emptyBackup(@Servers(value = 3, clients = 2) Service<Teller> bank) {
     bank.rule(requests(CopyArgs.class).lost());
     bank.partition("v0 b0 c0 c1 | b1");
@@ -349,6 +353,81 @@ class BackupLessons {
     bank.await(List.of(bank.client(0)));
     bank.heal();
     bank.await();
+  }
+
+  @Lesson(
+      id = "V13",
+      splitFrom = "V06",
+      points = 2,
+      seeds = 1,
+      title = "A client retries after a long silence")
+  void retryAfterSilence(@Servers(value = 3, clients = 2) Service<Teller> bank) {
+    waitForBackup(bank);
+    // A duplicate of c1's first deposit arrives after the silence, and after c1's next deposit.
+    bank.rule(requests(DepositArgs.class).twice(SILENCE.plusSeconds(10)));
+    bank.client(1).ask(c -> c.deposit("ada", 1));
+    bank.await();
+    bank.clearRules();
+    // The view service hears nobody during this silence, and must still keep its view.
+    depositWithoutReply(bank, "c0 | v0 | b0 b1 c1");
+    waitInSilence(bank);
+    bank.client(1).ask(c -> c.deposit("ada", 2));
+    bank.run(seconds(10));
+    bank.heal();
+    bank.await();
+
+    // After the second silence the primary crashes, so the backup gets the retry.
+    bank.run(seconds(10));
+    depositWithoutReply(bank, "c0 | v0 b0 b1 c1");
+    waitInSilence(bank);
+    bank.kill(primaryOf(bank));
+    bank.client(1).ask(c -> c.deposit("ada", 3));
+    bank.await(List.of(bank.client(1)));
+    bank.heal();
+    bank.await();
+    bank.client(1).ask(c -> c.deposit("ada", 0));
+    bank.await();
+  }
+
+  /** c0's deposit takes effect, but the reply is lost, and this partition blocks the retries. */
+  private static void depositWithoutReply(Service<Teller> bank, String partition) {
+    bank.rule(repliesTo(DepositArgs.class).lost());
+    bank.client(0).ask(c -> c.deposit("ada", 5));
+    bank.run(seconds(1));
+    bank.partition(partition);
+    bank.clearRules();
+  }
+
+  @Lesson(
+      id = "V14",
+      splitFrom = "V10",
+      points = 2,
+      seeds = 1,
+      title = "A view waits for its primary for many minutes")
+  void stalledView(@Servers(value = 3, clients = 1) Service<Teller> bank) {
+    bank.rule(requests(CopyArgs.class).lost());
+    bank.partition("v0 b0 c0 | b1");
+    bank.client(0).ask(c -> c.deposit("ada", 5));
+    bank.await();
+    bank.heal();
+    waitForBackup(bank);
+    // b1 is the backup but has no accounts, so the view must stay until b0 returns.
+    bank.partition("b0 | v0 b1 c0");
+    bank.clearRules();
+    waitInSilence(bank);
+    bank.heal();
+    bank.client(0).ask(c -> c.deposit("ada", 2));
+    bank.await();
+    // Now b1 has the accounts, and can take over.
+    bank.run(seconds(10));
+    bank.kill(primaryOf(bank));
+    bank.client(0).ask(c -> c.deposit("ada", 1));
+    bank.await();
+  }
+
+  /** Lets {@link #SILENCE} pass, or less if the nodes send very many messages. */
+  private static void waitInSilence(Service<Teller> bank) {
+    bank.runBetween(seconds(10), SILENCE);
   }
 
   /** Waits long enough for the primary to have a backup with all accounts. */
