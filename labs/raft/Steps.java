@@ -1,7 +1,9 @@
 package raft;
 
 import static paxoslab.graded.Durations.millis;
+import static paxoslab.graded.Durations.seconds;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -17,6 +19,9 @@ import raft.api.Writer;
  * servers, so the current leader and term are inferred from the AppendEntries requests sent so far.
  */
 public final class Steps {
+  /** Outlasts a timeout of ten minutes, even one that is checked only once a minute. */
+  public static final Duration SILENCE = Duration.ofMinutes(12);
+
   /** About twenty elections. With random timeouts one succeeds, even if timers are coarse. */
   private static final int MAX_ELECTION_MILLIS = 10_000;
 
@@ -139,5 +144,10 @@ public final class Steps {
 
   private static String names(Service<Writer> raft, IntStream servers) {
     return servers.mapToObj(raft::name).collect(Collectors.joining(" "));
+  }
+
+  /** Lets {@link #SILENCE} pass, or less if the nodes send very many messages. */
+  public static void waitInSilence(Service<Writer> raft) {
+    raft.runBetween(seconds(10), SILENCE);
   }
 }

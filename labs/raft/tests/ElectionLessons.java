@@ -8,6 +8,7 @@ import static raft.Steps.firstLeader;
 import static raft.Steps.leader;
 import static raft.Steps.leaderAfter;
 import static raft.Steps.term;
+import static raft.Steps.waitInSilence;
 
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
@@ -97,8 +98,26 @@ class ElectionLessons {
     leaderAfter(term(raft), raft);
   }
 
-  @Lesson(id = "T08", points = 4, seeds = 8, title = "Voting rules, against scripted candidates")
+  @Lesson(id = "T08", points = 3, seeds = 8, title = "Voting rules, against scripted candidates")
   void others(@Servers(value = 5, clients = 1) Service<Writer> raft) {
     raft.storm(0, HonestRaft::new).withoutClients().play();
+  }
+
+  @Lesson(
+      id = "T29",
+      splitFrom = "T08",
+      points = 1,
+      seeds = 1,
+      title = "A vote lasts as long as its term")
+  void lateRival(@Servers(value = 3, clients = 1) Service<Writer> raft) {
+    // s2 is scripted and never replies, so the leader has the votes of both s0 and s1.
+    raft.play(2, request -> null);
+    firstLeader(raft);
+    waitInSilence(raft);
+    // s2 was a candidate in the same term, and its requests arrive only now.
+    VoteArgs lateRequest = new VoteArgs(term(raft), raft.name(2), 0, 0);
+    raft.say(2, 0, lateRequest);
+    raft.say(2, 1, lateRequest);
+    raft.run(seconds(1));
   }
 }

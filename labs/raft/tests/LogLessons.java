@@ -4,11 +4,13 @@ import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
 import static paxoslab.graded.MessageFilter.requests;
+import static raft.Steps.SILENCE;
 import static raft.Steps.cutOff;
 import static raft.Steps.firstLeader;
 import static raft.Steps.leader;
 import static raft.Steps.leaderAfter;
 import static raft.Steps.term;
+import static raft.Steps.waitInSilence;
 import static raft.Steps.write;
 import static raft.Steps.writeToLog;
 
@@ -106,7 +108,7 @@ class LogLessons {
     raft.await();
   }
 
-  @Lesson(id = "T14", points = 4, title = "The leader crashes before it replies")
+  @Lesson(id = "T14", points = 2, title = "The leader crashes before it replies")
   void answerIsLost(@Servers(value = 5, clients = 2) Service<Writer> raft) {
     firstLeader(raft);
     write(raft, 1, 1);
@@ -214,6 +216,35 @@ class LogLessons {
     raft.client(1).ask(c -> c.write(""));
     raft.run(seconds(3));
     raft.clearRules();
+    raft.await();
+  }
+
+  @Lesson(
+      id = "T30",
+      splitFrom = "T14",
+      points = 2,
+      seeds = 1,
+      title = "A client retries after a long silence")
+  void retryAfterSilence(@Servers(value = 3, clients = 2) Service<Writer> raft) {
+    write(raft, 1, 1);
+    raft.await();
+    // A duplicate of this request arrives after the silence, and after c1's next write.
+    raft.rule(requests(WriteArgs.class).twice(SILENCE.plusSeconds(10)));
+    raft.client(1).ask(c -> c.write("old"));
+    raft.await();
+    raft.clearRules();
+    // c0's write takes effect, but the replies are lost, and then a partition blocks its retries.
+    raft.rule(repliesTo(WriteArgs.class).lost());
+    raft.client(0).ask(c -> c.write("once"));
+    raft.run(seconds(3));
+    raft.partition("c0 | s0 s1 s2 c1");
+    raft.clearRules();
+    waitInSilence(raft);
+    raft.client(1).ask(c -> c.write("new"));
+    raft.run(seconds(10));
+    raft.heal();
+    raft.await();
+    write(raft, 2, 2);
     raft.await();
   }
 }

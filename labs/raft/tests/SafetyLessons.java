@@ -2,11 +2,14 @@ package raft.tests;
 
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
+import static paxoslab.graded.MessageFilter.repliesTo;
 import static paxoslab.graded.MessageFilter.requests;
 import static raft.Steps.cutOff;
 import static raft.Steps.firstLeader;
+import static raft.Steps.leader;
 import static raft.Steps.leaderAfter;
 import static raft.Steps.term;
+import static raft.Steps.waitInSilence;
 import static raft.Steps.write;
 import static raft.Steps.writeToLog;
 
@@ -16,6 +19,7 @@ import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
 import paxoslab.sim.Rule;
 import raft.HonestRaft;
+import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 import raft.api.WriteArgs;
 import raft.api.Writer;
@@ -23,7 +27,7 @@ import raft.api.Writer;
 /** Tests elections among servers whose logs differ (section 5.4 of the Raft paper). */
 @Topic(value = "Elections with logs", title = "Leader completeness", stage = 3)
 class SafetyLessons {
-  @Lesson(id = "T17", points = 4, title = "A candidate lacks a committed entry")
+  @Lesson(id = "T17", points = 3, title = "A candidate lacks a committed entry")
   void shortLog(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     int oldLeader = firstLeader(raft);
     int lagging = (oldLeader + 1) % 3;
@@ -81,6 +85,27 @@ class SafetyLessons {
     raft.run(millis(300));
     raft.kill(third);
     raft.clearRules();
+    raft.heal();
+    raft.await();
+  }
+
+  @Lesson(
+      id = "T31",
+      splitFrom = "T17",
+      points = 1,
+      seeds = 1,
+      title = "An uncommitted entry outlasts a long partition")
+  void longPartition(@Servers(value = 3, clients = 1) Service<Writer> raft) {
+    write(raft, 1, 1);
+    raft.await();
+    // The followers can't know that their acknowledgements are lost, so they must keep the entry.
+    raft.rule(repliesTo(EntriesArgs.class).lost());
+    writeToLog(raft, 0, "kept");
+    raft.run(millis(100));
+    raft.kill(leader(raft));
+    raft.partition("s0 | s1 | s2 | c0");
+    raft.clearRules();
+    waitInSilence(raft);
     raft.heal();
     raft.await();
   }
