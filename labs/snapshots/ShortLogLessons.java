@@ -9,6 +9,7 @@ import static raft.Steps.firstLeader;
 import static raft.Steps.leader;
 import static raft.Steps.leaderAfter;
 import static raft.Steps.term;
+import static raft.Steps.waitInSilence;
 import static raft.Steps.write;
 import static snapshots.CompactionSteps.MANY_WRITES;
 import static snapshots.CompactionSteps.expectCompacted;
@@ -95,7 +96,7 @@ class ShortLogLessons {
 
   @Lesson(
       id = "U04",
-      points = 5,
+      points = 3,
       seeds = 2,
       title = "A client retries after its entry is compacted")
   void asksAgain(@Servers(value = 3, clients = 2) Service<Writer> raft) {
@@ -116,5 +117,32 @@ class ShortLogLessons {
     raft.await();
     writeAndWait(raft, 1, MANY_WRITES);
     expectCompacted(raft);
+  }
+
+  @Lesson(
+      id = "U13",
+      splitFrom = "U04",
+      points = 2,
+      seeds = 1,
+      title = "A snapshot remembers a client after a long silence")
+  void retryAfterSilence(@Servers(value = 3, clients = 2) Service<Writer> raft) {
+    int lagging = (firstLeader(raft) + 1) % 3;
+    int client = raft.node("c0");
+    writeAndWait(raft, 0, 1);
+    cutOff(raft, lagging);
+    raft.rule(repliesTo(WriteArgs.class).to(client).lost());
+    raft.client(0).ask(c -> c.write("once"));
+    raft.run(seconds(3));
+    raft.rule(requests(WriteArgs.class).from(client).lost());
+    writeAndWait(raft, 1, MANY_WRITES);
+    waitInSilence(raft);
+    // These writes cause a new snapshot, from which the lagging server learns of c0's write.
+    writeAndWait(raft, 1, MANY_WRITES);
+    raft.heal();
+    raft.run(seconds(10));
+    makeLeader(raft, lagging);
+    raft.clearRules();
+    raft.await();
+    writeAndWait(raft, 1, 1);
   }
 }
