@@ -1,11 +1,13 @@
 package multipaxos.tests;
 
+import static multipaxos.tests.MultipaxosSteps.SILENCE;
 import static multipaxos.tests.MultipaxosSteps.append;
 import static multipaxos.tests.MultipaxosSteps.appendAndWait;
 import static multipaxos.tests.MultipaxosSteps.awaitLeader;
 import static multipaxos.tests.MultipaxosSteps.awaitTakeOver;
 import static multipaxos.tests.MultipaxosSteps.expectWithHeartbeats;
 import static multipaxos.tests.MultipaxosSteps.runUntil;
+import static multipaxos.tests.MultipaxosSteps.waitInSilence;
 import static multipaxos.tests.ScriptedFollower.proposal;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
@@ -95,7 +97,7 @@ class LeaderChangeLessons {
     appendAndWait(paxos, 1, 1);
   }
 
-  @Lesson(id = "H09", points = 6, seeds = 3, title = "The leader fails, and leaves a hole")
+  @Lesson(id = "H09", points = 4, seeds = 3, title = "The leader fails, and leaves a hole")
   void hole(@Servers(value = 3, clients = 2) Service<Appender> paxos) {
     appendAndWait(paxos, 0, 1);
     appendAndWait(paxos, 1, 1);
@@ -187,7 +189,7 @@ class LeaderChangeLessons {
     return (ballot / paxos.servers() + 1) * paxos.servers() + server;
   }
 
-  @Lesson(id = "H11", points = 5, title = "An old leader's accept arrives late")
+  @Lesson(id = "H11", points = 4, title = "An old leader's accept arrives late")
   void staleAccept(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     ScriptedPaxosLeaders script = new ScriptedPaxosLeaders(paxos);
     int oldBallot = script.lead(1);
@@ -290,5 +292,46 @@ class LeaderChangeLessons {
       followerByBallot.putIfAbsent(ballot, 1 + followerByBallot.size() % 2);
       return message.to() == followerByBallot.get(ballot) ? Verdict.PASS : Verdict.DROP;
     };
+  }
+
+  @Lesson(
+      id = "H27",
+      splitFrom = "H09",
+      points = 2,
+      seeds = 1,
+      title = "An accepted command outlasts a long partition")
+  void longPartition(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
+    appendAndWait(paxos, 0, 1);
+    int oldLeader = awaitLeader(paxos);
+    // The followers accept the command, so it is chosen, but no server learns that.
+    paxos.rule(repliesTo(AcceptArgs.class).lost());
+    append(paxos, 0, "x");
+    paxos.run(seconds(1));
+    paxos.kill(oldLeader);
+    paxos.partition("s0 | s1 | s2 | c0");
+    paxos.clearRules();
+    waitInSilence(paxos);
+    paxos.heal();
+    paxos.await();
+  }
+
+  @Lesson(
+      id = "H28",
+      splitFrom = "H11",
+      points = 1,
+      seeds = 1,
+      title = "An old accept arrives after a long silence")
+  void acceptAfterSilence(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
+    appendAndWait(paxos, 0, 1);
+    int oldLeader = awaitLeader(paxos);
+    // The leader's last accepts are delayed, and the other two servers promise a higher ballot.
+    paxos.rule(requests(AcceptArgs.class).from(oldLeader).late(SILENCE));
+    append(paxos, 0, "x");
+    paxos.run(seconds(1));
+    paxos.kill(oldLeader);
+    paxos.await();
+    waitInSilence(paxos);
+    paxos.run(seconds(1)); // The last delayed accepts arrive.
+    appendAndWait(paxos, 0, 1);
   }
 }

@@ -1,10 +1,12 @@
 package multipaxos.tests;
 
+import static multipaxos.tests.MultipaxosSteps.SILENCE;
 import static multipaxos.tests.MultipaxosSteps.append;
 import static multipaxos.tests.MultipaxosSteps.appendAndWait;
 import static multipaxos.tests.MultipaxosSteps.awaitLeader;
 import static multipaxos.tests.MultipaxosSteps.expectWithHeartbeats;
 import static multipaxos.tests.MultipaxosSteps.runUntil;
+import static multipaxos.tests.MultipaxosSteps.waitInSilence;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
@@ -77,7 +79,7 @@ class LogLessons {
     paxos.expectRemoteCalls(callsBefore, 4 * (2L * commands + heartbeats));
   }
 
-  @Lesson(id = "H05", points = 5, seeds = 3, title = "A retried command is executed once")
+  @Lesson(id = "H05", points = 3, seeds = 3, title = "A retried command is executed once")
   void retries(@Servers(value = 3, clients = 2) Service<Appender> paxos) {
     appendAndWait(paxos, 0, 1);
     for (Class<?> type : List.of(AcceptArgs.class, SubmitArgs.class)) {
@@ -119,5 +121,37 @@ class LogLessons {
     script.announce(ballot, List.of(third, first), 1);
     script.announce(ballot, List.of(first, second, third), 3);
     script.announce(ballot, List.of(first), 3);
+  }
+
+  @Lesson(
+      id = "H26",
+      splitFrom = "H05",
+      points = 2,
+      seeds = 1,
+      title = "Clients and the leader retry after a long silence")
+  void retryAfterSilence(@Servers(value = 3, clients = 3) Service<Appender> paxos) {
+    appendAndWait(paxos, 0, 1);
+    // A duplicate of this request arrives after the silence, and after c1's next append.
+    paxos.rule(requests(SubmitArgs.class).twice(SILENCE.plusSeconds(15)));
+    appendAndWait(paxos, 1, 1);
+    paxos.clearRules();
+    // c0's append takes effect, but the replies are lost, and then a partition blocks its retries.
+    paxos.rule(repliesTo(SubmitArgs.class).lost());
+    append(paxos, 0, "x");
+    paxos.run(seconds(3));
+    paxos.partition("c0 | s0 s1 s2 c1 c2");
+    paxos.clearRules();
+    // c2's append gets a slot, which stays open until the leader's accepts arrive again.
+    paxos.rule(requests(AcceptArgs.class).lost());
+    append(paxos, 2, "y");
+    paxos.run(seconds(1));
+    paxos.partition("c0 c2 | s0 s1 s2 c1");
+    waitInSilence(paxos);
+    paxos.clearRules();
+    appendAndWait(paxos, 1, 1);
+    paxos.run(seconds(15));
+    paxos.heal();
+    paxos.await();
+    appendAndWait(paxos, 1, 1);
   }
 }

@@ -24,6 +24,9 @@ final class MultipaxosSteps {
   /** About twenty election timeouts. */
   static final Duration MAX_ELECTION_TIME = seconds(10);
 
+  /** Outlasts a timeout of ten minutes, even one that is checked only once a minute. */
+  static final Duration SILENCE = Duration.ofMinutes(12);
+
   private static final int POLLS = 500;
 
   private MultipaxosSteps() {}
@@ -155,5 +158,10 @@ final class MultipaxosSteps {
     return paxos.onDisk(server, Snapshot.class).stream()
         .max(Comparator.comparingInt(Snapshot::lastSlot))
         .orElse(Snapshot.NONE);
+  }
+
+  /** Lets {@link #SILENCE} pass, or less if the nodes send very many messages. */
+  static void waitInSilence(Service<Appender> paxos) {
+    paxos.runBetween(seconds(10), SILENCE);
   }
 }
