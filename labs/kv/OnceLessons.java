@@ -7,6 +7,7 @@ import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
 import static paxoslab.graded.MessageFilter.requests;
 
+import java.time.Duration;
 import kv.api.Operation;
 import kv.api.Store;
 import paxoslab.junit.Lesson;
@@ -17,6 +18,9 @@ import paxoslab.junit.Topic;
 /** Tests the state machine and exactly-once execution, with faults only in clients' messages. */
 @Topic(value = "One store on three servers", title = "The state machine, exactly once", stage = 1)
 class OnceLessons {
+  /** Outlasts a timeout of ten minutes, even one that is checked only once a minute. */
+  private static final Duration SILENCE = Duration.ofMinutes(12);
+
   @Lesson(id = "J01", points = 4, seeds = 3, title = "One client writes and reads")
   void oneClient(@Servers(value = 1, clients = 1) Service<Store> store) {
     store.client(0).ask(c -> c.get("a"));
@@ -35,7 +39,7 @@ class OnceLessons {
     store.expectSnapshotsRestore();
   }
 
-  @Lesson(id = "J03", points = 5, title = "A reply is lost")
+  @Lesson(id = "J03", points = 3, title = "A reply is lost")
   void answerIsLost(@Servers(value = 1, clients = 2) Service<Store> store) {
     store.client(1).ask(c -> c.append("a", "1"));
     store.await();
@@ -56,6 +60,34 @@ class OnceLessons {
     work(store, 2);
     store.await();
     store.run(seconds(2));
+    readAll(store);
+  }
+
+  @Lesson(
+      id = "J12",
+      splitFrom = "J03",
+      points = 2,
+      seeds = 1,
+      title = "A client retries after a long silence")
+  void retryAfterSilence(@Servers(value = 1, clients = 2) Service<Store> store) {
+    work(store, 1);
+    store.await();
+    // A duplicate of this request arrives after the silence, and after c1's next append.
+    store.rule(requests(Operation.class).twice(SILENCE.plusSeconds(10)));
+    store.client(1).ask(c -> c.append("a", "old"));
+    store.await();
+    store.clearRules();
+    // c0's append takes effect, but the replies are lost, and then a partition blocks its retries.
+    store.rule(repliesTo(Operation.class).lost());
+    store.client(0).ask(c -> c.append("a", "once"));
+    store.run(seconds(3));
+    store.partition("c0 | s0 s1 s2 c1");
+    store.clearRules();
+    store.runBetween(seconds(10), SILENCE);
+    store.client(1).ask(c -> c.append("a", "new"));
+    store.run(seconds(10));
+    store.heal();
+    store.await();
     readAll(store);
   }
 }
