@@ -20,6 +20,7 @@ import shards.api.ChangeReply;
 import shards.api.Config;
 import shards.api.FetchArgs;
 import shards.api.GiveArgs;
+import shards.api.JoinArgs;
 import shards.api.ShardedStore;
 
 /**
@@ -42,6 +43,9 @@ class HandOverLessons {
 
   /** Long enough for a group to learn of a move, and shorter than a call's timeout. */
   private static final Duration HOLD_TIME = millis(400);
+
+  /** Outlasts a timeout of ten minutes, even one that is checked only once a minute. */
+  private static final Duration SILENCE = Duration.ofMinutes(12);
 
   private static final long SLOW_REPLY_MICROS = 80_000;
 
@@ -205,7 +209,7 @@ class HandOverLessons {
 
   @Lesson(
       id = "W10",
-      points = 3,
+      points = 2,
       seeds = 2,
       title = "A stalled migration doesn't block other shards")
   void othersWork(@Servers(value = 3, clients = 2) Service<ShardedStore> store) {
@@ -223,5 +227,49 @@ class HandOverLessons {
     store.run(seconds(2));
     store.heal();
     store.await();
+  }
+
+  @Lesson(
+      id = "W20",
+      splitFrom = "W10",
+      points = 1,
+      seeds = 1,
+      title = "A migration and retries resume after a long silence")
+  void longSilence(@Servers(value = 3, clients = 4) Service<ShardedStore> store) {
+    KEYS.forEach(key -> store.client(2).tell(c -> c.put(key, key)));
+    store.await();
+    // c0's append and c1's join take effect, but the replies are lost.
+    store.partition("m0 m1 m2 g1a g1b g1c c0 c1 c2 c3 | g2a g2b g2c");
+    store.rule(repliesTo(AppendArgs.class).lost());
+    store.rule(repliesTo(JoinArgs.class).lost());
+    store.client(0).tell(c -> c.append("a", "once"));
+    store.run(seconds(2));
+    store.client(1).ask(c -> c.join(2));
+    store.run(seconds(2));
+    // Group 2 misses every configuration, so group 1 can't hand over any shard. Of the clients,
+    // only c2 still reaches a server.
+    store.partition("m0 m1 m2 g1a g1b g1c c2 | g2a g2b g2c | c0 c1 c3");
+    store.clearRules();
+    store.client(3).tell(c -> c.append("c", "late"));
+    store.client(2).ask(c -> c.join(1)); // Its reply shows that group 2 has joined.
+    store.client(2).tell(c -> c.move(SHARD_OF_A, 2));
+    store.client(2).ask(c -> c.leave(2));
+    store.await(List.of(store.client(2)));
+    waitInSilence(store);
+    store.partition("m0 m1 m2 g1a g1b g1c g2a g2b g2c c2 | c0 c1 c3");
+    store.client(2).ask(c -> c.leave(2));
+    KEYS.forEach(key -> store.client(2).ask(c -> c.get(key)));
+    store.await(List.of(store.client(2)));
+    // If the master executed c1's retry, group 2 would be a member again.
+    store.heal();
+    store.await();
+    store.client(2).ask(c -> c.join(1));
+    KEYS.forEach(key -> store.client(2).ask(c -> c.get(key)));
+    store.await();
+  }
+
+  /** Lets {@link #SILENCE} pass, or less if the nodes send very many messages. */
+  static void waitInSilence(Service<ShardedStore> store) {
+    store.runBetween(seconds(10), SILENCE);
   }
 }

@@ -53,7 +53,7 @@ class SwapLessons {
     store.await();
   }
 
-  @Lesson(id = "W14", points = 3, title = "A client crashes during its swap")
+  @Lesson(id = "W14", points = 2, title = "A client crashes during its swap")
   void clientDies(@Servers(value = 3, clients = 3) Service<ShardedStore> store) {
     putKeysInDifferentGroups(store);
     store.client(0).tell(c -> c.swap("a", "b"));
@@ -103,6 +103,26 @@ class SwapLessons {
     store.await();
     // Six swaps may put every value back, as if none had happened. Seven can't.
     store.client(0).tell(c -> c.swap("a", "b"));
+    store.await();
+    AtOnceLessons.readAll(store);
+  }
+
+  @Lesson(
+      id = "W21",
+      splitFrom = "W14",
+      points = 1,
+      seeds = 1,
+      title = "A swap finishes after a long silence")
+  void longSilence(@Servers(value = 3, clients = 3) Service<ShardedStore> store) {
+    putKeysInDifferentGroups(store);
+    // The participant has done its part, but the coordinator doesn't know that.
+    store.rule(repliesTo(PartArgs.class).lost());
+    store.client(0).tell(c -> c.swap("a", "b"));
+    store.run(seconds(3));
+    store.partition("m0 m1 m2 | g1a g1b g1c | g2a g2b g2c | c0 c1 c2");
+    store.clearRules();
+    HandOverLessons.waitInSilence(store);
+    store.heal();
     store.await();
     AtOnceLessons.readAll(store);
   }
