@@ -5,8 +5,10 @@ import static design.Steps.readAll;
 import static design.Steps.work;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
+import static paxoslab.graded.MessageFilter.requests;
 
 import design.api.Store;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import paxoslab.junit.CrashPoint;
@@ -20,6 +22,9 @@ import paxoslab.sim.Latency;
 /** Tests that results are linearizable, and that a majority makes progress. */
 @Topic(value = "Safety and progress", stage = 1)
 class SafetyLessons {
+  /** Outlasts a timeout of ten minutes, even one that is checked only once a minute. */
+  private static final Duration SILENCE = Duration.ofMinutes(12);
+
   @Lesson(id = "I01", points = 5, seeds = 1, title = "One client on a reliable network")
   void alone(@Servers(value = 3, clients = 1) Service<Store> store) {
     readAll(store, 0);
@@ -35,7 +40,7 @@ class SafetyLessons {
     readAll(store, 0);
   }
 
-  @Lesson(id = "I03", points = 8, title = "Messages are lost, delayed and duplicated")
+  @Lesson(id = "I03", points = 6, title = "Messages are lost, delayed and duplicated")
   void lossy(@Servers(value = 3, clients = 3) Service<Store> store) {
     store.lossyChannel(Channel.hostile());
     IntStream.range(0, 2).forEach(round -> work(store, round));
@@ -45,7 +50,7 @@ class SafetyLessons {
     readAll(store, 0);
   }
 
-  @Lesson(id = "I04", points = 8, seeds = 2, title = "Any two of five servers may be down")
+  @Lesson(id = "I04", points = 6, seeds = 2, title = "Any two of five servers may be down")
   void minorityDown(@Servers(value = 5, clients = 2) Service<Store> store) {
     for (int server = 0; server < 5; server++) {
       List<Integer> down = List.of(server, (server + 1) % 5);
@@ -119,5 +124,64 @@ class SafetyLessons {
     CrashPoint.eachOfOperation(
         store, number -> store.client(0).ask(c -> c.append("a", "A" + number)));
     readAll(store, 0);
+  }
+
+  @Lesson(
+      id = "I15",
+      splitFrom = "I03",
+      points = 2,
+      seeds = 1,
+      title = "A client retries after a long silence")
+  void retryAfterSilence(@Servers(value = 3, clients = 2) Service<Store> store) {
+    work(store, 1);
+    store.await();
+    // A duplicate of this request arrives after the silence, and after c1's next append.
+    store.rule(requests().from(store.node("c1")).twice(SILENCE.plusSeconds(10)));
+    store.client(1).ask(c -> c.append("a", "old"));
+    store.await();
+    store.clearRules();
+    // c0's append takes effect, but the replies are lost, and then a partition blocks its retries.
+    IntStream.range(0, 3).forEach(server -> store.cut(server, store.node("c0")));
+    store.client(0).ask(c -> c.append("a", "once"));
+    store.run(seconds(3));
+    store.partition("c0 | s0 s1 s2 c1");
+    waitInSilence(store);
+    store.client(1).ask(c -> c.append("a", "new"));
+    store.run(seconds(10));
+    store.heal();
+    store.await();
+    readAll(store, 0);
+  }
+
+  @Lesson(
+      id = "I16",
+      splitFrom = "I04",
+      points = 2,
+      seeds = 1,
+      title = "A completed operation outlasts a long partition")
+  void longPartition(@Servers(value = 3, clients = 1) Service<Store> store) {
+    work(store, 1);
+    store.await();
+    // The server that replies to c0 crashes immediately, so the others may not know that the
+    // append is complete.
+    int client = store.node("c0");
+    int server =
+        Steps.findLastSender(
+            store,
+            message -> message.reply() && message.to() == client,
+            () -> {
+              store.client(0).ask(c -> c.append("a", "kept"));
+              store.await();
+            });
+    store.kill(server);
+    store.partition("s0 | s1 | s2 | c0");
+    waitInSilence(store);
+    store.heal();
+    readAll(store, 0);
+  }
+
+  /** Lets {@link #SILENCE} pass, or less if the nodes send very many messages. */
+  private static void waitInSilence(Service<Store> store) {
+    store.runBetween(seconds(10), SILENCE);
   }
 }
