@@ -78,7 +78,7 @@ final class LongWait {
     String text =
         String.format(
             Locale.ROOT,
-            "The test's wait of %s ended after %s, because your code had caused %,d events in it."
+            "The test's wait of %s ended after %s, because the nodes had caused %,d events in it."
                 + " A bug that needs more time would go unnoticed.",
             VirtualTime.format(endMicros - startMicros),
             VirtualTime.format(world.now() - startMicros),

@@ -39,7 +39,8 @@ import paxoslab.store.Part;
  * A {@link HarmlessHabit} neither hides a seeded bug nor costs a correct solution points.
  *
  * <p>The nightly build tries each bug with each habit, and each correct solution with all habits
- * together. CI takes a sample, which {@code -Dlab.random.seed} selects.
+ * together; only the references run all seeds. CI takes a sample, which {@code -Dlab.random.seed}
+ * selects.
  */
 @Tag("ci")
 class HabitsAndVerdictsTest {
@@ -48,6 +49,9 @@ class HabitsAndVerdictsTest {
   private static final int SAMPLED_BUGS = 16;
   private static final int SAMPLED_SOLUTIONS = 5;
   private static final int SAMPLED_TESTS = 3;
+  private static final RunOptions FIRST_SEED = new RunOptions(1, null, false);
+  private static final RunOptions REFERENCE_SEEDS =
+      TestLevel.NIGHTLY ? RunOptions.defaults() : FIRST_SEED;
 
   /** CI always has these with an idle loop, because a limit on events could hide them. */
   private static final Set<String> LONG_RUNNING_BUGS =
@@ -61,7 +65,7 @@ class HabitsAndVerdictsTest {
     }
   }
 
-  record CorrectSolution(Assignment lab, Sources sources) {
+  record CorrectSolution(Assignment lab, Sources sources, RunOptions seeds) {
     @Override
     public String toString() {
       return lab.name() + ": " + sources.name();
@@ -101,12 +105,13 @@ class HabitsAndVerdictsTest {
     assertThat(verdict.asDemanded() || isLate)
         .as("%s reports %s, but found %s", test.id(), bug.rule(), verdict.finding())
         .isTrue();
+    assertThat(verdict.isOutdated()).isFalse();
   }
 
   static List<CorrectSolution> correctSolutions() throws IOException {
     List<CorrectSolution> all = new ArrayList<>();
     for (Assignment lab : BuiltInLabs.all()) {
-      all.add(new CorrectSolution(lab, BuiltInLabs.reference(lab)));
+      all.add(new CorrectSolution(lab, BuiltInLabs.reference(lab), REFERENCE_SEEDS));
     }
     for (String style : Styles.names()) {
       all.add(styleOf(Assignment.of(Part.A), style, paxosFiles("peers/" + style)));
@@ -125,7 +130,7 @@ class HabitsAndVerdictsTest {
   }
 
   private static CorrectSolution styleOf(Assignment lab, String name, Map<String, String> files) {
-    return new CorrectSolution(lab, BuiltInLabs.reference(lab).with(name, files));
+    return new CorrectSolution(lab, BuiltInLabs.reference(lab).with(name, files), FIRST_SEED);
   }
 
   private static Map<String, String> paxosFiles(String folder) {
@@ -138,23 +143,25 @@ class HabitsAndVerdictsTest {
   void correctSolutionKeepsItsPoints(CorrectSolution correct) {
     Sources withHabits = HarmlessHabit.applyAll(List.of(HarmlessHabit.values()), correct.sources);
 
-    List<LessonResult> failed = failures(withHabits, sample(correct.lab.lessons(), SAMPLED_TESTS));
+    List<LessonResult> failed =
+        failures(withHabits, correct.seeds, sample(correct.lab.lessons(), SAMPLED_TESTS));
 
     // A few styles are safe but too slow for one test, with or without the habits.
     List<LessonResult> failedAnyway =
-        failures(correct.sources, failed.stream().map(LessonResult::lesson).toList());
+        failures(
+            correct.sources, correct.seeds, failed.stream().map(LessonResult::lesson).toList());
     assertThat(failed)
         .map(HabitsAndVerdictsTest::describe)
         .isEqualTo(failedAnyway.stream().map(HabitsAndVerdictsTest::describe).toList());
   }
 
-  private static List<LessonResult> failures(Sources sources, List<LessonMethod> tests) {
+  private static List<LessonResult> failures(
+      Sources sources, RunOptions seeds, List<LessonMethod> tests) {
     if (tests.isEmpty()) {
       return List.of();
     }
     Solution solution = SolutionCompiler.compile(sources);
     assertThat(solution.refusals()).isEmpty();
-    RunOptions seeds = TestLevel.NIGHTLY ? RunOptions.defaults() : new RunOptions(1, null, false);
     return new Grader(solution, seeds)
         .score(tests, GradingListener.SILENT).results().stream()
             .filter(result -> !result.passed())

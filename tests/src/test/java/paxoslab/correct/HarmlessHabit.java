@@ -15,7 +15,7 @@ import paxoslab.solution.Sources;
 enum HarmlessHabit {
   /** Each peer and server has a task that wakes every 10 ms, and does nothing. */
   IDLE_LOOP,
-  /** Each public method, such as a handler, prints its first argument. */
+  /** The public methods, such as handlers, print their first argument. */
   PRINTING,
   /** An enum has a table that is only read, but that the scan can't prove constant. */
   CONSTANT_TABLE,
@@ -87,7 +87,9 @@ enum HarmlessHabit {
   }
 
   private static String printing(MatchResult method) {
-    return method.group(3) == null ? "$0" : "$0 System.out.println(\"$1: \" + $3);";
+    // The simulator polls status after every turn, so its output would take most of the time.
+    boolean isSilent = method.group(3) == null || method.group(1).equals("status");
+    return isSilent ? "$0" : "$0 System.out.println(\"$1: \" + $3);";
   }
 
   private static boolean neverWaits(MatchResult method, Set<String> handledWithoutWait) {
