@@ -3,7 +3,6 @@ package paxoslab.host.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.junit.jupiter.api.Test;
 import paxoslab.host.PeerSource;
 import paxoslab.sim.Rig;
@@ -304,15 +303,7 @@ class TasksTest {
   }
 
   @Test
-  void readLockIsUpgradedExactlyWhenTheJdkAllowsIt() {
-    ReentrantReadWriteLock real = new ReentrantReadWriteLock();
-    real.readLock().lock();
-    boolean withReadLock = real.writeLock().tryLock();
-    real.readLock().unlock();
-    real.writeLock().lock();
-    real.readLock().lock();
-    boolean withBothLocks = real.writeLock().tryLock();
-
+  void readerGetsTheWriteLockOnlyIfItHoldsThatToo() {
     assertThat(
             inTask(
                 """
@@ -327,7 +318,7 @@ class TasksTest {
                 lock.writeLock().unlock();
                 lock.writeLock().unlock();
                 """))
-        .containsExactly(String.valueOf(withReadLock), String.valueOf(withBothLocks));
+        .containsExactly("false", "true");
   }
 
   @Test
