@@ -9,7 +9,8 @@ timed() {
   local measured=$out/time-$BASHPID.txt
   shift
   say "$title"
-  { time "$@" 2>&3; } 3>&2 2>"$measured" || status=$?
+  # Without the subshell, the CPU time would include background jobs that end meanwhile.
+  (time "$@" 2>&3) 3>&2 2>"$measured" || status=$?
   read -r clock user system <"$measured"
   rm "$measured"
   printf '%5d s %5d CPU-s  %s\n' "$clock" $((user + system)) "$title" | tee -a "$out/times.txt"

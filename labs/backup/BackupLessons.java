@@ -356,7 +356,7 @@ class BackupLessons {
   }
 
   @Lesson(
-      id = "V13",
+      id = "V20",
       splitFrom = "V06",
       points = 2,
       seeds = 1,
@@ -399,7 +399,7 @@ class BackupLessons {
   }
 
   @Lesson(
-      id = "V14",
+      id = "V21",
       splitFrom = "V10",
       points = 2,
       seeds = 1,

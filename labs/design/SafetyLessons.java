@@ -127,7 +127,7 @@ class SafetyLessons {
   }
 
   @Lesson(
-      id = "I15",
+      id = "I20",
       splitFrom = "I03",
       points = 2,
       seeds = 1,
@@ -154,7 +154,7 @@ class SafetyLessons {
   }
 
   @Lesson(
-      id = "I16",
+      id = "I21",
       splitFrom = "I04",
       points = 2,
       seeds = 1,

@@ -64,7 +64,7 @@ class OnceLessons {
   }
 
   @Lesson(
-      id = "J12",
+      id = "J20",
       splitFrom = "J03",
       points = 2,
       seeds = 1,

@@ -120,7 +120,7 @@ class ShortLogLessons {
   }
 
   @Lesson(
-      id = "U13",
+      id = "U20",
       splitFrom = "U04",
       points = 2,
       seeds = 1,

@@ -295,7 +295,7 @@ class LeaderChangeLessons {
   }
 
   @Lesson(
-      id = "H27",
+      id = "H31",
       splitFrom = "H09",
       points = 2,
       seeds = 1,
@@ -316,7 +316,7 @@ class LeaderChangeLessons {
   }
 
   @Lesson(
-      id = "H28",
+      id = "H32",
       splitFrom = "H11",
       points = 1,
       seeds = 1,

@@ -124,7 +124,7 @@ class LogLessons {
   }
 
   @Lesson(
-      id = "H26",
+      id = "H30",
       splitFrom = "H05",
       points = 2,
       seeds = 1,

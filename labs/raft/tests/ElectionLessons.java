@@ -104,7 +104,7 @@ class ElectionLessons {
   }
 
   @Lesson(
-      id = "T29",
+      id = "T32",
       splitFrom = "T08",
       points = 1,
       seeds = 1,

@@ -190,8 +190,23 @@ class HandoutTest {
         .isEqualTo(rows);
   }
 
+  /** Such as "B01 to B27, B30". */
   private static String ids(List<LessonMethod> lessons) {
-    return lessons.get(0).id() + " to " + lessons.get(lessons.size() - 1).id();
+    List<String> ranges = new ArrayList<>();
+    int first = 0;
+    for (int last = 0; last < lessons.size(); last++) {
+      if (last + 1 == lessons.size()
+          || number(lessons.get(last + 1)) != number(lessons.get(last)) + 1) {
+        String end = last == first ? "" : " to " + lessons.get(last).id();
+        ranges.add(lessons.get(first).id() + end);
+        first = last + 1;
+      }
+    }
+    return String.join(", ", ranges);
+  }
+
+  private static int number(LessonMethod lesson) {
+    return Integer.parseInt(lesson.id().substring(1));
   }
 
   private static String row(String topic, String which, List<LessonMethod> lessons) {

@@ -254,7 +254,7 @@ class AcceptedValuesLessons {
     clearFaultsAndDecide(cluster, 0);
   }
 
-  @Lesson(id = "B28", splitFrom = "B17")
+  @Lesson(id = "B30", splitFrom = "B17")
   void acceptorAfterALongSilence(@Peers(5) Cluster cluster) {
     // First require a normal decision, because an acceptor that never votes would pass the rest.
     PeerGroup.agreeOn(cluster, 1);

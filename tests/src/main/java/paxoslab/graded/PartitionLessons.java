@@ -244,7 +244,7 @@ class PartitionLessons {
     Swarm.of(cluster).play();
   }
 
-  @Lesson(id = "D15", splitFrom = "D06")
+  @Lesson(id = "D20", splitFrom = "D06")
   void chosenValueAfterALongSilence(@Peers(3) Cluster cluster) {
     // p2 can find the three chosen values only in p1's promises.
     cluster.rule(MessageFilter.requests(ChooseArgs.class).to(2).below(3).lost());

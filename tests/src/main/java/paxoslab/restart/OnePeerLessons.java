@@ -393,7 +393,7 @@ class OnePeerLessons {
         });
   }
 
-  @Lesson(id = "P13", splitFrom = "P07")
+  @Lesson(id = "P20", splitFrom = "P07")
   void idleAcceptor(@Peers(5) Cluster cluster) {
     // Promises and votes don't expire, whether the crash comes before the silence or after it.
     // First require a normal decision, because an acceptor that never votes would pass the rest.
@@ -411,7 +411,7 @@ class OnePeerLessons {
     written.revisit();
   }
 
-  @Lesson(id = "P14", splitFrom = "P06")
+  @Lesson(id = "P21", splitFrom = "P06")
   void idleDecisions(@Peers(3) Cluster cluster) {
     // Chosen values stay on the disks of p0, which is down for long, and of p1, which is idle.
     cluster.rule(requests(ChooseArgs.class).to(2).below(3).lost());

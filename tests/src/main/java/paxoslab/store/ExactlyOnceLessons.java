@@ -258,7 +258,7 @@ class ExactlyOnceLessons {
     store.await();
   }
 
-  @Lesson(id = "M12", splitFrom = "M03")
+  @Lesson(id = "M20", splitFrom = "M03")
   void retryAfterALongSilence(@Servers(value = 3, clients = 3) Store store) {
     store.client(2).put("read", "value");
     store.await();
