@@ -138,12 +138,12 @@ class LimitsLessons {
     int before = cluster.tasksAlive();
     cluster.partition("0 | 1 2");
     decideOnceHealed(cluster, 100, 100 + instances);
-    cluster.expectNoTaskLeak(before, instances);
+    expectTasksToEnd(cluster, before, instances);
 
     before = cluster.tasksAlive();
     cluster.rule(MessageFilter.repliesTo(Request.class).lost());
     decideOnceHealed(cluster, 200, 200 + instances);
-    cluster.expectNoTaskLeak(before, instances);
+    expectTasksToEnd(cluster, before, instances);
 
     // p2 never votes again, like a dead peer. But it still acknowledges decisions, because
     // resending those forever is only a warning.
@@ -154,7 +154,15 @@ class LimitsLessons {
       cluster.peer(seq % 2).start(seq, "v" + seq);
     }
     cluster.awaitRangeDecided(300, 300 + instances, 2);
-    cluster.runBetween(Duration.ofMinutes(1), Duration.ofMinutes(10));
+    expectTasksToEnd(cluster, before, instances);
+  }
+
+  /** Gives the tasks of these instances up to ten minutes to end. */
+  private static void expectTasksToEnd(Cluster cluster, int before, int instances) {
+    cluster.settle(seconds(5));
+    if (cluster.tasksAlive() > before) {
+      cluster.runBetween(Duration.ofMinutes(1), Duration.ofMinutes(10));
+    }
     cluster.expectNoTaskLeak(before, instances);
   }
 
@@ -167,6 +175,5 @@ class LimitsLessons {
     cluster.heal();
     cluster.clearRules();
     cluster.awaitRangeDecided(from, to, 3);
-    cluster.settle(Duration.ofMinutes(1));
   }
 }
