@@ -24,7 +24,7 @@ public final class PollingMeter {
    * Five nodes that poll every 10 ms need 1,800,000 for an hour. More wouldn't fit into the
    * smallest heap that the grader accepts.
    */
-  private static final int MAX_FREE_WAKE_UPS = 2_600_000;
+  private static final int MAX_FREE_WAKE_UPS = 2_200_000;
 
   /** A loop with shorter sleeps makes the tests several times slower. */
   private static final long MIN_CHEAP_SLEEP_MICROS = 5_000;
