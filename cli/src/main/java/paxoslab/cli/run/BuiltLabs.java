@@ -109,13 +109,14 @@ final class BuiltLabs {
     return labs.stream().filter(lab -> lab.has(test)).findFirst().orElseThrow();
   }
 
-  /** If some tests have no solution, says how many, and throws the first one's error. */
+  /** If some tests have no solution, says so, and throws the first one's error. */
   void throwIfIncomplete() {
     if (firstError != null) {
-      int selected = request.tests().size();
+      List<LessonMethod> unbuilt = request.tests().stream().filter(test -> !isBuilt(test)).toList();
+      String others = unbuilt.size() == 1 ? "" : " and %d more".formatted(unbuilt.size() - 1);
       notices.accept(
-          "%d of the %d selected tests didn't run, because of this error:"
-              .formatted(selected - tests().size(), selected));
+          "the total leaves out %s%s, which can't run because of this error:"
+              .formatted(unbuilt.get(0).id(), others));
       throw firstError;
     }
   }

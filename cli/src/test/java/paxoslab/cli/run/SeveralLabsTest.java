@@ -48,6 +48,6 @@ class SeveralLabsTest {
     solution = lab.solution("broken", sources).toString();
     assertThat(lab.run("test", "--only", "Z03,A01", "--solution", solution)).isEqualTo(2);
     assertThat(lab.out()).containsPattern("ok +A01");
-    assertThat(lab.err()).contains("CounterClient.java:");
+    assertThat(lab.err()).contains("Z03", "CounterClient.java:");
   }
 }
