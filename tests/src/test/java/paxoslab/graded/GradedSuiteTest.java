@@ -2,6 +2,7 @@ package paxoslab.graded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import java.util.Set;
@@ -9,6 +10,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.junit.Cluster;
+import paxoslab.junit.Lesson;
 import paxoslab.runner.LessonMethod;
 
 /** The suite is whole: every lesson has its entry in the rubric, and a place in the order. */
@@ -29,7 +31,9 @@ class GradedSuiteTest {
       String before = LESSONS.get(i - 1).id();
       int expected =
           id.charAt(0) == before.charAt(0) ? Integer.parseInt(before.substring(1)) + 1 : 1;
-      assertThat(Integer.parseInt(id.substring(1))).as(id).isEqualTo(expected);
+      // A new test may begin the next ten, so that older prefixes don't select it.
+      int latest = LESSONS.get(i).splitFrom().isEmpty() ? expected : (expected + 9) / 10 * 10;
+      assertThat(Integer.parseInt(id.substring(1))).as(id).isIn(expected, latest);
     }
   }
 
@@ -53,10 +57,18 @@ class GradedSuiteTest {
             .flatMap(type -> type.getMethodCallsFromSelf().stream())
             .filter(call -> call.getTargetOwner().isEquivalentTo(Cluster.class))
             .filter(call -> inside.contains(call.getName()))
-            .forEach(call -> ask.add(call.getOrigin().getName()));
+            .forEach(call -> addTestsThatReach(call.getOrigin(), ask));
     assertThat(LESSONS.stream().filter(LessonMethod::attested))
         .extracting(lesson -> lesson.method().getName())
         .containsExactlyInAnyOrderElementsOf(ask);
+  }
+
+  private static void addTestsThatReach(JavaCodeUnit method, Set<String> tests) {
+    if (method.isAnnotatedWith(Lesson.class)) {
+      tests.add(method.getName());
+    } else {
+      method.getCallsOfSelf().forEach(call -> addTestsThatReach(call.getOrigin(), tests));
+    }
   }
 
   @Test
