@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * A graded scenario. The method takes one {@link Cluster}, annotated {@link Peers}, or one {@link
  * Service} or {@link Store}, annotated {@link Servers}.
  *
- * <p>If a {@code rubric.json} stands beside the class, it gives title, points and seeds by the
- * lesson's id; otherwise this annotation does.
+ * <p>A course may override the points, seeds and limits; {@code ./lab test --list} shows its
+ * points. All times are virtual.
  */
 @Test
 @ExtendWith(LessonExtension.class)
@@ -36,6 +36,21 @@ public @interface Lesson {
 
   /** The number of seeds that it runs by default. */
   int seeds() default 5;
+
+  /** True if passing with only some seeds earns that share of the points. */
+  boolean partial() default false;
+
+  /**
+   * The seconds that each wait for decisions or for clients may take, unless the call has its own
+   * limit. 0 means the default of 30.
+   */
+  int decideSeconds() default 0;
+
+  /** The seconds that each {@code awaitMin} may take. 0 means the default of 10. */
+  int minSeconds() default 0;
+
+  /** The calls between peers that {@code expectCallsFor} allows for each instance or operation. */
+  int calls() default 0;
 
   /**
    * The ids of rules whose breach is only noted here: it costs nothing, and the run goes on. So a

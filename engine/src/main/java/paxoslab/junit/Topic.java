@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The subject of a class's lessons; reports group lessons by it. Without it, the rubric beside the
- * class gives the subject, or the name of the class does.
+ * The subject of a class's tests, by which reports group them. Without it, the name of the class is
+ * the subject. Several classes may have the same topic.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

@@ -68,8 +68,6 @@ public record LessonMethod(
         }
       };
 
-  private static final int LAST_STAGE = 99;
-
   /** The package, below a lab's, of scenes for class. */
   private static final String SCENES = ".hidden.gallery";
 
@@ -81,7 +79,6 @@ public record LessonMethod(
   private static LessonMethod of(Method method, Optional<Rubric> rubric) {
     Class<?> type = method.getDeclaringClass();
     Lesson lesson = method.getAnnotation(Lesson.class);
-    Topic topic = type.getAnnotation(Topic.class);
     Optional<LessonSetup> played =
         method.getParameterCount() == 1
             ? LessonSetup.fromParameter(method.getParameters()[0])
@@ -94,16 +91,8 @@ public record LessonMethod(
               + ": a test needs one parameter, such as @Peers(3) Cluster cluster, or"
               + " @Servers(value = 3, clients = 1) Store store, or in another lab"
               + " @Servers(value = 1, clients = 3) Service<CLIENT> service");
-    } else if (lesson.seeds() < 1) {
-      throw new IllegalArgumentException(
-          "%s: seeds must be 1 or more, not %d".formatted(lesson.id(), lesson.seeds()));
     }
-    // A class with a topic of its own needs no entry in the rubric beside it.
-    Rubric.Entry entry =
-        rubric
-            .filter(r -> topic == null || r.knows(lesson.id()))
-            .map(r -> r.entry(lesson.id()))
-            .orElseGet(() -> annotated(lesson, method));
+    Rubric.Entry entry = AnnotatedSettings.of(method, rubric);
     return new LessonMethod(
         entry.id(),
         entry.title(),
@@ -244,28 +233,6 @@ public record LessonMethod(
     return method.isAnnotationPresent(Attested.class);
   }
 
-  /** The names of class and method stand in for whatever the annotations leave out. */
-  private static Rubric.Entry annotated(Lesson lesson, Method method) {
-    Class<?> type = method.getDeclaringClass();
-    Topic topic = type.getAnnotation(Topic.class);
-    return new Rubric.Entry(
-        lesson.id(),
-        lesson.title().isEmpty() ? inWords(method.getName()) : lesson.title(),
-        topic == null ? inWords(type.getSimpleName()) : topic.value(),
-        topic == null ? LAST_STAGE : topic.stage(),
-        lesson.points(),
-        lesson.seeds(),
-        false,
-        Bounds.USUAL,
-        Set.copyOf(List.of(lesson.noted())));
-  }
-
-  /** Such as {@code My lessons} for {@code MyLessons}. */
-  private static String inWords(String name) {
-    String words = name.replaceAll("(?<=[a-z\\d])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
-    return Character.toUpperCase(words.charAt(0)) + words.substring(1);
-  }
-
   /** The lessons of some classes, in order of their ids. */
   public static List<LessonMethod> in(List<Class<?>> classes) {
     List<LessonMethod> lessons = new ArrayList<>();
@@ -315,7 +282,7 @@ public record LessonMethod(
   }
 
   /**
-   * A whole suite: the lessons of some classes of one package, which must match its rubric exactly.
+   * A whole suite: the lessons of some classes of one package, with its rubric.
    *
    * @throws IllegalArgumentException if the rubric is wrong, or names a lesson that isn't there
    */

@@ -22,8 +22,7 @@ import paxoslab.rules.Rules;
 import paxoslab.scenario.Bounds;
 
 /**
- * The titles, points and seeds of a package's lessons: the file {@code rubric.json} beside their
- * classes.
+ * The file {@code rubric.json} beside a package's tests, whose entries override their annotations.
  *
  * <pre>{@code
  * {"hints": "full",
@@ -37,11 +36,17 @@ import paxoslab.scenario.Bounds;
  * about it. In all other lessons such a breach is noted, costs nothing, and the run goes on: one
  * mistake has one price.
  *
+ * <p>The entries of the built-in suites are generated from the annotations, for instructors to edit
+ * or copy. An entry that nobody has edited must not hide a later change of its annotation, so the
+ * file {@code rubric.generated} has a checksum of each.
+ *
  * @param hints how much a report tells, unless its reader says otherwise
  * @param entries by the lesson's id
+ * @param generated the checksums of the entries as they were generated
  */
-record Rubric(String file, Hints hints, Map<String, Entry> entries) {
-  private static final String FILE = "rubric.json";
+record Rubric(String file, Hints hints, Map<String, Entry> entries, Set<String> generated) {
+  static final String FILE = "rubric.json";
+  static final String CHECKSUM_FILE = "rubric.generated";
   private static final Set<String> LESSON_FIELDS =
       Set.of("id", "title", "points", "seeds", "partial", "decideSeconds", "minSeconds", "calls");
 
@@ -58,7 +63,13 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries) {
       int seeds,
       boolean partial,
       Bounds bounds,
-      Set<String> noted) {}
+      Set<String> noted) {
+    /** The id, and a hash of everything that an annotation states too. */
+    String checksum() {
+      String facts = List.of(title, topic, stage, points, seeds, partial, bounds).toString();
+      return id + " " + Integer.toHexString(facts.hashCode());
+    }
+  }
 
   /**
    * The rubric of a class's package, or empty if it has none.
@@ -69,9 +80,18 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries) {
     URL file = type.getResource(FILE);
     return file == null
         ? Optional.empty()
-        : Optional.of(
-            READ.computeIfAbsent(
-                file.toString(), unread -> read(type.getPackageName() + "/" + FILE, text(file))));
+        : Optional.of(READ.computeIfAbsent(file.toString(), unread -> read(type, file)));
+  }
+
+  private static Rubric read(Class<?> type, URL file) {
+    Rubric rubric = read(type.getPackageName() + "/" + FILE, text(file));
+    URL checksums = type.getResource(CHECKSUM_FILE);
+    return checksums == null ? rubric : rubric.withChecksums(text(checksums));
+  }
+
+  /** This rubric, with the text of its {@link #CHECKSUM_FILE}. */
+  Rubric withChecksums(String text) {
+    return new Rubric(file, hints, entries, text.lines().collect(Collectors.toSet()));
   }
 
   private static String text(URL file) {
@@ -89,7 +109,10 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries) {
         text,
         top ->
             new Rubric(
-                file, requireNonNullElse(top.hints(), Hints.FULL), entries(top.require("topics"))));
+                file,
+                requireNonNullElse(top.hints(), Hints.FULL),
+                entries(top.require("topics")),
+                Set.of()));
   }
 
   private static Map<String, Entry> entries(Fields top) {
@@ -130,6 +153,11 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries) {
     return entries.containsKey(id);
   }
 
+  /** True if a test has an entry that a user has written or edited. */
+  boolean overrides(String id) {
+    return knows(id) && !generated.contains(entry(id).checksum());
+  }
+
   /**
    * The entry of a lesson.
    *
@@ -144,13 +172,13 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries) {
   }
 
   /**
-   * Checks that there is a lesson for each of its entries.
+   * Checks that there is a test for each entry that a user has written or edited.
    *
    * @throws IllegalArgumentException if one is missing; the message names them
    */
   void requireAll(List<String> ids) {
     Set<String> missing = new LinkedHashSet<>(entries.keySet());
-    ids.forEach(missing::remove);
+    missing.removeIf(id -> ids.contains(id) || !overrides(id));
     if (!missing.isEmpty()) {
       throw wrong("names tests that no class has: " + String.join(", ", missing));
     }

@@ -13,6 +13,7 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
+import paxoslab.junit.Topic;
 import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
@@ -26,8 +27,9 @@ import paxoslab.sim.Verdict;
  * <i>newer</i> according to the ballot at which it was accepted. The simulator checks Paxos's
  * invariants on every message, so the tests need no assertions.
  */
+@Topic(value = "Competing proposers", stage = 2)
 class AcceptedValuesLessons {
-  @Lesson(id = "B23")
+  @Lesson(id = "B23", title = "A preempted proposer retries", points = 5, seeds = 1)
   void whoOutbidIsDead(@Peers(3) Cluster cluster) {
     // A preempted proposer must retry, because the peer that preempted it may have died.
     // p1 prepares between p0's two phases, and is killed before any of its accepts arrives.
@@ -41,7 +43,7 @@ class AcceptedValuesLessons {
     cluster.awaitDecided(0, 2);
   }
 
-  @Lesson(id = "B24")
+  @Lesson(id = "B24", title = "A peer may learn a value it never accepted", points = 10, seeds = 1)
   void ownVoteIsOlder(@Peers(5) Cluster cluster) {
     // A proposer must adopt and learn the newer value, even if it has accepted an older one itself.
     acceptAnOlderAndANewer(cluster, 0);
@@ -64,7 +66,7 @@ class AcceptedValuesLessons {
     clearFaultsAndDecide(cluster, 1);
   }
 
-  @Lesson(id = "B25")
+  @Lesson(id = "B25", title = "A rejection carries no value", points = 5, seeds = 1)
   void refusalAfterPromise(@Peers(5) Cluster cluster) {
     // A rejection must not change the value that a proposer has adopted from a promise.
     acceptAnOlderAndANewer(cluster, 0);
@@ -206,7 +208,7 @@ class AcceptedValuesLessons {
     }
   }
 
-  @Lesson(id = "B26")
+  @Lesson(id = "B26", title = "Two accepted values, at ballots far apart", points = 5, seeds = 1)
   void ballotsFarApart(@Peers(5) Cluster cluster) {
     // A proposer must adopt the newer value, even if the two ballots differ by a large number.
     int instances = 5;
@@ -237,7 +239,12 @@ class AcceptedValuesLessons {
     cluster.awaitAllDecided(instances, 3);
   }
 
-  @Lesson(id = "B27", splitFrom = "B24")
+  @Lesson(
+      id = "B27",
+      title = "An old accept arrives after the decision",
+      points = 5,
+      seeds = 1,
+      splitFrom = "B24")
   void acceptAfterTheDecision(@Peers(5) Cluster cluster) {
     // An old accept must not change a value that the peer knows to be chosen.
     // p2 promises p0's ballot, and p0's accept for it is delayed.
@@ -254,7 +261,12 @@ class AcceptedValuesLessons {
     clearFaultsAndDecide(cluster, 0);
   }
 
-  @Lesson(id = "B30", splitFrom = "B17")
+  @Lesson(
+      id = "B30",
+      title = "Promises and votes survive a long silence",
+      points = 5,
+      seeds = 1,
+      splitFrom = "B17")
   void acceptorAfterALongSilence(@Peers(5) Cluster cluster) {
     // First require a normal decision, because an acceptor that never votes would pass the rest.
     PeerGroup.agreeOn(cluster, 1);

@@ -12,13 +12,15 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
+import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
 import paxoslab.sim.Verdict;
 
 /** Several peers propose for one instance: ballots, promises and adopted values matter now. */
+@Topic(value = "Competing proposers", stage = 2)
 class CompetingProposersLessons {
-  @Lesson(id = "B01")
+  @Lesson(id = "B01", title = "All propose the same value", points = 5, seeds = 3)
   void sameValue(@Peers(3) Cluster cluster) {
     for (int peer = 0; peer < 3; peer++) {
       cluster.peer(peer).start(0, 77);
@@ -27,7 +29,7 @@ class CompetingProposersLessons {
     cluster.expectValue(0, 77);
   }
 
-  @Lesson(id = "B02")
+  @Lesson(id = "B02", title = "All propose different values", points = 10, seeds = 5)
   void differentValues(@Peers(3) Cluster cluster) {
     contend(cluster, 10);
     cluster.added("late-rivals", () -> proposeBeforeTheAnnouncement(cluster, 10));
@@ -51,14 +53,19 @@ class CompetingProposersLessons {
     cluster.awaitAllDecided(instances, cluster.size());
   }
 
-  @Lesson(id = "B03")
+  @Lesson(id = "B03", title = "Messages are reordered", points = 10, seeds = 10, decideSeconds = 60)
   void reordering(@Peers(3) Cluster cluster) {
     cluster.channel(Channel.reordering());
     PeerGroup.startEverywhere(cluster, 10);
     cluster.awaitAllDecided(10, 3);
   }
 
-  @Lesson(id = "B04")
+  @Lesson(
+      id = "B04",
+      title = "Five competing proposers decide quickly",
+      points = 5,
+      seeds = 5,
+      decideSeconds = 20)
   void duel(@Peers(5) Cluster cluster) {
     cluster.channel(new Channel(Latency.uniform(1_000, 20_000), List.of()));
     PeerGroup.startEverywhere(cluster, 5);
@@ -74,7 +81,7 @@ class CompetingProposersLessons {
     cluster.awaitDecided(5, 5);
   }
 
-  @Lesson(id = "B05")
+  @Lesson(id = "B05", title = "A late accept arrives after higher promises", points = 10, seeds = 5)
   void lateAccept(@Peers(3) Cluster cluster) {
     cluster.rule(MessageFilter.requests(AcceptArgs.class).from(0).lateByUpTo(millis(1_500)));
     for (int seq = 0; seq < 5; seq++) {
@@ -91,7 +98,7 @@ class CompetingProposersLessons {
     PeerGroup.acceptAMinuteLate(cluster, 5);
   }
 
-  @Lesson(id = "B06")
+  @Lesson(id = "B06", title = "An accept is valid without a prior prepare", points = 5, seeds = 5)
   void acceptWithoutPrepare(@Peers(3) Cluster cluster) {
     // p2 never hears p1's prepares but hears its accepts; then p0 comes with ballots of its own.
     cluster.rule(MessageFilter.requests(PrepareArgs.class).from(1).to(2).lost());
@@ -128,7 +135,7 @@ class CompetingProposersLessons {
     cluster.awaitDecided(10, 1);
   }
 
-  @Lesson(id = "B07")
+  @Lesson(id = "B07", title = "Half of the peers are not a majority", points = 10, seeds = 2)
   void halfIsNoMajority(@Peers(4) Cluster cluster) {
     cluster.partition("0 1 | 2 3");
     PeerGroup.startEverywhere(cluster, 0, "v");
@@ -138,12 +145,12 @@ class CompetingProposersLessons {
     cluster.awaitDecided(0, 4);
   }
 
-  @Lesson(id = "B08")
+  @Lesson(id = "B08", title = "Four competing proposers", points = 5, seeds = 3)
   void fourContend(@Peers(4) Cluster cluster) {
     contend(cluster, 10);
   }
 
-  @Lesson(id = "B09")
+  @Lesson(id = "B09", title = "Two competing proposers", points = 5, seeds = 3)
   void twoPeersDuel(@Peers(2) Cluster cluster) {
     contend(cluster, 10);
     // Each prepare overtakes the rival's slow accept, forever if both pause equally long.
@@ -155,13 +162,13 @@ class CompetingProposersLessons {
     cluster.awaitDecided(10, 2);
   }
 
-  @Lesson(id = "B10")
+  @Lesson(id = "B10", title = "Seven competing proposers", points = 5, seeds = 2)
   void sevenContend(@Peers(7) Cluster cluster) {
     contend(cluster, 3);
     cluster.added("overtaken-accepts", () -> overtakeAccepts(cluster, 3));
   }
 
-  @Lesson(id = "B11")
+  @Lesson(id = "B11", title = "Nine competing proposers", points = 5, seeds = 2)
   void nineContend(@Peers(9) Cluster cluster) {
     contend(cluster, 2);
     cluster.added("overtaken-accepts", () -> overtakeAccepts(cluster, 2));
@@ -178,7 +185,7 @@ class CompetingProposersLessons {
     cluster.awaitDecided(seq, cluster.size());
   }
 
-  @Lesson(id = "B12")
+  @Lesson(id = "B12", title = "Ten proposers: half are not a majority", points = 5, seeds = 2)
   void tenContend(@Peers(10) Cluster cluster) {
     cluster.channel(PeerGroup.quick());
     cluster.partition("0 1 2 3 4 | 5 6 7 8 9");
@@ -189,12 +196,12 @@ class CompetingProposersLessons {
     cluster.awaitAllDecided(2, 10);
   }
 
-  @Lesson(id = "B13")
+  @Lesson(id = "B13", title = "Twelve competing proposers", points = 5, seeds = 2)
   void twelveContend(@Peers(12) Cluster cluster) {
     contend(cluster, 2);
   }
 
-  @Lesson(id = "B14")
+  @Lesson(id = "B14", title = "Adopt the value with the highest ballot", points = 15, seeds = 2)
   void highestPromiseWins(@Peers(5) Cluster cluster) {
     // In even instances the older value's promise comes last, in odd ones the newer value's. That
     // is for proposers that ask all peers at once. A proposer that asks one after another hears p0
@@ -229,7 +236,7 @@ class CompetingProposersLessons {
     cluster.run(millis(3_500));
   }
 
-  @Lesson(id = "B15")
+  @Lesson(id = "B15", title = "A second start during the first proposal", points = 5, seeds = 3)
   void doubleStartWhileProposing(@Peers(3) Cluster cluster) {
     // Replies to the first prepares come after those to the second ones, and before their accepts.
     int[] first = {-1};
@@ -255,7 +262,7 @@ class CompetingProposersLessons {
     cluster.awaitAllDecided(41, 3);
   }
 
-  @Lesson(id = "B16")
+  @Lesson(id = "B16", title = "A proposer crashes in the middle of a round", points = 5, seeds = 6)
   void killedMidRound(@Peers(5) Cluster cluster) {
     cluster.channel(PeerGroup.quick());
     for (int seq = 0; seq < 2; seq++) {
@@ -269,7 +276,7 @@ class CompetingProposersLessons {
     cluster.added("late-rivals", () -> proposeBeforeTheAnnouncement(cluster, 2));
   }
 
-  @Lesson(id = "B17")
+  @Lesson(id = "B17", title = "A value stays chosen if no peer learns it", points = 15, seeds = 2)
   void chosenButUnheard(@Peers(3) Cluster cluster) {
     chosenByTheNextBallot(cluster, 3, 2);
     chosenByTheNextBallot(cluster, 4, 0);
@@ -315,7 +322,7 @@ class CompetingProposersLessons {
     cluster.awaitDecided(seq, 3);
   }
 
-  @Lesson(id = "B18")
+  @Lesson(id = "B18", title = "Three proposers under many schedules", points = 10, seeds = 20)
   void threeRivalsUnderManySchedules(@Peers(3) Cluster cluster) {
     // First nothing bad may happen; then, after the network has healed, the peers must decide.
     int instances = 5;
@@ -330,14 +337,14 @@ class CompetingProposersLessons {
     cluster.awaitAllDecided(instances, cluster.size());
   }
 
-  @Lesson(id = "B19")
+  @Lesson(id = "B19", title = "Safety, against four scripted peers", points = 5, seeds = 10)
   void onePeerIsYours(@Peers(5) Cluster cluster) {
     HonestPeers others = new HonestPeers(cluster);
     cluster.storm(0, others::peer).play();
     others.playRareOrders();
   }
 
-  @Lesson(id = "B20")
+  @Lesson(id = "B20", title = "A peer that has accepted can still propose", points = 5, seeds = 1)
   void heirHasVoted(@Peers(3) Cluster cluster) {
     // p1 and p2 have accepted p0's value, and no peer is left that counts their votes.
     cluster.rule(MessageFilter.repliesTo(AcceptArgs.class).to(0).lost());
@@ -353,7 +360,7 @@ class CompetingProposersLessons {
     }
   }
 
-  @Lesson(id = "B21")
+  @Lesson(id = "B21", title = "Ballots stay unique in large groups", points = 5, seeds = 1)
   void ballotsOfTheEleventh(@Peers(33) Cluster cluster) {
     // The others start when p0 is in its first round, or in its second, and know nothing of it.
     // Ballots that are made for groups of 10, 16, 20 or 32 are then equal.
@@ -379,7 +386,7 @@ class CompetingProposersLessons {
     cluster.awaitAllDecided(2 * late.length, 33);
   }
 
-  @Lesson(id = "B22")
+  @Lesson(id = "B22", title = "Adopt any value, even -1, false or empty", points = 5, seeds = 1)
   void everyValueIsAdopted(@Peers(5) Cluster cluster) {
     // Values that mean "none" in many programs, each with a rival that looks like it.
     List<Object> chosen = List.of(-1, 0, false, "", "null", List.of(), 0.0, -1L);

@@ -10,11 +10,13 @@ import paxoslab.junit.Attested;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
+import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 
 /** Done, min, max: peers forget instances that all have finished with. */
+@Topic(value = "Forgetting", stage = 6)
 class ForgettingLessons {
-  @Lesson(id = "F01")
+  @Lesson(id = "F01", title = "min() waits for every peer, then rises", points = 10, seeds = 1)
   void minWaitsForAll(@Peers(5) Cluster cluster) {
     PeerGroup.agreeOn(cluster, 10);
     for (int peer = 0; peer < 4; peer++) {
@@ -31,7 +33,7 @@ class ForgettingLessons {
     }
   }
 
-  @Lesson(id = "F02")
+  @Lesson(id = "F02", title = "min() follows the lowest done of six peers", points = 5, seeds = 1)
   void forgetsAsAtMit(@Peers(6) Cluster cluster) {
     cluster.peer(0).start(0, "00");
     cluster.peer(1).start(1, "11");
@@ -56,7 +58,12 @@ class ForgettingLessons {
     PeerGroup.expectMinStays(cluster, 1);
   }
 
-  @Lesson(id = "F03")
+  @Lesson(
+      id = "F03",
+      title = "done() spreads despite lost messages",
+      points = 10,
+      seeds = 4,
+      decideSeconds = 60)
   void doneSpreadsUnderLoss(@Peers(5) Cluster cluster) {
     cluster.lossyChannel(Channel.mitUnreliable());
     PeerGroup.startEverywhere(cluster, 8);
@@ -72,7 +79,7 @@ class ForgettingLessons {
     cluster.awaitMin(6);
   }
 
-  @Lesson(id = "F04")
+  @Lesson(id = "F04", title = "done() in any order, and repeated", points = 5, seeds = 1)
   void doneInAnyOrder(@Peers(3) Cluster cluster) {
     PeerGroup.agreeOn(cluster, 6);
     cluster.peer(0).done(4);
@@ -104,7 +111,7 @@ class ForgettingLessons {
     cluster.awaitMin(8);
   }
 
-  @Lesson(id = "F05")
+  @Lesson(id = "F05", title = "done() above max() doesn't raise max()", points = 5, seeds = 1)
   void doneAboveMax(@Peers(3) Cluster cluster) {
     cluster.peer(0).start(0, "only one");
     cluster.awaitDecided(0, 3);
@@ -118,7 +125,7 @@ class ForgettingLessons {
     PeerGroup.expectMax(cluster, 1, 8);
   }
 
-  @Lesson(id = "F06")
+  @Lesson(id = "F06", title = "max() stays when everything is forgotten", points = 5, seeds = 1)
   void maxAfterDone(@Peers(3) Cluster cluster) {
     PeerGroup.agreeOn(cluster, 10);
     PeerGroup.forgetBelow(cluster, 10);
@@ -131,7 +138,7 @@ class ForgettingLessons {
     PeerGroup.expectMaxEverywhere(cluster, 10);
   }
 
-  @Lesson(id = "F07")
+  @Lesson(id = "F07", title = "start() below min() does nothing", points = 5, seeds = 1)
   void startBelowMin(@Peers(3) Cluster cluster) {
     PeerGroup.agreeOn(cluster, 6);
     PeerGroup.forgetBelow(cluster, 6);
@@ -148,7 +155,7 @@ class ForgettingLessons {
     }
   }
 
-  @Lesson(id = "F09")
+  @Lesson(id = "F09", title = "A stale done number never lowers min()", points = 5, seeds = 2)
   void oldDoneArrivesLate(@Peers(3) Cluster cluster) {
     PeerGroup.agreeOn(cluster, 10);
     // Each request with news of done arrives once more, later than newer news.
@@ -165,7 +172,7 @@ class ForgettingLessons {
     cluster.awaitMin(8);
   }
 
-  @Lesson(id = "F10")
+  @Lesson(id = "F10", title = "A stale done number never hides a new one", points = 5, seeds = 1)
   void oldDoneHidesNothing(@Peers(3) Cluster cluster) {
     PeerGroup.agreeOn(cluster, 10);
     cluster.rule(MessageFilter.requests(SeqArgs.class).from(1).twice(seconds(3)));
@@ -181,7 +188,7 @@ class ForgettingLessons {
     cluster.awaitMin(6);
   }
 
-  @Lesson(id = "F11")
+  @Lesson(id = "F11", title = "A crashed peer keeps min() from rising", points = 5, seeds = 1)
   void deadPeerHoldsMin(@Peers(3) Cluster cluster) {
     PeerGroup.agreeOn(cluster, 6);
     cluster.peer(1).done(1);
@@ -206,7 +213,7 @@ class ForgettingLessons {
     }
   }
 
-  @Lesson(id = "F12")
+  @Lesson(id = "F12", title = "A done number arrives late", points = 5, seeds = 1)
   void toldLate(@Peers(3) Cluster cluster) {
     PeerGroup.agreeOn(cluster, 6);
     cluster.partition("0 1 | 2");
@@ -218,7 +225,7 @@ class ForgettingLessons {
     cluster.awaitMin(4);
   }
 
-  @Lesson(id = "F13")
+  @Lesson(id = "F13", title = "An undecided instance can be forgotten", points = 5, seeds = 1)
   void doneWithTheUndecided(@Peers(3) Cluster cluster) {
     cluster.rule(MessageFilter.requests(AcceptArgs.class).lost());
     cluster.peer(0).start(0, "never");
@@ -234,7 +241,7 @@ class ForgettingLessons {
     PeerGroup.expectForgottenEverywhere(cluster, 0);
   }
 
-  @Lesson(id = "F14")
+  @Lesson(id = "F14", title = "Forgotten values can be garbage-collected", points = 10, seeds = 1)
   @Attested
   void forgettingFreesMemory(@Peers(3) Cluster cluster) {
     cluster.followValues();
@@ -264,7 +271,7 @@ class ForgettingLessons {
     cluster.expectValuesReleased();
   }
 
-  @Lesson(id = "F15")
+  @Lesson(id = "F15", title = "Start and forget while messages are lost", points = 10, seeds = 3)
   void manyForgetUnderLoss(@Peers(3) Cluster cluster) {
     // MIT's lab: starts and dones in any order, for 20 instances, while messages get lost.
     cluster.lossyChannel(Channel.mitUnreliable());
@@ -281,7 +288,7 @@ class ForgettingLessons {
     PeerGroup.forgetBelow(cluster, 20);
   }
 
-  @Lesson(id = "F17")
+  @Lesson(id = "F17", title = "A group of one forgets alone", points = 5, seeds = 1)
   void groupOfOneForgetsAlone(@Peers(1) Cluster cluster) {
     cluster.peer(0).start(0, 77);
     cluster.peer(0).start(1, "next");
@@ -293,7 +300,7 @@ class ForgettingLessons {
     PeerGroup.expectChosen(cluster, 0, 1);
   }
 
-  @Lesson(id = "F18")
+  @Lesson(id = "F18", title = "An unreachable peer keeps min() from rising", points = 5, seeds = 1)
   void peerThatIsCutOffHoldsMin(@Peers(5) Cluster cluster) {
     cluster.partition("0 1 2 3 | 4");
     for (int seq = 0; seq < 3; seq++) {
@@ -308,7 +315,7 @@ class ForgettingLessons {
     cluster.awaitMin(2);
   }
 
-  @Lesson(id = "F21")
+  @Lesson(id = "F21", title = "A peer that isn't done can still learn", points = 5, seeds = 1)
   void whoIsNotDoneMayLearn(@Peers(3) Cluster cluster) {
     // p0 and p1 no longer need it, but p2 does, and has no other peer to ask.
     cluster.partition("0 1 | 2");
@@ -323,7 +330,7 @@ class ForgettingLessons {
     cluster.expectValue(0, "old");
   }
 
-  @Lesson(id = "F24")
+  @Lesson(id = "F24", title = "done numbers spread after a long partition", points = 5, seeds = 1)
   void doneOfTheLongLost(@Peers(2) Cluster cluster) {
     cluster.peer(0).start(0, "v");
     cluster.awaitDecided(0, 2);
@@ -336,7 +343,12 @@ class ForgettingLessons {
     cluster.awaitMin(1);
   }
 
-  @Lesson(id = "F25", splitFrom = "F21")
+  @Lesson(
+      id = "F25",
+      title = "done numbers survive a long silence",
+      points = 5,
+      seeds = 1,
+      splitFrom = "F21")
   void doneNumbersAfterALongSilence(@Peers(3) Cluster cluster) {
     PeerGroup.agreeOn(cluster, 2);
     PeerGroup.forgetBelow(cluster, 2);

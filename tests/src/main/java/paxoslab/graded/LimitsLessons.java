@@ -10,10 +10,12 @@ import paxoslab.junit.Attested;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
+import paxoslab.junit.Topic;
 
 /** Limits on calls, tasks and memory. */
+@Topic(value = "Limits", stage = 7)
 class LimitsLessons {
-  @Lesson(id = "G01")
+  @Lesson(id = "G01", title = "One proposer needs few calls", points = 5, seeds = 1, calls = 9)
   void oneProposerNeedsFewCalls(@Peers(3) Cluster cluster) {
     oneByOne(cluster, 1);
   }
@@ -28,17 +30,22 @@ class LimitsLessons {
     cluster.expectCallsFor(10);
   }
 
-  @Lesson(id = "G02")
+  @Lesson(id = "G02", title = "Three proposers need few calls", points = 5, seeds = 3, calls = 45)
   void rivalsNeedNotManyMore(@Peers(3) Cluster cluster) {
     rivals(cluster);
   }
 
-  @Lesson(id = "G03")
+  @Lesson(
+      id = "G03",
+      title = "One proposer of seven needs few calls",
+      points = 5,
+      seeds = 1,
+      calls = 49)
   void sevenNeedFewCalls(@Peers(7) Cluster cluster) {
     oneByOne(cluster, 7);
   }
 
-  @Lesson(id = "G04")
+  @Lesson(id = "G04", title = "Seven proposers need few calls", points = 5, seeds = 1, calls = 245)
   void sevenRivals(@Peers(7) Cluster cluster) {
     rivals(cluster);
   }
@@ -53,7 +60,7 @@ class LimitsLessons {
     }
   }
 
-  @Lesson(id = "G05")
+  @Lesson(id = "G05", title = "Forget high instances, then stay idle", points = 5, seeds = 1)
   void quietWhenDecided(@Peers(3) Cluster cluster) {
     // Numbers of a group that has run for some time: Java boxes them again each time.
     for (int seq = 1_000; seq < 1_005; seq++) {
@@ -66,7 +73,7 @@ class LimitsLessons {
     cluster.run(Duration.ofMinutes(2));
   }
 
-  @Lesson(id = "G06")
+  @Lesson(id = "G06", title = "Decide without a crashed peer, then idle", points = 5, seeds = 1)
   void deadPeerIsGivenUp(@Peers(3) Cluster cluster) {
     cluster.peer(2).kill();
     cluster.peer(0).start(0, "v");
@@ -74,7 +81,7 @@ class LimitsLessons {
     cluster.runBetween(seconds(30), Duration.ofMinutes(5));
   }
 
-  @Lesson(id = "G07")
+  @Lesson(id = "G07", title = "Tasks end with their instances", points = 3, seeds = 1)
   @Attested
   void tasksEnd(@Peers(3) Cluster cluster) {
     decide(cluster, 0, 10);
@@ -107,7 +114,7 @@ class LimitsLessons {
     cluster.awaitRangeDecided(from, to, 3);
   }
 
-  @Lesson(id = "G08")
+  @Lesson(id = "G08", title = "Three thousand instances, soon forgotten", points = 10, seeds = 1)
   void threeThousandInstances(@Peers(3) Cluster cluster) {
     int batch = PeerGroup.BATCH;
     for (int seq = 0; seq < 3_000; seq += batch) {
@@ -123,12 +130,22 @@ class LimitsLessons {
     cluster.awaitMin(3_000);
   }
 
-  @Lesson(id = "G09")
+  @Lesson(
+      id = "G09",
+      title = "Four proposers back off before they retry",
+      points = 5,
+      seeds = 1,
+      calls = 80)
   void fourRivals(@Peers(4) Cluster cluster) {
     rivals(cluster);
   }
 
-  @Lesson(id = "G10", splitFrom = "G07")
+  @Lesson(
+      id = "G10",
+      title = "Tasks end after network faults",
+      points = 2,
+      seeds = 1,
+      splitFrom = "G07")
   @Attested
   void tasksEndAfterFaults(@Peers(3) Cluster cluster) {
     int instances = 30;

@@ -6,19 +6,26 @@ import static paxoslab.graded.Durations.seconds;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
+import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
 /** Instances are independent of each other, and run at the same time. */
+@Topic(value = "Many instances", stage = 5)
 class ManyInstancesLessons {
-  @Lesson(id = "E01")
+  @Lesson(id = "E01", title = "Fifty instances with three proposers", points = 5, seeds = 1)
   void fiftyInstances(@Peers(3) Cluster cluster) {
     startInTurns(cluster, 50);
     cluster.awaitAllDecided(50, 3);
   }
 
-  @Lesson(id = "E02")
+  @Lesson(
+      id = "E02",
+      title = "Fifty instances on an unreliable network",
+      points = 10,
+      seeds = 3,
+      decideSeconds = 60)
   void fiftyInstancesUnreliably(@Peers(3) Cluster cluster) {
     cluster.lossyChannel(Channel.mitUnreliable());
     startInTurns(cluster, 50);
@@ -35,7 +42,12 @@ class ManyInstancesLessons {
     }
   }
 
-  @Lesson(id = "E03")
+  @Lesson(
+      id = "E03",
+      title = "A thousand instances, a hundred at a time",
+      points = 10,
+      seeds = 1,
+      decideSeconds = 5)
   void thousandAtOnce(@Peers(3) Cluster cluster) {
     for (int from = 0; from < 1_000; from += PeerGroup.BATCH) {
       for (int seq = from; seq < from + PeerGroup.BATCH; seq++) {
@@ -58,7 +70,7 @@ class ManyInstancesLessons {
     cluster.awaitDecided(1_000, 3, seconds(30));
   }
 
-  @Lesson(id = "E04")
+  @Lesson(id = "E04", title = "A stuck instance doesn't block the others", points = 10, seeds = 1)
   void oneStuckInstanceStopsNoOther(@Peers(3) Cluster cluster) {
     // Every message about instance 0 gets lost on the way.
     cluster.rule(
@@ -76,7 +88,7 @@ class ManyInstancesLessons {
     cluster.awaitDecided(0, 3);
   }
 
-  @Lesson(id = "E05")
+  @Lesson(id = "E05", title = "Starts in any order, and several in a row", points = 5, seeds = 2)
   void anyOrder(@Peers(5) Cluster cluster) {
     cluster.channel(PeerGroup.quick());
     for (int seq = 60; seq >= 0; seq -= 3) {
@@ -104,7 +116,7 @@ class ManyInstancesLessons {
     cluster.awaitRangeDecided(64, 66, 5);
   }
 
-  @Lesson(id = "E06")
+  @Lesson(id = "E06", title = "Instances with numbers far apart", points = 5, seeds = 1)
   void farApart(@Peers(3) Cluster cluster) {
     // Numbers that look equal to a peer that keeps only a part of them.
     int[] seqs = {0, 1 << 8, 1 << 10, 10_000, 1 << 16, 100_000, 1 << 20, 1 << 24, 1 << 30};

@@ -12,17 +12,29 @@ import paxoslab.api.SeqArgs;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
+import paxoslab.junit.Topic;
 
 /** Only one peer proposes, and the network loses nothing. */
+@Topic(value = "One proposer", stage = 1)
 class OneProposerLessons {
-  @Lesson(id = "A01")
+  @Lesson(
+      id = "A01",
+      title = "One proposer: all peers learn its value",
+      points = 5,
+      seeds = 1,
+      decideSeconds = 5)
   void oneProposer(@Peers(3) Cluster cluster) {
     cluster.peer(0).start(0, "hello");
     cluster.awaitDecided(0, 3);
     cluster.expectValue(0, "hello");
   }
 
-  @Lesson(id = "A02")
+  @Lesson(
+      id = "A02",
+      title = "A group of one decides alone",
+      points = 5,
+      seeds = 1,
+      decideSeconds = 5)
   void groupOfOne(@Peers(1) Cluster cluster) {
     cluster.peer(0).start(0, 77);
     cluster.peer(0).start(1, "next");
@@ -31,7 +43,7 @@ class OneProposerLessons {
     cluster.expectValue(1, "next");
   }
 
-  @Lesson(id = "A03")
+  @Lesson(id = "A03", title = "In a group of two, both are needed", points = 5, seeds = 1)
   void groupOfTwo(@Peers(2) Cluster cluster) {
     cluster.peer(1).start(0, "both");
     cluster.awaitDecided(0, 2);
@@ -43,7 +55,7 @@ class OneProposerLessons {
     cluster.awaitDecided(1, 2);
   }
 
-  @Lesson(id = "A04")
+  @Lesson(id = "A04", title = "Queries don't change a new peer's state", points = 5, seeds = 1)
   void freshPeer(@Peers(3) Cluster cluster) {
     // Whatever the question, the order and the number of times, asking changes nothing.
     for (int seq : new int[] {9, 0, 1_000_000, 9}) {
@@ -59,7 +71,7 @@ class OneProposerLessons {
     PeerGroup.expectMax(cluster, 2, 3);
   }
 
-  @Lesson(id = "A05")
+  @Lesson(id = "A05", title = "Instances finish in any order", points = 5, seeds = 2)
   void outOfOrder(@Peers(3) Cluster cluster) {
     cluster.peer(0).start(7, "700");
     cluster.peer(0).start(6, "600");
@@ -74,7 +86,7 @@ class OneProposerLessons {
     PeerGroup.expectPending(cluster, 2, 2);
   }
 
-  @Lesson(id = "A06")
+  @Lesson(id = "A06", title = "Instance numbers may have gaps", points = 5, seeds = 1)
   void gaps(@Peers(3) Cluster cluster) {
     cluster.peer(1).start(1_000_000, "far");
     PeerGroup.expectMax(cluster, 1, 1_000_000);
@@ -87,7 +99,7 @@ class OneProposerLessons {
     }
   }
 
-  @Lesson(id = "A07")
+  @Lesson(id = "A07", title = "One instance after another", points = 5, seeds = 1)
   void oneAfterAnother(@Peers(3) Cluster cluster) {
     for (int seq = 0; seq < 20; seq++) {
       cluster.peer(0).start(seq, seq);
@@ -96,7 +108,7 @@ class OneProposerLessons {
     }
   }
 
-  @Lesson(id = "A08")
+  @Lesson(id = "A08", title = "start() is idempotent", points = 5, seeds = 2)
   void doubleStart(@Peers(3) Cluster cluster) {
     cluster.peer(0).start(0, "same");
     cluster.peer(0).start(0, "same");
@@ -148,7 +160,7 @@ class OneProposerLessons {
     cluster.awaitDecided(3, 3);
   }
 
-  @Lesson(id = "A09")
+  @Lesson(id = "A09", title = "Values of every type arrive unchanged", points = 5, seeds = 1)
   void valuesOfEveryType(@Peers(3) Cluster cluster) {
     List<Object> values =
         List.of(
@@ -176,7 +188,7 @@ class OneProposerLessons {
     }
   }
 
-  @Lesson(id = "A10")
+  @Lesson(id = "A10", title = "A peer can learn from choose alone", points = 5, seeds = 1)
   void learnsByChooseAlone(@Peers(3) Cluster cluster) {
     // All messages to p2 are late, except those that announce a chosen value.
     cluster.rule(MessageFilter.requests(PrepareArgs.class).to(2).late(seconds(40)));
@@ -188,7 +200,7 @@ class OneProposerLessons {
     PeerGroup.expectChosen(cluster, 2, 0);
   }
 
-  @Lesson(id = "A11")
+  @Lesson(id = "A11", title = "A proposer learns by counting a majority", points = 5, seeds = 1)
   void whoCountedKnows(@Peers(3) Cluster cluster) {
     // Nobody receives the announcement, and nobody has to: p0 has counted the votes.
     cluster.rule(MessageFilter.requests(ChooseArgs.class).lost());

@@ -11,12 +11,14 @@ import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
 import paxoslab.junit.Swarm;
+import paxoslab.junit.Topic;
 import paxoslab.rules.Rules;
 import paxoslab.sim.Channel;
 
 /** The network falls apart and heals again. */
+@Topic(value = "Partitions", stage = 4)
 class PartitionLessons {
-  @Lesson(id = "D01")
+  @Lesson(id = "D01", title = "A minority decides nothing", points = 5, seeds = 3)
   void minorityDecidesNothing(@Peers(5) Cluster cluster) {
     cluster.partition("0 2 | 1 3 | 4");
     cluster.peer(1).start(1, 111);
@@ -27,7 +29,7 @@ class PartitionLessons {
     cluster.awaitDecided(1, 5);
   }
 
-  @Lesson(id = "D02")
+  @Lesson(id = "D02", title = "A majority decides; the rest learn later", points = 10, seeds = 3)
   void majorityDecides(@Peers(5) Cluster cluster) {
     cluster.partition("0 2 | 1 3 | 4");
     cluster.peer(1).start(1, 111);
@@ -43,7 +45,7 @@ class PartitionLessons {
     cluster.expectValue(1, 111);
   }
 
-  @Lesson(id = "D03")
+  @Lesson(id = "D03", title = "All agree once the partition heals", points = 10, seeds = 3)
   void allAgreeAfterHeal(@Peers(5) Cluster cluster) {
     for (int seq = 0; seq < 5; seq++) {
       cluster.partition(seq % 2 == 0 ? "0 1 | 2 3 | 4" : "0 4 | 1 | 2 3");
@@ -55,7 +57,7 @@ class PartitionLessons {
     }
   }
 
-  @Lesson(id = "D04")
+  @Lesson(id = "D04", title = "One peer keeps switching sides", points = 10, seeds = 2)
   void onePeerSwitches(@Peers(5) Cluster cluster) {
     // As in MIT's lab: p2 is on the side that decides, and then on the other, which must adopt it.
     for (int seq = 0; seq < 20; seq++) {
@@ -71,7 +73,12 @@ class PartitionLessons {
     }
   }
 
-  @Lesson(id = "D05")
+  @Lesson(
+      id = "D05",
+      title = "Switching sides on an unreliable network",
+      points = 10,
+      seeds = 2,
+      decideSeconds = 60)
   void onePeerSwitchesUnreliably(@Peers(5) Cluster cluster) {
     for (int seq = 0; seq < 20; seq++) {
       cluster.lossyChannel(Channel.mitUnreliable());
@@ -97,7 +104,7 @@ class PartitionLessons {
             + " peers, although only three could have learned the decision");
   }
 
-  @Lesson(id = "D06")
+  @Lesson(id = "D06", title = "Late peers learn old decisions", points = 5, seeds = 1)
   void latePeers(@Peers(5) Cluster cluster) {
     cluster.partition("0 | 1 2 3 | 4");
     cluster.peer(1).start(1, 111);
@@ -113,7 +120,7 @@ class PartitionLessons {
     cluster.awaitDecided(1, 5);
   }
 
-  @Lesson(id = "D07")
+  @Lesson(id = "D07", title = "One peer is cut off from all others", points = 10, seeds = 1)
   void lonelyPeer(@Peers(5) Cluster cluster) {
     cluster.partition("0 1 2 3 | 4");
     cluster.peer(4).start(0, "lonely");
@@ -134,7 +141,7 @@ class PartitionLessons {
     PeerGroup.agreeOnOneMore(cluster, 4);
   }
 
-  @Lesson(id = "D08")
+  @Lesson(id = "D08", title = "A quick decision after a one-hour partition", points = 10, seeds = 1)
   void hourOfPartition(@Peers(5) Cluster cluster) {
     cluster.partition("0 1 | 2 3 | 4");
     cluster.peer(0).start(0, "here");
@@ -154,7 +161,7 @@ class PartitionLessons {
     PeerGroup.acceptAMinuteLate(cluster, 1);
   }
 
-  @Lesson(id = "D09")
+  @Lesson(id = "D09", title = "A new proposer meets a far higher ballot", points = 10, seeds = 1)
   void highBallotOfAnother(@Peers(5) Cluster cluster) {
     cluster.partition("0 | 1 2 | 3 4");
     cluster.peer(1).start(0, "tried in vain");
@@ -170,7 +177,7 @@ class PartitionLessons {
     PeerGroup.acceptAMinuteLate(cluster, 1);
   }
 
-  @Lesson(id = "D10")
+  @Lesson(id = "D10", title = "Each new majority decides quickly", points = 10, seeds = 3)
   void alwaysAnotherMajority(@Peers(5) Cluster cluster) {
     // DSLabs' lab: the partition changes all the time, and no peer in a majority waits long.
     for (int seq = 0; seq < 15; seq++) {
@@ -188,7 +195,12 @@ class PartitionLessons {
     cluster.awaitAllDecided(15, 5);
   }
 
-  @Lesson(id = "D11")
+  @Lesson(
+      id = "D11",
+      title = "Changing partitions with network faults",
+      points = 10,
+      seeds = 3,
+      partial = true)
   void changingPartitions(@Peers(5) Cluster cluster) {
     cluster.lossyChannel(Channel.hostile());
     int instances = 20;
@@ -204,7 +216,12 @@ class PartitionLessons {
     cluster.awaitAllDecided(instances, 5);
   }
 
-  @Lesson(id = "D12")
+  @Lesson(
+      id = "D12",
+      title = "Partitions change many times a second",
+      points = 5,
+      seeds = 1,
+      partial = true)
   void lotsOfPartitions(@Peers(5) Cluster cluster) {
     // MIT's lab: 20 s of partitions that change each 0 to 200 ms, all peers proposing meanwhile.
     cluster.lossyChannel(Channel.mitUnreliable());
@@ -223,7 +240,7 @@ class PartitionLessons {
     cluster.awaitAllDecided(seq, 5);
   }
 
-  @Lesson(id = "D13")
+  @Lesson(id = "D13", title = "A proposer still retries after half an hour", points = 5, seeds = 1)
   void longAlone(@Peers(3) Cluster cluster) {
     cluster.partition("0 | 1 2");
     cluster.peer(0).start(0, "patient");
@@ -235,7 +252,12 @@ class PartitionLessons {
     PeerGroup.acceptAMinuteLate(cluster, 1);
   }
 
-  @Lesson(id = "D14", splitFrom = "D12")
+  @Lesson(
+      id = "D14",
+      title = "A majority recovers from random faults",
+      points = 5,
+      seeds = 48,
+      splitFrom = "D12")
   void bareMajority(
       @Peers(
               value = 3,
@@ -244,7 +266,12 @@ class PartitionLessons {
     Swarm.of(cluster).play();
   }
 
-  @Lesson(id = "D20", splitFrom = "D06")
+  @Lesson(
+      id = "D20",
+      title = "A chosen value survives a long silence",
+      points = 5,
+      seeds = 1,
+      splitFrom = "D06")
   void chosenValueAfterALongSilence(@Peers(3) Cluster cluster) {
     // p2 can find the three chosen values only in p1's promises.
     cluster.rule(MessageFilter.requests(ChooseArgs.class).to(2).below(3).lost());

@@ -10,14 +10,21 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
+import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
 import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
 /** Requests and replies get lost, arrive twice, or arrive late. */
+@Topic(value = "Unreliable network", stage = 3)
 class UnreliableLessons {
-  @Lesson(id = "C01")
+  @Lesson(
+      id = "C01",
+      title = "Twenty instances while messages are lost",
+      points = 10,
+      seeds = 4,
+      decideSeconds = 60)
   void mitUnreliable(@Peers(5) Cluster cluster) {
     cluster.lossyChannel(Channel.mitUnreliable());
     PeerGroup.startEverywhere(cluster, 20);
@@ -25,14 +32,26 @@ class UnreliableLessons {
     learnTheRest(cluster, 20);
   }
 
-  @Lesson(id = "C02")
+  @Lesson(
+      id = "C02",
+      title = "Replies arrive late and out of order",
+      points = 10,
+      seeds = 4,
+      decideSeconds = 120,
+      partial = true)
   void longReordering(@Peers(3) Cluster cluster) {
     cluster.lossyChannel(Channel.labrpcLongReordering());
     PeerGroup.startEverywhere(cluster, 5);
     cluster.awaitAllDecided(5, cluster.majority());
   }
 
-  @Lesson(id = "C03")
+  @Lesson(
+      id = "C03",
+      title = "Random network faults for each seed",
+      points = 15,
+      seeds = 10,
+      decideSeconds = 120,
+      partial = true)
   void swarm(@Peers(3) Cluster cluster) {
     cluster.swarm();
     for (int seq = 0; seq < 15; seq++) {
@@ -47,7 +66,7 @@ class UnreliableLessons {
     learnTheRest(cluster, 15);
   }
 
-  @Lesson(id = "C04")
+  @Lesson(id = "C04", title = "A crashed peer doesn't slow the others", points = 10, seeds = 1)
   void deadPeer(@Peers(3) Cluster cluster) {
     cluster.peer(2).kill();
     for (int seq = 0; seq < 10; seq++) {
@@ -57,7 +76,7 @@ class UnreliableLessons {
     }
   }
 
-  @Lesson(id = "C05")
+  @Lesson(id = "C05", title = "Deaf peers learn by proposing", points = 10, seeds = 2)
   void deafPeers(@Peers(5) Cluster cluster) {
     cluster.peer(0).start(0, "hello");
     cluster.awaitDecided(0, 5);
@@ -74,7 +93,7 @@ class UnreliableLessons {
     cluster.expectValue(1, "goodbye");
   }
 
-  @Lesson(id = "C06")
+  @Lesson(id = "C06", title = "Calls that hang don't block a decision", points = 10, seeds = 1)
   void hungCalls(@Peers(5) Cluster cluster) {
     // p3 receives everything, and its replies are delayed; p4 receives nothing.
     for (int peer = 0; peer < 3; peer++) {
@@ -91,7 +110,7 @@ class UnreliableLessons {
     PeerGroup.acceptAMinuteLate(cluster, 90);
   }
 
-  @Lesson(id = "C07")
+  @Lesson(id = "C07", title = "Requests arrive after their timeout", points = 10, seeds = 4)
   void requestsAfterTheirTimeout(@Peers(3) Cluster cluster) {
     // No call of p1 is answered in time, but each arrives in the end.
     cluster.rule(MessageFilter.requests().from(1).late(millis(700)));
@@ -106,7 +125,7 @@ class UnreliableLessons {
     PeerGroup.acceptAMinuteLate(cluster, 10);
   }
 
-  @Lesson(id = "C08")
+  @Lesson(id = "C08", title = "Calls take seconds", points = 10, seeds = 3, decideSeconds = 120)
   void longDelays(@Peers(3) Cluster cluster) {
     cluster.lossyChannel(Channel.labrpcLongDelays());
     PeerGroup.startEverywhere(cluster, 10);
@@ -130,7 +149,7 @@ class UnreliableLessons {
     }
   }
 
-  @Lesson(id = "C09")
+  @Lesson(id = "C09", title = "Every request is duplicated", points = 10, seeds = 3)
   void everyRequestTwice(@Peers(3) Cluster cluster) {
     cluster.channel(PeerGroup.quick());
     cluster.rule(MessageFilter.requests().twice(millis(30)));
@@ -153,7 +172,7 @@ class UnreliableLessons {
     cluster.awaitDecided(10, 3);
   }
 
-  @Lesson(id = "C10")
+  @Lesson(id = "C10", title = "Requests are handled, but replies are lost", points = 10, seeds = 3)
   void answersGetLost(@Peers(3) Cluster cluster) {
     // A peer that asks p2 can't know that it has promised, accepted, or learned.
     cluster.channel(PeerGroup.quick());
@@ -176,7 +195,7 @@ class UnreliableLessons {
     cluster.awaitDecided(5, 3);
   }
 
-  @Lesson(id = "C11")
+  @Lesson(id = "C11", title = "Links that work in one direction only", points = 10, seeds = 3)
   void oneWayLinks(@Peers(3) Cluster cluster) {
     // All peers hear p0, which hears only p1; p2 and p1 can talk.
     cluster.cut(2, 0);
@@ -193,7 +212,13 @@ class UnreliableLessons {
     cluster.awaitAllDecided(5, 3);
   }
 
-  @Lesson(id = "C12")
+  @Lesson(
+      id = "C12",
+      title = "Heavy loss, delay and duplication",
+      points = 10,
+      seeds = 4,
+      decideSeconds = 120,
+      partial = true)
   void hostileNetwork(@Peers(5) Cluster cluster) {
     cluster.lossyChannel(Channel.hostile());
     PeerGroup.startEverywhere(cluster, 8);
@@ -211,7 +236,7 @@ class UnreliableLessons {
     cluster.awaitDecided(seq, cluster.majority());
   }
 
-  @Lesson(id = "C13")
+  @Lesson(id = "C13", title = "A slow network that loses nothing", points = 5, seeds = 1)
   void slowNetwork(@Peers(3) Cluster cluster) {
     // Replies take nearly as long as a call lasts, and none is lost.
     cluster.channel(new Channel(Latency.uniform(100_000, 200_000), List.of()));
@@ -219,7 +244,7 @@ class UnreliableLessons {
     cluster.awaitAllDecided(5, 3);
   }
 
-  @Lesson(id = "C14")
+  @Lesson(id = "C14", title = "Replies arrive a round late", points = 10, seeds = 1)
   void repliesOfAnEarlierRound(@Peers(5) Cluster cluster) {
     int instances = 5;
     meetRepliesOfRoundOne(cluster, AcceptArgs.class, 0, instances);
@@ -255,7 +280,7 @@ class UnreliableLessons {
     cluster.clearRules();
   }
 
-  @Lesson(id = "C15")
+  @Lesson(id = "C15", title = "A rejection overtakes a promise", points = 5, seeds = 1)
   void refusalOvertakesPromise(@Peers(3) Cluster cluster) {
     // Each prepare arrives twice. Its ballot is promised, then refused as promised already, and the
     // refusal comes first.

@@ -21,7 +21,7 @@ class AnyMomentLessons {
   /** The usual upper bound on the time for which a crashed peer stays down. */
   private static final long DOWNTIME_MICROS = 100_000;
 
-  @Lesson(id = "S01")
+  @Lesson(id = "S01", title = "Peers crash after a reply", points = 10, seeds = 20)
   void afterAnAnswer(@Peers(3) Cluster cluster) {
     Rule crash = Rule.crash(0.3, DOWNTIME_MICROS);
     cluster.rule(
@@ -48,7 +48,7 @@ class AnyMomentLessons {
     stopFaultsAndDecide(cluster, seq, seq + 1);
   }
 
-  @Lesson(id = "S02")
+  @Lesson(id = "S02", title = "Peers crash after a request", points = 10, seeds = 20)
   void afterARequest(@Peers(3) Cluster cluster) {
     Rule crash = Rule.crash(0.2, DOWNTIME_MICROS);
     cluster.rule(
@@ -75,7 +75,7 @@ class AnyMomentLessons {
     stopFaultsAndDecide(cluster, /* fromSeq= */ 1, /* toSeq= */ 2);
   }
 
-  @Lesson(id = "S03")
+  @Lesson(id = "S03", title = "Crashes with network faults", points = 10, seeds = 20)
   void badNetwork(@Peers(3) Cluster cluster) {
     cluster.lossyChannel(Channel.hostile());
     cluster.rule(Rule.crash(0.05, 2 * DOWNTIME_MICROS));
@@ -83,7 +83,7 @@ class AnyMomentLessons {
     stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 2);
   }
 
-  @Lesson(id = "S04")
+  @Lesson(id = "S04", title = "Crashes and partitions", points = 5, seeds = 10)
   void partitions(@Peers(5) Cluster cluster) {
     cluster.rule(Rule.crash(0.03, 2 * DOWNTIME_MICROS));
     String[] partitions = {"0 1 2 | 3 4", "0 3 4 | 1 2", "1 3 | 0 2 4", "0 1 | 2 | 3 4"};
@@ -96,7 +96,12 @@ class AnyMomentLessons {
     cluster.added("after-promise", () -> crashAfterAPromise(cluster, 2));
   }
 
-  @Lesson(id = "S05")
+  @Lesson(
+      id = "S05",
+      title = "Crashes while instances start and end",
+      points = 5,
+      seeds = 10,
+      minSeconds = 15)
   void forgetting(@Peers(3) Cluster cluster) {
     cluster.lossyChannel(Channel.mitUnreliable());
     cluster.rule(Rule.crash(0.03, DOWNTIME_MICROS));
@@ -120,7 +125,7 @@ class AnyMomentLessons {
     cluster.run(millis(500));
   }
 
-  @Lesson(id = "S06")
+  @Lesson(id = "S06", title = "All peers crash repeatedly", points = 10, seeds = 5)
   void everybodyAgainAndAgain(@Peers(5) Cluster cluster) {
     cluster.lossyChannel(Channel.hostile());
     cluster.rule(Rule.crash(0.05, 5 * DOWNTIME_MICROS));
@@ -131,7 +136,12 @@ class AnyMomentLessons {
     stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 3);
   }
 
-  @Lesson(id = "S07", splitFrom = "S04")
+  @Lesson(
+      id = "S07",
+      title = "A majority recovers from random faults",
+      points = 5,
+      seeds = 36,
+      splitFrom = "S04")
   void bareMajority(
       @Peers(
               value = 3,

@@ -19,7 +19,12 @@ import paxoslab.junit.Topic;
 /** Tests that forgotten instances stay forgotten after a crash, and are removed from the disk. */
 @Topic(value = "Forgetting on disk", title = "Forgetting across crashes", stage = 2)
 class ForgottenLessons {
-  @Lesson(id = "Q01")
+  @Lesson(
+      id = "Q01",
+      title = "Forgotten instances stay forgotten",
+      points = 5,
+      seeds = 3,
+      minSeconds = 15)
   void staysForgotten(@Peers(3) Cluster cluster) {
     cluster.peer(0).start(0, "a");
     cluster.awaitDecided(0, 3);
@@ -38,7 +43,12 @@ class ForgottenLessons {
     cluster.awaitDecided(2, 3);
   }
 
-  @Lesson(id = "Q02")
+  @Lesson(
+      id = "Q02",
+      title = "An acknowledged done survives a crash",
+      points = 5,
+      seeds = 3,
+      minSeconds = 15)
   void acknowledgedDone(@Peers(3) Cluster cluster) {
     cluster.peer(0).start(0, "a");
     cluster.awaitDecided(0, 3);
@@ -67,7 +77,7 @@ class ForgottenLessons {
     cluster.awaitMin(3);
   }
 
-  @Lesson(id = "Q03")
+  @Lesson(id = "Q03", title = "Crashes while peers forget", points = 5, seeds = 10, minSeconds = 15)
   void crashWhileForgetting(@Peers(3) Cluster cluster) {
     for (int seq = 0; seq < 4; seq++) {
       cluster.peer(seq % 3).start(seq, "v" + seq);
@@ -95,7 +105,12 @@ class ForgottenLessons {
     cluster.awaitMin(4);
   }
 
-  @Lesson(id = "Q05")
+  @Lesson(
+      id = "Q05",
+      title = "A crash right after a peer's own done",
+      points = 5,
+      seeds = 1,
+      minSeconds = 15)
   void crashAfterOwnDone(@Peers(3) Cluster cluster) {
     for (int seq = 0; seq < 4; seq++) {
       // p2 misses the decision, and no longer needs it.
@@ -125,7 +140,12 @@ class ForgottenLessons {
     cluster.awaitMin(5);
   }
 
-  @Lesson(id = "Q04")
+  @Lesson(
+      id = "Q04",
+      title = "Forgotten values are deleted from disk",
+      points = 5,
+      seeds = 1,
+      minSeconds = 15)
   void leavesTheDisk(@Peers(3) Cluster cluster) {
     String large = "0123456789".repeat(1_000);
     for (int seq = 0; seq < 20; seq++) {
@@ -144,7 +164,13 @@ class ForgottenLessons {
     cluster.awaitDecided(21, 3);
   }
 
-  @Lesson(id = "Q06", splitFrom = "Q01")
+  @Lesson(
+      id = "Q06",
+      title = "A crash at each write of forgetting",
+      points = 5,
+      seeds = 1,
+      minSeconds = 15,
+      splitFrom = "Q01")
   void forgettingAtEachWrite(@Peers(3) Cluster cluster) {
     Iterator<Integer> firstInstances = CrashGroup.instances(3);
     // The last done number that p0 needs is its own, or arrives in a message.
@@ -182,7 +208,13 @@ class ForgottenLessons {
     cluster.awaitMin(second + 1);
   }
 
-  @Lesson(id = "Q07", splitFrom = "Q02")
+  @Lesson(
+      id = "Q07",
+      title = "Old done numbers survive a crash",
+      points = 5,
+      seeds = 1,
+      minSeconds = 15,
+      splitFrom = "Q02")
   void idleDoneNumbers(@Peers(3) Cluster cluster) {
     cluster.peer(0).start(0, "a");
     cluster.peer(0).start(1, "b");

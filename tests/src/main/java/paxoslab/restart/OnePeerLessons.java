@@ -42,7 +42,7 @@ class OnePeerLessons {
   /** More instances than a cache or ring of a usual size holds. */
   private static final int MANY_INSTANCES = 70;
 
-  @Lesson(id = "P01")
+  @Lesson(id = "P01", title = "An accepted value survives a crash", points = 5, seeds = 3)
   void acceptance(@Peers(3) Cluster cluster) {
     // An accepted value survives a crash of its acceptor.
     cluster.partition("0 1 | 2");
@@ -57,7 +57,7 @@ class OnePeerLessons {
     cluster.awaitDecided(0, 3);
   }
 
-  @Lesson(id = "P02")
+  @Lesson(id = "P02", title = "A promise survives a crash", points = 5, seeds = 3)
   void promise(@Peers(3) Cluster cluster) {
     // A promise survives a crash of its acceptor.
     // p1 gets the accept of p0 after its promise to p2, and after its crash.
@@ -77,7 +77,7 @@ class OnePeerLessons {
     cluster.awaitDecided(0, 3);
   }
 
-  @Lesson(id = "P03")
+  @Lesson(id = "P03", title = "A crash right after the reply", points = 5, seeds = 3)
   void replyAndCrash(@Peers(3) Cluster cluster) {
     crashAcceptorAfterItsReply(cluster);
     cluster.added("vote-lost", () -> loseUnsyncedVote(cluster, 1));
@@ -108,7 +108,7 @@ class OnePeerLessons {
     cluster.awaitDecided(0, 3);
   }
 
-  @Lesson(id = "P04")
+  @Lesson(id = "P04", title = "A restarted proposer uses a new ballot", points = 5, seeds = 3)
   void newBallot(@Peers(3) Cluster cluster) {
     // A restarted proposer doesn't reuse a ballot for another value.
     cluster.rule(requests(AcceptArgs.class).from(0).to(1).crash(millis(10)));
@@ -137,7 +137,7 @@ class OnePeerLessons {
     cluster.awaitDecided(seq, 2);
   }
 
-  @Lesson(id = "P05")
+  @Lesson(id = "P05", title = "All peers crash together", points = 5, seeds = 3)
   void everybodyWhoKnew(@Peers(5) Cluster cluster) {
     // A chosen value survives a crash of all peers, although the decision was never announced.
     cluster.rule(requests(ChooseArgs.class).lost());
@@ -152,7 +152,7 @@ class OnePeerLessons {
     cluster.awaitDecided(0, 5);
   }
 
-  @Lesson(id = "P06")
+  @Lesson(id = "P06", title = "One peer after another crashes", points = 3, seeds = 3)
   void oneAfterAnother(@Peers(3) Cluster cluster) {
     // Decisions survive when the peers crash one after another, and later all together.
     for (int seq = 0; seq < 6; seq++) {
@@ -178,7 +178,7 @@ class OnePeerLessons {
     cluster.awaitDecided(0, 3);
   }
 
-  @Lesson(id = "P08")
+  @Lesson(id = "P08", title = "Requests arrive while the disk syncs", points = 5, seeds = 5)
   void duringSync(@Peers(5) Cluster cluster) {
     // A message takes about as long as a sync, so requests arrive while a handler is syncing.
     // The latencies are in microseconds, and the list of network faults is empty.
@@ -192,7 +192,7 @@ class OnePeerLessons {
     cluster.awaitAllDecided(10, 5);
   }
 
-  @Lesson(id = "P09")
+  @Lesson(id = "P09", title = "An accept is duplicated during a sync", points = 5, seeds = 3)
   void copyDuringSync(@Peers(3) Cluster cluster) {
     // The duplicate arrives while p1 syncs, and p1 crashes right after it replies to either one.
     cluster.rule(requests(AcceptArgs.class).from(0).to(1).twice(millis(1)));
@@ -231,7 +231,7 @@ class OnePeerLessons {
     cluster.awaitDecided(seq, 3);
   }
 
-  @Lesson(id = "P07")
+  @Lesson(id = "P07", title = "A peer restarts after a minute", points = 3, seeds = 3)
   void downForLong(@Peers(3) Cluster cluster) {
     // A peer that was down for a minute learns the decisions that it has missed.
     cluster.peer(2).crash();
@@ -264,7 +264,13 @@ class OnePeerLessons {
     cluster.awaitDecided(5, 1);
   }
 
-  @Lesson(id = "P10", splitFrom = "P05")
+  @Lesson(
+      id = "P10",
+      title = "Any instance and value survives a crash",
+      points = 5,
+      seeds = 1,
+      minSeconds = 15,
+      splitFrom = "P05")
   void gapsAndValues(@Peers(3) Cluster cluster) {
     // Instances with gaps between their numbers, and values of many types, survive crashes.
     // As strings on a disk, these numbers sort differently, and some are prefixes of others.
@@ -306,7 +312,12 @@ class OnePeerLessons {
         });
   }
 
-  @Lesson(id = "P11", splitFrom = "P02")
+  @Lesson(
+      id = "P11",
+      title = "An acceptor crashes at each write",
+      points = 5,
+      seeds = 1,
+      splitFrom = "P02")
   void acceptorAtEachWrite(@Peers(5) Cluster cluster) {
     // The acceptor p0 recovers from a crash at each of its disk writes for a prepare or an accept.
     // First require a normal decision, because an acceptor that never votes would pass the rest.
@@ -374,7 +385,12 @@ class OnePeerLessons {
     RETRY
   }
 
-  @Lesson(id = "P12", splitFrom = "P04")
+  @Lesson(
+      id = "P12",
+      title = "A proposer crashes at each write",
+      points = 5,
+      seeds = 1,
+      splitFrom = "P04")
   void proposerAtEachWrite(@Peers(3) Cluster cluster) {
     // The proposer p0 crashes at each of its disk writes, and then proposes another value.
     Iterator<Integer> instances = CrashGroup.instances(/* step= */ 1);
@@ -393,7 +409,12 @@ class OnePeerLessons {
         });
   }
 
-  @Lesson(id = "P20", splitFrom = "P07")
+  @Lesson(
+      id = "P20",
+      title = "Old promises and votes survive a crash",
+      points = 2,
+      seeds = 1,
+      splitFrom = "P07")
   void idleAcceptor(@Peers(5) Cluster cluster) {
     // Promises and votes don't expire, whether the crash comes before the silence or after it.
     // First require a normal decision, because an acceptor that never votes would pass the rest.
@@ -411,7 +432,12 @@ class OnePeerLessons {
     written.revisit();
   }
 
-  @Lesson(id = "P21", splitFrom = "P06")
+  @Lesson(
+      id = "P21",
+      title = "Old chosen values survive a crash",
+      points = 2,
+      seeds = 1,
+      splitFrom = "P06")
   void idleDecisions(@Peers(3) Cluster cluster) {
     // Chosen values stay on the disks of p0, which is down for long, and of p1, which is idle.
     cluster.rule(requests(ChooseArgs.class).to(2).below(3).lost());

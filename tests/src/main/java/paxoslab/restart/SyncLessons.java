@@ -16,7 +16,7 @@ class SyncLessons {
    */
   private static final int MAX_SYNCS_PER_PEER = 4;
 
-  @Lesson(id = "R01")
+  @Lesson(id = "R01", title = "One decision needs few syncs", points = 5, seeds = 1)
   void oneDecision(@Peers(3) Cluster cluster) {
     cluster.run(seconds(1));
     int syncsBefore = cluster.disks().syncs();
@@ -26,7 +26,7 @@ class SyncLessons {
     cluster.disks().expectSyncs(syncsBefore, 3 * MAX_SYNCS_PER_PEER);
   }
 
-  @Lesson(id = "R02")
+  @Lesson(id = "R02", title = "Twenty decisions need few syncs", points = 5, seeds = 1)
   void manyDecisions(@Peers(5) Cluster cluster) {
     int instances = 20;
     for (int seq = 0; seq < instances; seq++) {

@@ -1,6 +1,6 @@
 /**
  * The graded tests of part D, in which peers crash and restart from their disks. Each class covers
- * one topic; titles, points and seeds are in {@code rubric.json}.
+ * one topic.
  *
  * <p>Imports {@code graded}, {@code junit}, {@code runner}, {@code sim}.
  *

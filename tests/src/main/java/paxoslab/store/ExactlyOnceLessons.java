@@ -14,6 +14,7 @@ import paxoslab.junit.Client;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Store;
+import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
 
@@ -30,8 +31,14 @@ import paxoslab.sim.Latency;
  * server, and {@code mix} starts random operations. The fault {@code twice(time)} delivers a
  * duplicate that much later.
  */
+@Topic(value = "Exactly once", stage = 3)
 class ExactlyOnceLessons {
-  @Lesson(id = "M01")
+  @Lesson(
+      id = "M01",
+      title = "Appends over an unreliable network",
+      points = 10,
+      seeds = 3,
+      decideSeconds = 60)
   void unreliable(@Servers(value = 3, clients = 5) Store store) {
     store.lossyChannel(Channel.mitUnreliable());
     ClientGroup.appendMarks(store, "k", 10);
@@ -39,7 +46,7 @@ class ExactlyOnceLessons {
     ClientGroup.read(store, 0, "k");
   }
 
-  @Lesson(id = "M02")
+  @Lesson(id = "M02", title = "Replies are lost", points = 10, seeds = 2, decideSeconds = 20)
   void replyIsLost(@Servers(value = 3, clients = 1) Store store) {
     // The servers apply each append, but their replies are lost for two seconds.
     Client client = store.client(0);
@@ -53,7 +60,12 @@ class ExactlyOnceLessons {
     ClientGroup.read(store, 0, "k");
   }
 
-  @Lesson(id = "M03")
+  @Lesson(
+      id = "M03",
+      title = "A duplicate arrives long after the reply",
+      points = 5,
+      seeds = 1,
+      decideSeconds = 20)
   void copyComesLate(@Servers(value = 3, clients = 40) Store store) {
     // A duplicate arrives long after the reply, and after another put to the key.
     store.rule(MessageFilter.requests(AppendArgs.class).twice(seconds(4)));
@@ -96,7 +108,12 @@ class ExactlyOnceLessons {
     ClientGroup.read(store, 1, "k");
   }
 
-  @Lesson(id = "M04")
+  @Lesson(
+      id = "M04",
+      title = "A late duplicate of a put changes nothing",
+      points = 5,
+      seeds = 2,
+      decideSeconds = 20)
   void latePutIsNotDoneAgain(@Servers(value = 3, clients = 2) Store store) {
     store.rule(MessageFilter.requests(PutArgs.class).twice(seconds(3)));
     store.client(0).put("k", "first");
@@ -110,7 +127,12 @@ class ExactlyOnceLessons {
     ClientGroup.read(store, 0, "k");
   }
 
-  @Lesson(id = "M05")
+  @Lesson(
+      id = "M05",
+      title = "A client switches to another server",
+      points = 10,
+      seeds = 3,
+      decideSeconds = 30)
   void clientGoesToAnotherServer(@Servers(value = 3, clients = 2) Store store) {
     // s0 gets the operation but is cut off. The client completes it at s1, and then s0 rejoins.
     for (int i = 0; i < 4; i++) {
@@ -139,7 +161,12 @@ class ExactlyOnceLessons {
     ClientGroup.readAtEach(store, /* client= */ 1, List.of(0, 1, 2), "k");
   }
 
-  @Lesson(id = "M06")
+  @Lesson(
+      id = "M06",
+      title = "Every server gets the same operation",
+      points = 5,
+      seeds = 2,
+      decideSeconds = 30)
   void everyServerIsAskedAtOnce(@Servers(value = 3, clients = 1) Store store) {
     // Replies take longer than the client waits, so every server gets the same operation.
     store.channel(
@@ -156,7 +183,7 @@ class ExactlyOnceLessons {
         "read-all", () -> ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), "k"));
   }
 
-  @Lesson(id = "M07")
+  @Lesson(id = "M07", title = "Messages are reordered", points = 10, seeds = 2, decideSeconds = 120)
   void messagesOvertakeEachOther(@Servers(value = 5, clients = 4) Store store) {
     store.lossyChannel(Channel.labrpcLongReordering());
     ClientGroup.mix(store, /* operations= */ 8, /* keys= */ 2);
@@ -185,7 +212,12 @@ class ExactlyOnceLessons {
     store.clearRules();
   }
 
-  @Lesson(id = "M08")
+  @Lesson(
+      id = "M08",
+      title = "Heavy loss, delay and duplication",
+      points = 10,
+      seeds = 5,
+      decideSeconds = 120)
   void everythingAtOnce(@Servers(value = 3, clients = 4) Store store) {
     store.lossyChannel(Channel.hostile());
     ClientGroup.mix(store, /* operations= */ 8, /* keys= */ 2);
@@ -204,7 +236,12 @@ class ExactlyOnceLessons {
     ClientGroup.read(store, 0, "k");
   }
 
-  @Lesson(id = "M09")
+  @Lesson(
+      id = "M09",
+      title = "Each client numbers its own operations",
+      points = 5,
+      seeds = 1,
+      decideSeconds = 20)
   void newClientsStartAnew(@Servers(value = 3, clients = 12) Store store) {
     // Each client numbers its own operations, so an opId alone doesn't identify one.
     for (int client = 0; client < 3; client++) {
@@ -226,7 +263,12 @@ class ExactlyOnceLessons {
     ClientGroup.read(store, 0, "m");
   }
 
-  @Lesson(id = "M10")
+  @Lesson(
+      id = "M10",
+      title = "A retried get never returns a stale value",
+      points = 5,
+      seeds = 3,
+      decideSeconds = 60)
   void readIsNotRepeated(@Servers(value = 3, clients = 2) Store store) {
     // A retried get may not return a value from before it was called.
     Client reader = store.client(1);
@@ -245,7 +287,12 @@ class ExactlyOnceLessons {
         });
   }
 
-  @Lesson(id = "M11")
+  @Lesson(
+      id = "M11",
+      title = "Each client gets the result of its own get",
+      points = 5,
+      seeds = 2,
+      decideSeconds = 20)
   void answersAreNotMixedUp(@Servers(value = 1, clients = 12) Store store) {
     for (int number = 1; number <= 11; number++) {
       store.client(1).append("k", ClientGroup.mark(1, number));
@@ -258,7 +305,13 @@ class ExactlyOnceLessons {
     store.await();
   }
 
-  @Lesson(id = "M20", splitFrom = "M03")
+  @Lesson(
+      id = "M20",
+      title = "A retry arrives after a long silence",
+      points = 5,
+      seeds = 1,
+      decideSeconds = 30,
+      splitFrom = "M03")
   void retryAfterALongSilence(@Servers(value = 3, clients = 3) Store store) {
     store.client(2).put("read", "value");
     store.await();

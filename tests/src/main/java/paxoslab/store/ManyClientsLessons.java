@@ -7,10 +7,17 @@ import paxoslab.junit.Lesson;
 import paxoslab.junit.Reading;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Store;
+import paxoslab.junit.Topic;
 
 /** Tests the store with concurrent clients. */
+@Topic(value = "Many clients", stage = 2)
 class ManyClientsLessons {
-  @Lesson(id = "L01")
+  @Lesson(
+      id = "L01",
+      title = "Two operations race for one instance",
+      points = 5,
+      seeds = 5,
+      decideSeconds = 60)
   void twoOperationsRace(@Servers(value = 3, clients = 2) Store store) {
     store.rule(ClientGroup.reachesOnly(store, /* client= */ 0, /* server= */ 0));
     store.rule(ClientGroup.reachesOnly(store, /* client= */ 1, /* server= */ 1));
@@ -20,21 +27,36 @@ class ManyClientsLessons {
     store.added("race", () -> ClientGroup.race(store, 3));
   }
 
-  @Lesson(id = "L02")
+  @Lesson(
+      id = "L02",
+      title = "Twenty clients append to one key",
+      points = 10,
+      seeds = 2,
+      decideSeconds = 60)
   void twentyClients(@Servers(value = 3, clients = 20) Store store) {
     ClientGroup.appendMarks(store, "k", 5);
     store.await();
     ClientGroup.read(store, 0, "k");
   }
 
-  @Lesson(id = "L03")
+  @Lesson(
+      id = "L03",
+      title = "Twenty clients put, append and get",
+      points = 10,
+      seeds = 2,
+      decideSeconds = 60)
   void twentyClientsPutAndGet(@Servers(value = 3, clients = 20) Store store) {
     ClientGroup.mix(store, /* operations= */ 6, /* keys= */ 3);
     store.await();
     ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), "k0");
   }
 
-  @Lesson(id = "L04")
+  @Lesson(
+      id = "L04",
+      title = "Readers at all servers agree",
+      points = 5,
+      seeds = 2,
+      decideSeconds = 60)
   void readersAgree(@Servers(value = 5, clients = 6) Store store) {
     for (int client = 0; client < 5; client++) {
       store.rule(ClientGroup.reachesOnly(store, client, client));
@@ -49,7 +71,12 @@ class ManyClientsLessons {
     }
   }
 
-  @Lesson(id = "L05")
+  @Lesson(
+      id = "L05",
+      title = "Reads never go back to an older value",
+      points = 5,
+      seeds = 2,
+      decideSeconds = 20)
   void whatWasReadIsNotUnread(@Servers(value = 3, clients = 3) Store store) {
     // As soon as one client has seen a value, no other may see an older one.
     store.rule(ClientGroup.reachesOnly(store, /* client= */ 1, /* server= */ 1));
@@ -88,7 +115,12 @@ class ManyClientsLessons {
     }
   }
 
-  @Lesson(id = "L06")
+  @Lesson(
+      id = "L06",
+      title = "Concurrent appends on seven servers",
+      points = 5,
+      seeds = 1,
+      decideSeconds = 60)
   void sevenServers(@Servers(value = 7, clients = 7) Store store) {
     ClientGroup.appendMarks(store, "k", 4);
     store.await();

@@ -7,11 +7,18 @@ import paxoslab.junit.Client;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Store;
+import paxoslab.junit.Topic;
 import paxoslab.junit.swarm.EdgeValues;
 
 /** Tests the store's basic operations on a network without faults. */
+@Topic(value = "One client", stage = 1)
 class OneClientLessons {
-  @Lesson(id = "K01")
+  @Lesson(
+      id = "K01",
+      title = "Get, put and append, one after another",
+      points = 5,
+      seeds = 1,
+      decideSeconds = 5)
   void getPutAppend(@Servers(value = 3, clients = 1) Store store) {
     Client client = store.client(0);
     client.get("a");
@@ -32,14 +39,24 @@ class OneClientLessons {
     store.await();
   }
 
-  @Lesson(id = "K02")
+  @Lesson(
+      id = "K02",
+      title = "A single server works alone",
+      points = 5,
+      seeds = 2,
+      decideSeconds = 10)
   void oneServer(@Servers(value = 1, clients = 2) Store store) {
     ClientGroup.appendMarks(store, "k", 10);
     store.await();
     ClientGroup.read(store, 0, "k");
   }
 
-  @Lesson(id = "K03")
+  @Lesson(
+      id = "K03",
+      title = "Keys and values can be any string",
+      points = 5,
+      seeds = 1,
+      decideSeconds = 10)
   void keysAreApart(@Servers(value = 3, clients = 1) Store store) {
     List<String> keys = List.of("", "k", "K", "k ", "Schlüssel", "鍵");
     for (int i = 0; i < keys.size(); i++) {
@@ -59,7 +76,12 @@ class OneClientLessons {
     EdgeValues.STRINGS.forEach(text -> ClientGroup.read(store, 0, text));
   }
 
-  @Lesson(id = "K04")
+  @Lesson(
+      id = "K04",
+      title = "Every server handles requests",
+      points = 5,
+      seeds = 1,
+      decideSeconds = 30)
   void eachServerAnswers(@Servers(value = 5, clients = 1) Store store) {
     Client client = store.client(0);
     for (int server = 0; server < store.servers(); server++) {
@@ -70,7 +92,12 @@ class OneClientLessons {
     }
   }
 
-  @Lesson(id = "K05")
+  @Lesson(
+      id = "K05",
+      title = "Write at one server, read at another",
+      points = 5,
+      seeds = 2,
+      decideSeconds = 20)
   void serverThatNobodyAskedKnows(@Servers(value = 3, clients = 2) Store store) {
     store.rule(ClientGroup.reachesOnly(store, /* client= */ 0, /* server= */ 0));
     store.rule(ClientGroup.reachesOnly(store, /* client= */ 1, /* server= */ 2));

@@ -16,6 +16,7 @@ import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Store;
 import paxoslab.junit.Swarm;
+import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 
 /**
@@ -31,8 +32,14 @@ import paxoslab.sim.Channel;
  * <p>{@code read(store, client, key)} completes a get, {@code readAtEach} does so at each listed
  * server, and {@code mix} starts random operations.
  */
+@Topic(value = "Partitions", stage = 4)
 class PartitionedStoreLessons {
-  @Lesson(id = "N01")
+  @Lesson(
+      id = "N01",
+      title = "A minority stalls, a majority continues",
+      points = 10,
+      seeds = 2,
+      decideSeconds = 20)
   void minorityStalls(@Servers(value = 5, clients = 3) Store store) {
     store.client(0).put("k", "13");
     store.await();
@@ -53,7 +60,12 @@ class PartitionedStoreLessons {
     ClientGroup.read(store, 0, "k");
   }
 
-  @Lesson(id = "N02")
+  @Lesson(
+      id = "N02",
+      title = "Healing lets stalled operations finish",
+      points = 10,
+      seeds = 2,
+      decideSeconds = 20)
   void stalledOperationsEndAfterHeal(@Servers(value = 5, clients = 5) Store store) {
     store.partition("s0 c0 c1 c2 c3 | s1 s2 s3 s4 c4");
     for (int client = 0; client < 4; client++) {
@@ -73,7 +85,12 @@ class PartitionedStoreLessons {
         "stalled-server", () -> ClientGroup.readAtEach(store, /* client= */ 0, List.of(0), "k"));
   }
 
-  @Lesson(id = "N03")
+  @Lesson(
+      id = "N03",
+      title = "An isolated server completes nothing",
+      points = 10,
+      seeds = 1,
+      decideSeconds = 20)
   void staleServerDoesNotAnswer(@Servers(value = 3, clients = 2) Store store) {
     store.client(0).put("k", "old");
     store.await();
@@ -114,7 +131,12 @@ class PartitionedStoreLessons {
     ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), "k");
   }
 
-  @Lesson(id = "N04")
+  @Lesson(
+      id = "N04",
+      title = "A lagging server catches up",
+      points = 10,
+      seeds = 2,
+      decideSeconds = 60)
   void laggingServerCatchesUp(@Servers(value = 3, clients = 2) Store store) {
     store.partition("s2 | s0 s1");
     for (int i = 0; i < 40; i++) {
@@ -149,7 +171,13 @@ class PartitionedStoreLessons {
     store.await();
   }
 
-  @Lesson(id = "N05")
+  @Lesson(
+      id = "N05",
+      title = "Forgetting waits for an isolated server",
+      points = 10,
+      seeds = 2,
+      decideSeconds = 60,
+      minSeconds = 15)
   void forgottenWhileOneWasAway(@Servers(value = 3, clients = 2) Store store) {
     // The others may forget instances only after the partitioned server has caught up.
     for (int round = 0; round < 3; round++) {
@@ -168,7 +196,12 @@ class PartitionedStoreLessons {
     store.awaitMin(30);
   }
 
-  @Lesson(id = "N06")
+  @Lesson(
+      id = "N06",
+      title = "Holes in the log are filled",
+      points = 10,
+      seeds = 3,
+      decideSeconds = 30)
   void holesAreFilled(@Servers(value = 5, clients = 4) Store store) {
     // As in MIT's lab: a minority's proposals leave gaps that the majority must get past.
     for (int round = 0; round < 5; round++) {
@@ -198,7 +231,12 @@ class PartitionedStoreLessons {
     ClientGroup.readAtEach(store, /* client= */ 0, List.of(0), "k");
   }
 
-  @Lesson(id = "N07")
+  @Lesson(
+      id = "N07",
+      title = "Changing partitions under load",
+      points = 10,
+      seeds = 2,
+      decideSeconds = 60)
   void repartitionsUnderLoad(@Servers(value = 5, clients = 5) Store store) {
     ClientGroup.mix(store, /* operations= */ 25, /* keys= */ 2);
     repartition(store, 25);
@@ -207,7 +245,12 @@ class PartitionedStoreLessons {
     store.added("missed-instance", () -> readAboveAHole(store));
   }
 
-  @Lesson(id = "N08")
+  @Lesson(
+      id = "N08",
+      title = "Changing partitions under load and loss",
+      points = 10,
+      seeds = 2,
+      decideSeconds = 90)
   void repartitionsUnderLoadAndLoss(@Servers(value = 5, clients = 10) Store store) {
     store.lossyChannel(Channel.mitUnreliable());
     ClientGroup.mix(store, /* operations= */ 12, /* keys= */ 3);
@@ -238,7 +281,12 @@ class PartitionedStoreLessons {
     return PeerGroup.scattered(nodes, store.random());
   }
 
-  @Lesson(id = "N09")
+  @Lesson(
+      id = "N09",
+      title = "Two servers crash permanently",
+      points = 10,
+      seeds = 3,
+      decideSeconds = 30)
   void serversStopForGood(@Servers(value = 5, clients = 3) Store store) {
     ClientGroup.appendMarks(store, "k", 6);
     store.run(millis(60));
@@ -250,7 +298,12 @@ class PartitionedStoreLessons {
     ClientGroup.readAtEach(store, /* client= */ 1, List.of(1, 2, 4), "k");
   }
 
-  @Lesson(id = "N10")
+  @Lesson(
+      id = "N10",
+      title = "Operations finish soon after a partition",
+      points = 5,
+      seeds = 2,
+      decideSeconds = 10)
   void afterHealItIsSoon(@Servers(value = 5, clients = 3) Store store) {
     // Operations complete soon after a long partition in which no side had a majority.
     for (int round = 0; round < 3; round++) {
@@ -265,7 +318,12 @@ class PartitionedStoreLessons {
     ClientGroup.read(store, 0, "k");
   }
 
-  @Lesson(id = "N11")
+  @Lesson(
+      id = "N11",
+      title = "Half of the servers are not a majority",
+      points = 5,
+      seeds = 2,
+      decideSeconds = 20)
   void halfIsNoMajority(@Servers(value = 4, clients = 2) Store store) {
     store.partition("s0 s1 c0 | s2 s3 c1");
     store.client(0).put("k", "left");
@@ -278,7 +336,12 @@ class PartitionedStoreLessons {
     ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2, 3), "k");
   }
 
-  @Lesson(id = "N12")
+  @Lesson(
+      id = "N12",
+      title = "Network faults, partitions and a crash",
+      points = 5,
+      seeds = 4,
+      decideSeconds = 240)
   void swarm(@Servers(value = 5, clients = 4) Store store) {
     // Combines network faults that depend on the seed with random partitions and a dead server.
     store.swarm();
@@ -309,7 +372,13 @@ class PartitionedStoreLessons {
     store.await();
   }
 
-  @Lesson(id = "N13", splitFrom = "N12")
+  @Lesson(
+      id = "N13",
+      title = "A majority recovers from random faults",
+      points = 5,
+      seeds = 18,
+      decideSeconds = 60,
+      splitFrom = "N12")
   void bareMajority(
       @Servers(
               value = 3,

@@ -10,9 +10,11 @@ import paxoslab.junit.Client;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Store;
+import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 
 /** Tests the store's limits on memory, messages, tasks and latency. */
+@Topic(value = "Limits", stage = 5)
 class StoreLimitsLessons {
   /**
    * Long enough for the simulator to track whether a server still holds the value, and short enough
@@ -20,7 +22,13 @@ class StoreLimitsLessons {
    */
   private static final int LONG_VALUE_LENGTH = 20_000;
 
-  @Lesson(id = "O01")
+  @Lesson(
+      id = "O01",
+      title = "Applied instances are forgotten",
+      points = 5,
+      seeds = 1,
+      decideSeconds = 20,
+      minSeconds = 15)
   void whatIsDoneIsForgotten(@Servers(value = 3, clients = 1) Store store) {
     for (int i = 0; i < 30; i++) {
       store.client(0).append("k", ClientGroup.mark(0, i));
@@ -38,7 +46,12 @@ class StoreLimitsLessons {
     store.await();
   }
 
-  @Lesson(id = "O02")
+  @Lesson(
+      id = "O02",
+      title = "Overwritten values are freed",
+      points = 5,
+      seeds = 1,
+      decideSeconds = 20)
   void memoryIsFreed(@Servers(value = 3, clients = 2) Store store) {
     // 20 long values on few keys, as in MIT's lab. Overwritten values must be freed.
     store.followTexts();
@@ -57,7 +70,7 @@ class StoreLimitsLessons {
     store.expectTextsReleased();
   }
 
-  @Lesson(id = "O03")
+  @Lesson(id = "O03", title = "Old replies are freed", points = 5, seeds = 1, decideSeconds = 20)
   void answersAreForgottenToo(@Servers(value = 3, clients = 1) Store store) {
     // A server needs a result only until its client sends another operation.
     store.followTexts();
@@ -75,7 +88,13 @@ class StoreLimitsLessons {
   }
 
   /** Part A allows an instance nine calls, and three peers report a new done number in six. */
-  @Lesson(id = "O04")
+  @Lesson(
+      id = "O04",
+      title = "An operation needs few calls",
+      points = 5,
+      seeds = 1,
+      decideSeconds = 20,
+      calls = 15)
   void operationTakesFewCalls(@Servers(value = 3, clients = 1) Store store) {
     store.client(0).put("k", "v");
     store.await();
@@ -88,7 +107,13 @@ class StoreLimitsLessons {
     store.expectCallsFor(callsBefore, 20);
   }
 
-  @Lesson(id = "O05")
+  @Lesson(
+      id = "O05",
+      title = "Competing servers need few calls",
+      points = 5,
+      seeds = 3,
+      decideSeconds = 20,
+      calls = 30)
   void contendingServersTakeFewCalls(@Servers(value = 3, clients = 3) Store store) {
     for (int client = 0; client < 3; client++) {
       store.rule(ClientGroup.reachesOnly(store, client, client));
@@ -107,7 +132,7 @@ class StoreLimitsLessons {
     store.expectRemoteCalls(callsBefore, 2L * 45 * operations);
   }
 
-  @Lesson(id = "O06")
+  @Lesson(id = "O06", title = "An idle store is quiet", points = 5, seeds = 1, decideSeconds = 20)
   void quietStoreIsQuiet(@Servers(value = 3, clients = 1) Store store) {
     ClientGroup.appendMarks(store, "k", 10);
     store.await();
@@ -117,7 +142,7 @@ class StoreLimitsLessons {
     store.expectRemoteCalls(callsBefore, 30);
   }
 
-  @Lesson(id = "O07")
+  @Lesson(id = "O07", title = "Tasks don't pile up", points = 5, seeds = 1, decideSeconds = 60)
   void tasksDoNotPileUp(@Servers(value = 3, clients = 2) Store store) {
     ClientGroup.appendMarks(store, "k", 3);
     store.await();
@@ -131,7 +156,12 @@ class StoreLimitsLessons {
     store.expectNoTaskLeak(tasksBefore, 40);
   }
 
-  @Lesson(id = "O08")
+  @Lesson(
+      id = "O08",
+      title = "Operations are fast on a reliable network",
+      points = 5,
+      seeds = 1,
+      decideSeconds = 60)
   void operationIsQuick(@Servers(value = 5, clients = 1) Store store) {
     store.client(0).put("k", "v");
     store.await();
@@ -143,7 +173,12 @@ class StoreLimitsLessons {
     ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2, 3, 4), "k");
   }
 
-  @Lesson(id = "O09")
+  @Lesson(
+      id = "O09",
+      title = "No task waits for a forgotten instance",
+      points = 5,
+      seeds = 3,
+      decideSeconds = 60)
   void nobodyWaitsForWhatIsForgotten(@Servers(value = 3, clients = 6) Store store) {
     // Two clients at each server: while one task waits for an instance, another may have applied
     // it, and all servers may have forgotten it, before the first task checks again.
@@ -161,7 +196,13 @@ class StoreLimitsLessons {
     ClientGroup.read(store, 0, "k");
   }
 
-  @Lesson(id = "O10", splitFrom = "O02")
+  @Lesson(
+      id = "O10",
+      title = "Handlers and retries end after faults",
+      points = 5,
+      seeds = 2,
+      decideSeconds = 60,
+      splitFrom = "O02")
   void tasksEndAfterFaults(@Servers(value = 3, clients = 5) Store store) {
     // A solution may start a permanent task at a client's first request, or at the first fault.
     for (int client = 0; client < store.clients(); client++) {
