@@ -29,7 +29,7 @@ import paxoslab.junit.swarm.EdgeValues;
  * the bank servers b0, b1 and so on; the clients are c0, c1 and so on. {@code ask} starts an
  * operation, and {@code await} waits for all of them. A deposit of 0 is a read, and {@code
  * CopyArgs} is a state transfer. The simulator checks linearizability and the lab's invariants, so
- * most tests need no assertion. {@code added} runs steps that replays of older traces skip.
+ * most tests need no assertion.
  */
 @Topic(value = "Primary and backup", stage = 1)
 class BackupLessons {
@@ -141,7 +141,7 @@ class BackupLessons {
     bank.run(seconds(3));
     bank.heal();
     bank.await();
-    bank.added("long-outage", () -> retryAfterOutage(bank));
+    retryAfterOutage(bank);
   }
 
   /**

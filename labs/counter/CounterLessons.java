@@ -105,7 +105,7 @@ class CounterLessons {
     counter.heal();
     counter.run(seconds(60));
     counter.await();
-    counter.added("long-outage", () -> retryAfterOutage(counter));
+    retryAfterOutage(counter);
   }
 
   /**

@@ -82,7 +82,7 @@ class SafetyLessons {
       store.heal();
       store.await();
     }
-    store.added("latest-server", () -> isolateServingServer(store));
+    isolateServingServer(store);
   }
 
   /**

@@ -38,7 +38,7 @@ class SwarmLessons {
     readAll(store, 0);
     // The scripted ending hardly varies, so only about one seed in eight runs it.
     if (store.random().nextInt(8) == 0) {
-      store.added("two-stranded-appends", () -> strandTwoAppends(store));
+      strandTwoAppends(store);
     }
   }
 

@@ -79,7 +79,7 @@ class CrashLessons {
     store.await();
     readAll(store);
     store.warnUnlessValuesReleased();
-    store.added("both-restored", () -> restartTheOtherServer(store));
+    restartTheOtherServer(store);
   }
 
   /** Restarts s1, which has never crashed, so that all further results come from restored state. */

@@ -63,7 +63,7 @@ class CrashLessons {
     Swarm.of(store).withCrashes().play();
     // The scripted ending is too expensive to repeat with every seed.
     if (store.random().nextInt(3) > 0) {
-      store.added("read-during-move", () -> readDuringMove(store));
+      readDuringMove(store);
     }
   }
 

@@ -75,7 +75,7 @@ class HandOverLessons {
     store.await();
     store.expectSnapshotsRestore("g1a", "g1b", "g1c", "g2a", "g2b", "g2c");
     store.added("steady-reads", () -> readWhileShardsMove(store));
-    store.added("reads-at-followers", () -> readAtFollowers(store));
+    readAtFollowers(store);
   }
 
   /** One server of each group is slow, so it applies a get and the next configuration together. */

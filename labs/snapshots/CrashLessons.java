@@ -108,7 +108,7 @@ class CrashLessons {
     raft.run(seconds(2));
     writeAndWait(raft, 0, 1);
     expectCompacted(raft);
-    raft.added("restart-from-snapshots", () -> restartFromSnapshots(raft));
+    restartFromSnapshots(raft);
   }
 
   /** The random crashes may all have hit servers that had no snapshot yet. Now each has one. */

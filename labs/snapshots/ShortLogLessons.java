@@ -75,7 +75,7 @@ class ShortLogLessons {
     }
     writeAndWait(raft, 0, 1);
     expectCompacted(raft);
-    raft.added("compacted-candidate", () -> campaignAfterCompaction(raft));
+    campaignAfterCompaction(raft);
   }
 
   /** A follower becomes a candidate directly after it has created a snapshot. */

@@ -46,7 +46,7 @@ import paxoslab.sim.Verdict;
  * 1, and return its ballot.
  *
  * <p>{@code appendAndWait(paxos, client, count)} completes that many appends, and appending "" is a
- * read. {@code added} runs steps that replays of older traces skip.
+ * read.
  */
 @Topic(value = "Leader changes", stage = 3)
 class LeaderChangeLessons {
@@ -65,7 +65,7 @@ class LeaderChangeLessons {
     paxos.await();
     appendAndWait(paxos, 0, 1);
     rivalsShareAnAcceptor(paxos);
-    paxos.added("rejected-accepts", () -> deposeByRejections(paxos));
+    deposeByRejections(paxos);
   }
 
   /** The old leader hears of its successor only through the rejections of its accepts. */

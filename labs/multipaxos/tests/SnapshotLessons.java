@@ -186,13 +186,9 @@ class SnapshotLessons {
     script.prepareFrom(2, saved.lastSlot());
     crashInSnapshot(
         paxos, script, script.lead(1), entries(log.size() + 1, log.size() + MANY_COMMANDS));
-    paxos.added(
-        "each-write",
-        () -> {
-          List<Entry> chosen = new ArrayList<>(entries(1, log.size() + MANY_COMMANDS));
-          catchUpAfterCrash(script, chosen);
-          crashAtEachWriteOfInstall(paxos, script, chosen);
-        });
+    List<Entry> chosen = new ArrayList<>(entries(1, log.size() + MANY_COMMANDS));
+    catchUpAfterCrash(script, chosen);
+    crashAtEachWriteOfInstall(paxos, script, chosen);
   }
 
   /**

@@ -80,7 +80,7 @@ class LogLessons {
     raft.kill(leader(raft));
     write(raft, 5, 5);
     raft.await();
-    raft.added("new-term", () -> electAheadOfTheFollower(raft));
+    electAheadOfTheFollower(raft);
   }
 
   /**
@@ -120,7 +120,7 @@ class LogLessons {
     raft.clearRules();
     write(raft, 3, 3);
     raft.await();
-    raft.added("unknown-commit", () -> crashBeforeNextHeartbeat(raft));
+    crashBeforeNextHeartbeat(raft);
   }
 
   /** The next leader has the entry, but hasn't applied it when the retry arrives. */

@@ -214,8 +214,8 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
   }
 
   /**
-   * Runs steps that were added to a test after its release. A new trace records the choice {@code
-   * added/NAME}. Older traces lack that choice, so they replay without these steps.
+   * Runs the steps, like a plain call. It marks them as added after the test's release: a new trace
+   * records the choice {@code added/NAME}, and older traces, which lack it, replay without them.
    */
   public void added(String name, Runnable steps) {
     player.runDeferredStarts();

@@ -32,6 +32,7 @@ import paxoslab.junit.LessonInvocation;
 import paxoslab.localize.replay.ReplayableRun;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
+import paxoslab.scenario.AddedEnding;
 import paxoslab.scenario.LessonFailed;
 import paxoslab.scenario.RunAbandoned;
 import paxoslab.scenario.ScriptPlayer;
@@ -311,8 +312,7 @@ final class LessonRun implements ReplayableRun {
     try {
       world.begin();
       supervisor.check();
-      invocation = new LessonInvocation(world, supervisor, player);
-      invocation.invoke(lesson.method(), lesson.lab(), solution);
+      invokeTest(world, supervisor, player);
       // A replay may have to outlast the test, so that a delayed message still arrives.
       long remainingMicros = choices.lastsUntil() - world.now();
       if (remainingMicros > 0) {
@@ -332,6 +332,18 @@ final class LessonRun implements ReplayableRun {
       steps = player.omitKeys();
       parts = player.parts();
       randomized = player.isRandomized();
+    }
+  }
+
+  private void invokeTest(World world, Supervisor supervisor, ScriptPlayer player) {
+    if (!lesson.isOwn()) {
+      AddedEnding.of(labOf(lesson), lesson.id()).ifPresent(player::setEnding);
+    }
+    invocation = new LessonInvocation(world, supervisor, player);
+    try {
+      invocation.invoke(lesson.method(), lesson.lab(), solution);
+    } catch (AddedEnding.ReachedException e) {
+      // This isn't a failure, and the checks at the end of the run still follow.
     }
   }
 

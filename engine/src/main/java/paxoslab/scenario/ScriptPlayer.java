@@ -49,6 +49,9 @@ public final class ScriptPlayer {
 
   private boolean randomized;
 
+  /** The test's added ending, until the test reaches it. */
+  private @Nullable AddedEnding ending;
+
   /** The network's channel if it was set by {@link #setLossyChannel}; else null. */
   private @Nullable Channel lossyChannel;
 
@@ -72,6 +75,7 @@ public final class ScriptPlayer {
 
   /** True unless this run leaves the step out; the caller then executes it. */
   public boolean takeStep(String stepName) {
+    stopAtUnrecordedEnding();
     return script.takeStep(stepName);
   }
 
@@ -187,8 +191,24 @@ public final class ScriptPlayer {
     return world.choices().drawn("added/" + name, uniform -> 1) != 0;
   }
 
+  /** Makes the test end before these steps, if it replays a trace that is older than they are. */
+  public void setEnding(AddedEnding added) {
+    ending = added;
+  }
+
+  private void stopAtUnrecordedEnding() {
+    AddedEnding added = ending;
+    if (added != null && added.isRunning()) {
+      ending = null;
+      if (!hasAddition(added.name())) {
+        throw new AddedEnding.ReachedException();
+      }
+    }
+  }
+
   /** Makes a peer propose a value for instance {@code seq}, unless this run omits that step. */
   public void start(int peer, int seq, Object value) {
+    stopAtUnrecordedEnding();
     // A scripted peer proposes its value regardless of the steps that shrinking omits.
     if (world.isPlayed(peer) || script.takeStep("start/" + peer + '/' + seq)) {
       world.planStart(peer, seq, Encoder.proposal(value));
@@ -226,5 +246,6 @@ public final class ScriptPlayer {
       world.catchUp();
       supervisor.check();
     }
+    stopAtUnrecordedEnding();
   }
 }

@@ -32,7 +32,7 @@ class CompetingProposersLessons {
   @Lesson(id = "B02", title = "All propose different values", points = 10, seeds = 5)
   void differentValues(@Peers(3) Cluster cluster) {
     contend(cluster, 10);
-    cluster.added("late-rivals", () -> proposeBeforeTheAnnouncement(cluster, 10));
+    proposeBeforeTheAnnouncement(cluster, 10);
   }
 
   /** Of the last three peers, one gets its value chosen. Only promises can tell the other two. */
@@ -70,7 +70,7 @@ class CompetingProposersLessons {
     cluster.channel(new Channel(Latency.uniform(1_000, 20_000), List.of()));
     PeerGroup.startEverywhere(cluster, 5);
     cluster.awaitAllDecided(5, 5);
-    cluster.added("lockstep", () -> duelInLockstep(cluster));
+    duelInLockstep(cluster);
   }
 
   /** Random latencies end a duel by themselves. With equal ones, only the backoff does. */
@@ -165,13 +165,13 @@ class CompetingProposersLessons {
   @Lesson(id = "B10", title = "Seven competing proposers", points = 5, seeds = 2)
   void sevenContend(@Peers(7) Cluster cluster) {
     contend(cluster, 3);
-    cluster.added("overtaken-accepts", () -> overtakeAccepts(cluster, 3));
+    overtakeAccepts(cluster, 3);
   }
 
   @Lesson(id = "B11", title = "Nine competing proposers", points = 5, seeds = 2)
   void nineContend(@Peers(9) Cluster cluster) {
     contend(cluster, 2);
-    cluster.added("overtaken-accepts", () -> overtakeAccepts(cluster, 2));
+    overtakeAccepts(cluster, 2);
   }
 
   /** p0's accepts arrive after the last peer's prepares, and before that peer's accepts. */
@@ -273,7 +273,7 @@ class CompetingProposersLessons {
       cluster.peer(4).start(seq, "other heir");
       cluster.awaitDecided(seq, 4 - seq);
     }
-    cluster.added("late-rivals", () -> proposeBeforeTheAnnouncement(cluster, 2));
+    proposeBeforeTheAnnouncement(cluster, 2);
   }
 
   @Lesson(id = "B17", title = "A value stays chosen if no peer learns it", points = 15, seeds = 2)

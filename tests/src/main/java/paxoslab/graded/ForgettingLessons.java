@@ -96,7 +96,7 @@ class ForgettingLessons {
     PeerGroup.expectMinStays(cluster, 3);
     PeerGroup.expectForgotten(cluster, 1, 2);
     PeerGroup.expectChosen(cluster, 1, 3);
-    cluster.added("one-step", () -> doneInOneStep(cluster));
+    doneInOneStep(cluster);
   }
 
   private static void doneInOneStep(Cluster cluster) {

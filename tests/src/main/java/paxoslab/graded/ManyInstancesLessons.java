@@ -103,7 +103,7 @@ class ManyInstancesLessons {
       PeerGroup.expectMax(cluster, peer, 60);
       PeerGroup.expectPending(cluster, peer, 1);
     }
-    cluster.added("one-step", () -> startInOneStep(cluster));
+    startInOneStep(cluster);
   }
 
   /** A server on the peer makes such calls when several requests have arrived together. */
@@ -127,11 +127,7 @@ class ManyInstancesLessons {
       cluster.awaitDecided(seq, 3);
       cluster.expectValue(seq, "v" + seq);
     }
-    cluster.added(
-        "highest-instance",
-        () -> {
-          PeerGroup.startEverywhere(cluster, 1_000_000_000, "last");
-          cluster.awaitDecided(1_000_000_000, 3);
-        });
+    PeerGroup.startEverywhere(cluster, 1_000_000_000, "last");
+    cluster.awaitDecided(1_000_000_000, 3);
   }
 }

@@ -139,7 +139,7 @@ class OneProposerLessons {
             .formatted(once));
     cluster.heal();
     cluster.awaitDecided(2, 3);
-    cluster.added("one-step", () -> repeatStartInOneStep(cluster, allowed));
+    repeatStartInOneStep(cluster, allowed);
   }
 
   private static void repeatStartInOneStep(Cluster cluster, long allowed) {

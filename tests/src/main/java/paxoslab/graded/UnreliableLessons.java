@@ -131,7 +131,7 @@ class UnreliableLessons {
     PeerGroup.startEverywhere(cluster, 10);
     cluster.awaitAllDecided(10, cluster.majority());
     learnTheRest(cluster, 10);
-    cluster.added("late-promise", () -> promiseAfterTheMajority(cluster, 10));
+    promiseAfterTheMajority(cluster, 10);
   }
 
   /** Only p0 has accepted a value, and its promise reaches p2 after those of a majority. */
@@ -156,7 +156,7 @@ class UnreliableLessons {
     PeerGroup.startEverywhere(cluster, 10);
     cluster.awaitAllDecided(10, 3);
     cluster.run(seconds(1));
-    cluster.added("late-rival", () -> proposeAfterDuplicates(cluster));
+    proposeAfterDuplicates(cluster);
   }
 
   /** Only a later prepare shows what the duplicates did to the acceptors. */
@@ -181,7 +181,7 @@ class UnreliableLessons {
     cluster.rule(MessageFilter.repliesTo(ChooseArgs.class).from(2).lost());
     PeerGroup.startEverywhere(cluster, 5);
     cluster.awaitAllDecided(5, 3);
-    cluster.added("no-votes", () -> loseAllVotes(cluster));
+    loseAllVotes(cluster);
   }
 
   /**
@@ -224,7 +224,7 @@ class UnreliableLessons {
     PeerGroup.startEverywhere(cluster, 8);
     cluster.awaitAllDecided(8, cluster.majority());
     learnTheRest(cluster, 8);
-    cluster.added("lost-accepts", () -> loseEveryAccept(cluster, 8));
+    loseEveryAccept(cluster, 8);
   }
 
   /** Random loss rarely spares a round's first phase and takes all of its second. */

@@ -33,7 +33,7 @@ class AnyMomentLessons {
                 : Verdict.PASS);
     proposeRepeatedly(cluster, /* instances= */ 1, /* rounds= */ 6);
     stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 1);
-    cluster.added("after-promise", () -> crashAfterAPromise(cluster, 1));
+    crashAfterAPromise(cluster, 1);
   }
 
   /** p1 crashes after its promise to p2, and then gets the older accept of p0. */
@@ -56,7 +56,7 @@ class AnyMomentLessons {
 
     proposeRepeatedly(cluster, /* instances= */ 1, /* rounds= */ 6);
     stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 1);
-    cluster.added("one-proposer", () -> crashWithoutRivals(cluster));
+    crashWithoutRivals(cluster);
   }
 
   /**
@@ -93,7 +93,7 @@ class AnyMomentLessons {
     }
     cluster.heal();
     stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 2);
-    cluster.added("after-promise", () -> crashAfterAPromise(cluster, 2));
+    crashAfterAPromise(cluster, 2);
   }
 
   @Lesson(
@@ -114,7 +114,7 @@ class AnyMomentLessons {
     CrashGroup.startEverywhere(cluster, 8, "last");
     cluster.awaitDecided(8, 3);
     cluster.awaitMin(8);
-    cluster.added("start-forgotten", () -> startForgottenInstance(cluster));
+    startForgottenInstance(cluster);
   }
 
   /** The application has lost its state too, and starts an instance whose records are gone. */

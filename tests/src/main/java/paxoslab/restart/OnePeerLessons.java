@@ -80,7 +80,7 @@ class OnePeerLessons {
   @Lesson(id = "P03", title = "A crash right after the reply", points = 5, seeds = 3)
   void replyAndCrash(@Peers(3) Cluster cluster) {
     crashAcceptorAfterItsReply(cluster);
-    cluster.added("vote-lost", () -> loseUnsyncedVote(cluster, 1));
+    loseUnsyncedVote(cluster, 1);
   }
 
   /** p1 loses its unsynced writes right after it votes, and must then report that vote to p2. */
@@ -123,7 +123,7 @@ class OnePeerLessons {
     cluster.heal();
     cluster.peer(1).start(0, "c");
     cluster.awaitDecided(0, 3);
-    cluster.added("own-vote-lost", () -> crashBeforeOwnVoteIsDurable(cluster, 1));
+    crashBeforeOwnVoteIsDurable(cluster, 1);
   }
 
   /**
@@ -201,12 +201,12 @@ class OnePeerLessons {
     for (int seq = 1; seq <= 3; seq++) {
       duplicatePrepare(cluster, seq);
     }
-    cluster.added(
-        "vote-lost",
-        () -> {
-          cluster.rule(requests(AcceptArgs.class).from(0).to(1).twice(millis(1)));
-          loseUnsyncedVote(cluster, 4);
-        });
+    loseVoteOfDuplicateAccept(cluster);
+  }
+
+  private static void loseVoteOfDuplicateAccept(Cluster cluster) {
+    cluster.rule(requests(AcceptArgs.class).from(0).to(1).twice(millis(1)));
+    loseUnsyncedVote(cluster, 4);
   }
 
   /**
@@ -247,7 +247,7 @@ class OnePeerLessons {
     }
     cluster.awaitAllDecided(5, 2);
     cluster.peer(1).restart();
-    cluster.added("old-vote", () -> voteOutlastsDowntime(cluster));
+    voteOutlastsDowntime(cluster);
   }
 
   /** Of the majority that chose a value, only the peer that was down for a minute is reachable. */

@@ -90,7 +90,7 @@ class ExactlyOnceLessons {
     store.await();
     store.run(seconds(62));
     ClientGroup.read(store, 1, "k");
-    store.added("long-outage", () -> retryAfterOutage(store));
+    retryAfterOutage(store);
   }
 
   /** c0's append takes effect, and its retry arrives much later. */
@@ -147,7 +147,7 @@ class ExactlyOnceLessons {
     }
     ClientGroup.read(store, 0, "k");
     ClientGroup.readAtEach(store, /* client= */ 1, List.of(0, 1, 2), "k");
-    store.added("lost-reply", () -> switchAfterLostReply(store));
+    switchAfterLostReply(store);
   }
 
   /** This time s0 has applied the append when the client turns to another server. */
@@ -179,8 +179,7 @@ class ExactlyOnceLessons {
     store.channel(Channel.reliable());
     store.await();
     ClientGroup.read(store, 0, "k");
-    store.added(
-        "read-all", () -> ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), "k"));
+    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), "k");
   }
 
   @Lesson(id = "M07", title = "Messages are reordered", points = 10, seeds = 2, decideSeconds = 120)
@@ -188,7 +187,7 @@ class ExactlyOnceLessons {
     store.lossyChannel(Channel.labrpcLongReordering());
     ClientGroup.mix(store, /* operations= */ 8, /* keys= */ 2);
     store.await();
-    store.added("overtaken-decision", () -> overtakeADecision(store));
+    overtakeADecision(store);
   }
 
   /** s0 learns the decision of a Paxos instance before that of the previous instance. */
@@ -223,7 +222,7 @@ class ExactlyOnceLessons {
     ClientGroup.mix(store, /* operations= */ 8, /* keys= */ 2);
     store.await();
     ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), "k0");
-    store.added("old-duplicate", () -> duplicateAnOlderOperation(store));
+    duplicateAnOlderOperation(store);
   }
 
   /** A duplicate arrives after its client's next operation. */
@@ -279,12 +278,8 @@ class ExactlyOnceLessons {
       reader.get("k");
       store.await();
     }
-    store.added(
-        "stale-server",
-        () -> {
-          appendUnknownToFirstServer(store);
-          ClientGroup.readAtEach(store, /* client= */ 1, List.of(0), "k");
-        });
+    appendUnknownToFirstServer(store);
+    ClientGroup.readAtEach(store, /* client= */ 1, List.of(0), "k");
   }
 
   @Lesson(

@@ -24,7 +24,7 @@ class ManyClientsLessons {
     ClientGroup.appendMarks(store, "k", 15);
     store.await();
     ClientGroup.read(store, 0, "k");
-    store.added("race", () -> ClientGroup.race(store, 3));
+    ClientGroup.race(store, 3);
   }
 
   @Lesson(

@@ -67,7 +67,7 @@ class OneClientLessons {
     for (int i = 0; i < keys.size(); i++) {
       ClientGroup.read(store, 0, keys.get(i));
     }
-    store.added("edge-values", () -> storeEdgeValues(store));
+    storeEdgeValues(store);
   }
 
   /** Each string is both a key and a part of that key's value. */

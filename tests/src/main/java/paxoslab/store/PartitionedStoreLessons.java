@@ -81,8 +81,7 @@ class PartitionedStoreLessons {
     store.await();
     ClientGroup.read(store, 0, "k");
     // The clients may have finished elsewhere, so check that s0 has recovered too.
-    store.added(
-        "stalled-server", () -> ClientGroup.readAtEach(store, /* client= */ 0, List.of(0), "k"));
+    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0), "k");
   }
 
   @Lesson(
@@ -103,7 +102,7 @@ class PartitionedStoreLessons {
     store.expectStalled(store.client(0));
     store.heal();
     store.await();
-    store.added("long-outage", () -> outlastTimeouts(store));
+    outlastTimeouts(store);
   }
 
   /**
@@ -149,7 +148,7 @@ class PartitionedStoreLessons {
     store.await();
     store.clearRules();
     ClientGroup.readAtEach(store, /* client= */ 1, List.of(0, 1, 2), "k");
-    store.added("waiting-request", () -> catchUpWithAWaitingRequest(store));
+    catchUpWithAWaitingRequest(store);
   }
 
   /**
@@ -216,7 +215,7 @@ class PartitionedStoreLessons {
       store.heal();
       store.await();
     }
-    store.added("missed-instance", () -> readAboveAHole(store));
+    readAboveAHole(store);
   }
 
   /** s0 misses an instance for longer than peers resend a decision, and then hears of the next. */
@@ -242,7 +241,7 @@ class PartitionedStoreLessons {
     repartition(store, 25);
     store.await();
     ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2, 3, 4), "k0");
-    store.added("missed-instance", () -> readAboveAHole(store));
+    readAboveAHole(store);
   }
 
   @Lesson(
@@ -357,7 +356,7 @@ class PartitionedStoreLessons {
     store.kill(shuffledServers.get(0));
     store.await();
     ClientGroup.readAtEach(store, /* client= */ 0, shuffledServers.subList(1, 5), "k1");
-    store.added("abandoned-instance", () -> abandonAnInstance(store, shuffledServers.get(4)));
+    abandonAnInstance(store, shuffledServers.get(4));
   }
 
   /** A server begins an instance and can't finish it, so the others must. */

@@ -121,7 +121,7 @@ class StoreLimitsLessons {
     ClientGroup.appendMarks(store, "k", 10);
     store.await();
     store.expectCallsFor(0, 30);
-    store.added("race", () -> raceWithinBudget(store));
+    raceWithinBudget(store);
   }
 
   /** Part A allows three proposers 45 calls, and a server may add a no-op to each operation. */
