@@ -163,7 +163,8 @@ public final class HostCodecs {
           record(Stimulus.AuditTexts.class, BOOL),
           record(Stimulus.CompareTwins.class, BOOL),
           record(Stimulus.HoldTasks.class, INT),
-          record(Stimulus.Unbatched.class));
+          record(Stimulus.Unbatched.class),
+          record(Stimulus.CompareCopies.class, TEXT));
 
   /** A source location, such as the student's line that caused an effect; null if unknown. */
   private static final Codec<@Nullable String> LOCATION =

@@ -149,7 +149,12 @@ public final class Guard implements GuardControl {
   }
 
   public static boolean same(@Nullable Object a, @Nullable Object b) {
-    return decided(a == b);
+    return decided(a == b || (a != null && b != null && runtime().countsAsSame(a, b)));
+  }
+
+  /** The student's code is about to compare two objects with {@code equals} or the like. */
+  public static void comparing(@Nullable Object a, @Nullable Object b) {
+    runtime().comparesContents(a, b);
   }
 
   /** A method returns yes or no: a peer that is played alone may hear the opposite of one. */
@@ -324,7 +329,7 @@ public final class Guard implements GuardControl {
   /** The host that this peer belongs to. */
   static GuardRuntime runtime() {
     if (runtime == null) {
-      throw new IllegalStateException("this peer is not connected with a host");
+      throw new IllegalStateException("the solution's code ran outside a simulated run");
     }
     return runtime;
   }

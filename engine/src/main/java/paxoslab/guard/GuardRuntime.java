@@ -91,6 +91,17 @@ public interface GuardRuntime {
     return nanos / 1_000 + (nanos % 1_000 == 0 ? 0 : 1);
   }
 
+  /**
+   * {@code ==} or {@code !=} has met two distinct objects. Returns true only in an experiment in
+   * which they count as the same.
+   */
+  default boolean countsAsSame(Object first, Object second) {
+    return false;
+  }
+
+  /** The student's code compares the contents of two objects. */
+  default void comparesContents(@Nullable Object first, @Nullable Object second) {}
+
   /** Null unless the debugger replays this node. */
   default @Nullable Tracer tracer() {
     return null;

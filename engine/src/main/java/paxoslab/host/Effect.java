@@ -75,7 +75,7 @@ public sealed interface Effect {
 
   /**
    * The event that the peer's player asked for happened here; see {@link Stimulus.Invert}, {@link
-   * Stimulus.Deny} and {@link Stimulus.Seek}.
+   * Stimulus.Deny}, {@link Stimulus.Seek} and {@link Stimulus.CompareCopies}.
    *
    * @param stack the student's frames, innermost first, such as {@code PaxosPeer.start,
    *     PaxosPeer.java:41}

@@ -101,6 +101,14 @@ public sealed interface Stimulus {
    */
   record Change(int step) implements Stimulus {}
 
+  /**
+   * Before its first life: watches for {@code ==} and {@code !=} on two objects with equal values.
+   *
+   * @param equatedLine the line, such as {@code PaxosPeer.java:72}, at which they count as the same
+   *     object; if it is empty, nothing changes, and the host reports each such line instead
+   */
+  record CompareCopies(String equatedLine) implements Stimulus {}
+
   /** Before its first life: the host tells each step that a peer can take otherwise. */
   record Survey() implements Stimulus {}
 

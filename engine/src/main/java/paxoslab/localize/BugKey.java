@@ -49,6 +49,10 @@ public final class BugKey {
         || Cause.ANSWERED_EARLY.id().equals(finding.cause())) {
       return List.of(finding.rule(), finding.cause());
     }
+    if (Cause.COPIES_COMPARED.id().equals(finding.cause())) {
+      // One comparison can violate any rule.
+      return List.of(finding.cause(), String.valueOf(finding.where()));
+    }
     if (LOW_MIN_CAUSES.contains(String.valueOf(finding.cause()))) {
       // A low min() misses a deadline in one test, and keeps values in memory in another.
       return List.of(finding.cause());

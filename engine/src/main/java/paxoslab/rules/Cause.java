@@ -118,6 +118,9 @@ public enum Cause {
   NO_COMMANDS,
   NO_TWINS,
 
+  // Why a node took two copies of a value for different values; any rule.
+  COPIES_COMPARED("Should {line} test for the same object, or for an equal value?"),
+
   // Why max() is wrong.
   STATUS_COUNTED,
 

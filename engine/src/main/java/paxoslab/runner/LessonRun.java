@@ -165,8 +165,8 @@ final class LessonRun implements ReplayableRun {
   }
 
   /** Executes the run with one mutation of the student's code, such as an inverted condition. */
-  SeedRun runMutated(int mutationPoint) {
-    mutations.add(new Stimulus.Change(mutationPoint));
+  SeedRun runMutated(Stimulus mutation) {
+    mutations.add(mutation);
     return execute();
   }
 

@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import paxoslab.explore.EventBudget;
 import paxoslab.explore.Shrinker;
 import paxoslab.host.ThreadRefusedException;
 import paxoslab.localize.FaultLocalizer;
 import paxoslab.localize.ReplayableTest;
+import paxoslab.rules.Cause;
+import paxoslab.solution.ReferenceComparisons;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SourceLine;
 import paxoslab.trace.Finding;
@@ -42,6 +45,9 @@ final class ReplayExplainer {
    */
   private final Set<Finding> alreadyExplained = new HashSet<>();
 
+  /** Whether the solution has {@code ==} on objects at all; null until it is first needed. */
+  private @Nullable Boolean comparesReferences;
+
   ReplayExplainer(LessonRunFactory runs, Effort effort) {
     this.runs = runs;
     this.effort = effort;
@@ -50,7 +56,8 @@ final class ReplayExplainer {
 
   /** Explains a short failed run, before it is known whether the report will show it in full. */
   SeedRun explainIfCheap(LessonMethod lesson, SeedRun run) {
-    return run.with(addCauseIfShort(lesson, run.trace(), MAX_EVENTS_BRIEF));
+    Trace trace = addCauseIfShort(lesson, run.trace(), MAX_EVENTS_BRIEF);
+    return run.with(addCopiedValues(lesson, trace, MAX_EVENTS_BRIEF));
   }
 
   /** Attaches the text of each violation's source line, so that later edits can be detected. */
@@ -103,7 +110,34 @@ final class ReplayExplainer {
    * event, this also searches for the source line behind that event.
    */
   Trace explainFully(LessonMethod lesson, Trace run) {
-    Trace trace = addCauseIfShort(lesson, run, MAX_EVENTS_FULL);
+    Trace trace = addBlamedLine(lesson, addCauseIfShort(lesson, run, MAX_EVENTS_FULL));
+    return addCopiedValues(lesson, trace, MAX_EVENTS_FULL);
+  }
+
+  /** This comes last, because reporting another line would remove its notes. */
+  private Trace addCopiedValues(LessonMethod lesson, Trace trace, int maxEvents) {
+    Finding failure = trace.failure().filter(CopiedValueSearch::appliesTo).orElse(null);
+    if (failure == null || !comparesReferences()) {
+      return trace;
+    }
+    CopiedValueSearch search = new CopiedValueSearch(runs, effort, lesson, trace);
+    Finding updated =
+        withSource(
+            searchOrKeep(failure, () -> search.explain(failure, maxEvents)), runs.solution());
+    if (alreadyExplained.contains(failure) || Cause.COPIES_COMPARED.id().equals(updated.cause())) {
+      alreadyExplained.add(updated);
+    }
+    return replaceFinding(trace, failure, updated);
+  }
+
+  private boolean comparesReferences() {
+    if (comparesReferences == null) {
+      comparesReferences = ReferenceComparisons.occurIn(runs.solution());
+    }
+    return comparesReferences;
+  }
+
+  private Trace addBlamedLine(LessonMethod lesson, Trace trace) {
     Finding failure = trace.failure().filter(finding -> finding.blamed().isPresent()).orElse(null);
     if (failure == null || !canBeReplayedAlone(trace, failure)) {
       return trace;

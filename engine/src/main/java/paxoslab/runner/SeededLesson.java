@@ -2,6 +2,7 @@ package paxoslab.runner;
 
 import java.util.List;
 import paxoslab.host.ClassCopy;
+import paxoslab.host.Stimulus;
 import paxoslab.localize.ReplayableTest;
 import paxoslab.localize.replay.ReplayableRun;
 import paxoslab.sim.Choices;
@@ -29,7 +30,7 @@ record SeededLesson(LessonRunFactory runs, Effort effort, LessonMethod lesson, l
 
   @Override
   public Outcome runMutated(int step, int maxEvents) {
-    SeedRun run = run(maxEvents).runMutated(step);
+    SeedRun run = run(maxEvents).runMutated(new Stimulus.Change(step));
     return new Outcome(run.failure().map(Finding::rule).orElse(null), run.events());
   }
 

@@ -85,6 +85,7 @@ class FramesTest {
         new Stimulus.Follow(7),
         new Stimulus.Seek(7),
         new Stimulus.Change(17),
+        new Stimulus.CompareCopies("PaxosPeer.java:72"),
         new Stimulus.Survey(),
         new Stimulus.HoldTasks(2),
         new Stimulus.AuditValues(true),

@@ -274,6 +274,16 @@ final class HostRuntime implements GuardRuntime {
   }
 
   @Override
+  public boolean countsAsSame(Object first, Object second) {
+    return node.comparisons.countsAsSame(first, second);
+  }
+
+  @Override
+  public void comparesContents(@Nullable Object first, @Nullable Object second) {
+    node.comparisons.comparesContents(first, second);
+  }
+
+  @Override
   public void passed(int step) {
     node.effects.add(new Effect.Passed(step, node.code.here()));
   }

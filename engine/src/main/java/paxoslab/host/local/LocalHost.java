@@ -140,6 +140,8 @@ public final class LocalHost implements Host, Host.InThisJvm {
     } else if (stimulus instanceof Stimulus.Kill) {
       node.runInline("kill", () -> resident().kill());
       beginStop();
+    } else if (stimulus instanceof Stimulus.CompareCopies c) {
+      node.comparisons.watch(c.equatedLine());
     } else {
       node.probes.apply(stimulus);
     }
@@ -207,6 +209,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
     if (node.probes.hasStopped()) {
       node.probes.takeStop().ifPresent(node.effects::add);
     }
+    node.comparisons.endTurn(node.effects);
     created = false;
     ask = Stimulus.Scope.TURN;
     return node.effects.take();

@@ -66,6 +66,8 @@ final class NodeExecutor {
   /** Stops or alters the code in a replay that locates a bug. */
   final Probes probes;
 
+  final IdentityComparisons comparisons;
+
   /** Tracks the Paxos instances whose status the simulator polls. */
   final Watches watches;
 
@@ -131,6 +133,7 @@ final class NodeExecutor {
     this.guard = loaded.guard();
     this.marshal = new Marshal(loaded.loader());
     this.probes = new Probes(guard);
+    this.comparisons = new IdentityComparisons(code);
     this.watches = new Watches(guard::takeAnswerLine);
     this.effects = new TurnEffects(this::halt, code::here);
   }

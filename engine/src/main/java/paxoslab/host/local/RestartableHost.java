@@ -65,6 +65,7 @@ public final class RestartableHost implements Host {
       incarnation = new LocalHost(stage, solution, nodes, me, seed, history, tracer);
       settings.forEach(setting -> incarnation.begin(nowMicros, setting));
     } else if (stimulus instanceof Stimulus.Change
+        || stimulus instanceof Stimulus.CompareCopies
         || stimulus instanceof Stimulus.FollowTexts
         || stimulus instanceof Stimulus.Unbatched) {
       settings.add(stimulus);

@@ -3,6 +3,7 @@ package paxoslab.host.local;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
@@ -127,14 +128,20 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
 
   /** True if the code that calls the guard on the current thread is the student's. */
   boolean isInnermost() {
+    return callerOfGuard().isPresent();
+  }
+
+  /** The code that calls the guard on the current thread; empty unless it is the student's. */
+  Optional<StackTraceElement> callerOfGuard() {
     return StackWalker.getInstance()
         .walk(
             frames ->
                 frames
                     .dropWhile(f -> !f.getClassName().equals(Guard.class.getName()))
                     .skip(1)
-                    .limit(1)
-                    .anyMatch(f -> isStudents(f.toStackTraceElement())));
+                    .findFirst())
+        .map(StackWalker.StackFrame::toStackTraceElement)
+        .filter(this::isStudents);
   }
 
   /** True if a static initializer of the student's runs on the current thread. */

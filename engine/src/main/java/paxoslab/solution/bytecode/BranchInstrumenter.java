@@ -16,7 +16,8 @@ import org.objectweb.asm.Opcodes;
  * replays that locate a bug, and the debugger, use code that is instrumented in this way.
  *
  * <p>Each conditional jump becomes a call that evaluates the condition, such as {@code
- * Guard.less(a, b)}, followed by a jump on its result.
+ * Guard.less(a, b)}, followed by a jump on its result. The guard also sees the operands of {@code
+ * equals}, to recognize a harmless {@code ==} before it.
  */
 final class BranchInstrumenter extends ClassVisitor {
   private static final String COMPARE_INTS = "(II)Z";
@@ -45,6 +46,9 @@ final class BranchInstrumenter extends ClassVisitor {
 
   /** The return types whose values can be inverted. */
   private static final Set<String> INVERTIBLE_TYPES = Set.of("Z", "Ljava/util/Optional;");
+
+  private static final Set<String> CONTENT_COMPARISONS =
+      Set.of("equals", "deepEquals", "equalsIgnoreCase", "contentEquals", "compareTo");
 
   private BranchInstrumenter(ClassVisitor out) {
     super(Opcodes.ASM9, out);
@@ -77,6 +81,18 @@ final class BranchInstrumenter extends ClassVisitor {
 
     private void callGuard(String name, String descriptor) {
       visitMethodInsn(Opcodes.INVOKESTATIC, MethodRewriter.GUARD, name, descriptor, false);
+    }
+
+    @Override
+    public void visitMethodInsn(
+        int opcode, String owner, String name, String descriptor, boolean isInterface) {
+      String twoObjects =
+          opcode == Opcodes.INVOKESTATIC ? "\\((L[^;]+;){2}\\)[ZI]" : "\\(L[^;]+;\\)[ZI]";
+      if (CONTENT_COMPARISONS.contains(name) && descriptor.matches(twoObjects)) {
+        super.visitInsn(Opcodes.DUP2);
+        callGuard("comparing", "(Ljava/lang/Object;Ljava/lang/Object;)V");
+      }
+      super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
     }
 
     @Override
