@@ -97,7 +97,7 @@ final class ElectedByMajorityLaw {
     } else if (!candidacies.containsKey(election) && heard != null) {
       now.step("{p} leads term %d without an election", term)
           .breaks(
-              "%s sent as the leader of term %d without asking for votes in it: it had heard of that term from %s."
+              "%s acted as the leader of term %d without holding an election: it had heard of that term from %s."
                   .formatted(now.node(), term, heard.other()),
               heard.step("{p} hears of term %d from {other}", term));
     } else {

@@ -100,7 +100,7 @@ final class StepsDownLaw {
           .asks(
               "What happens to a leader that hears of a later term, and does {p} check that before each message?")
           .breaks(
-              "%s sent as the leader of term %d without asking for votes in it: it had led term %d, and had heard of term %2$d from %s."
+              "%s acted as the leader of term %d without holding an election: it had led term %d, and had heard of term %2$d from %s."
                   .formatted(now.node(), term, history.ledTerm, firstHeard.other()),
               firstHeard
                   .step(

@@ -227,7 +227,7 @@ class MainTest {
   @ValueSource(strings = {"faults", "demo"})
   void withoutTheReferenceItsCommandsSaySo(String command) {
     assertThat(lab.run(command)).isEqualTo(2);
-    assertThat(lab.err()).contains("only the staff's tree has it").hasLineCount(1);
+    assertThat(lab.err()).contains("only a clone of the repository has it").hasLineCount(1);
   }
 
   @Test

@@ -137,7 +137,7 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
    * solution.
    */
   private static String staffReplayCommand(String name) {
-    return "; to replay it in the staff's tree: <code>./lab replay %s --solution SUBMISSION</code>"
+    return "; to replay it in a clone of the repository: <code>./lab replay %s --solution SUBMISSION</code>"
         .formatted(name);
   }
 

@@ -237,7 +237,7 @@ final class ChildProcess implements AutoCloseable {
       }
       throw ended;
     } catch (IOException e) {
-      throw abandon(name + " can't be heard any more: " + e.getMessage());
+      throw abandon("lost the connection to " + name + ": " + e.getMessage());
     }
   }
 
@@ -272,7 +272,7 @@ final class ChildProcess implements AutoCloseable {
     if (status == ChildMain.OUT_OF_MEMORY) {
       return "ran out of memory (its heap has " + limits.heapMegabytes() + " MB)";
     } else if (status == ChildMain.INTERNAL_ERROR) {
-      return "lost its way: something outside of the peers' own methods failed in it";
+      return "failed outside the solution's own methods";
     } else if (signal > 0 && signal <= MAX_SIGNAL) {
       return "was killed by signal " + signal + SIGNAL_HINTS.getOrDefault(signal, "");
     }

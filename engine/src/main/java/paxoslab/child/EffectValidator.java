@@ -80,36 +80,43 @@ final class EffectValidator {
 
   private void check(Effect effect, long nowMicros) throws BrokenFrameException {
     if (effect instanceof Effect.Fault f) {
-      require(REPORTABLE_RULES.contains(f.rule()), "a fault by an unknown rule");
+      require(REPORTABLE_RULES.contains(f.rule()), "it reported a violation of an unknown rule");
       return;
     } else if (effect instanceof Effect.LogLine) {
       // A host may exceed the limit by one line, which says that the output was truncated.
-      require(logLines++ <= NodeLimits.MAX_OUTPUT_LINES, "more output than a host keeps");
+      require(logLines++ <= NodeLimits.MAX_OUTPUT_LINES, "it sent too many lines of output");
       return;
     }
-    require(!dead, "a dead peer speaks");
+    require(!dead, "a dead node acted");
     if (effect instanceof Effect.SendRequest s) {
-      require(s.call() == nextCall++, "calls out of order");
-      require(s.to() >= 0 && s.to() < nodes.names().size(), "a call of a peer that isn't there");
-      require(!isClient || Messages.isOfStore(s.request()), "a client speaks as a peer");
+      require(s.call() == nextCall++, "it numbered its calls out of order");
+      require(s.to() >= 0 && s.to() < nodes.names().size(), "it called a node that doesn't exist");
+      require(!isClient || Messages.isOfStore(s.request()), "a client sent a peer's request");
     } else if (effect instanceof Effect.SendReply r) {
       Request<?> request = unansweredRequests.remove(r.delivery());
-      require(request != null, "a reply to no request");
-      require(request != null && hasReplyType(r.reply(), request), "a reply of wrong type");
+      require(request != null, "it replied to an unknown request");
+      require(
+          request != null && hasReplyType(r.reply(), request), "it sent a reply of the wrong type");
     } else if (effect instanceof Effect.SetTimer t) {
-      require(t.timer() == nextTimer++, "timers out of order");
-      require(t.micros() >= 0 && t.micros() <= Long.MAX_VALUE - nowMicros, "a timer out of range");
+      require(t.timer() == nextTimer++, "it numbered its timers out of order");
+      require(
+          t.micros() >= 0 && t.micros() <= Long.MAX_VALUE - nowMicros,
+          "it set a timer for an impossible time");
     } else if (effect instanceof Effect.DiskSync s) {
-      require(s.timer() == nextTimer++, "timers out of order");
+      require(s.timer() == nextTimer++, "it numbered its timers out of order");
     } else if (effect instanceof Effect.PeerCalled c) {
-      require(nodes.isStore() && !isClient, "a call of a peer by nobody");
-      require(c.op().equals("done") == (c.value() == null), "a call of a peer with a wrong value");
+      require(nodes.isStore() && !isClient, "a node that isn't a server called start or done");
+      require(
+          c.op().equals("done") == (c.value() == null),
+          "it called start without a value, or done with one");
     } else if (effect instanceof Effect.Completed c) {
-      require(pendingOperations.remove(c.call()), "the end of no operation");
+      require(pendingOperations.remove(c.call()), "it completed an operation that wasn't pending");
     } else if (effect instanceof Effect.StatusIs s) {
-      require(!isClient, "a client answers as a peer");
-      require(s.seq() >= 0, "the status of an instance below 0");
-      require((s.value() != null) == (s.fate() == Fate.CHOSEN), "a status with a wrong value");
+      require(!isClient, "a client reported an instance's status");
+      require(s.seq() >= 0, "it reported the status of a negative instance");
+      require(
+          (s.value() != null) == (s.fate() == Fate.CHOSEN),
+          "it reported CHOSEN without a value, or a value without CHOSEN");
     }
   }
 

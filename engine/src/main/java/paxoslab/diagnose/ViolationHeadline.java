@@ -115,7 +115,7 @@ public final class ViolationHeadline {
           Map.entry("min-monotone", "{p}'s min() fell"),
           Map.entry("min-progress", "min() is too low at the deadline"),
           Map.entry("max-law", "{p}'s max() was wrong"),
-          Map.entry("forgotten-stays", "{p} didn't forget exactly the instances below its min()"),
+          Map.entry("forgotten-stays", "{p}'s forgotten instances don't match its min()"),
           Map.entry("sends-forgotten", "{p} sent a message about a forgotten instance"),
           Map.entry("values-released", "{p} holds a value of a forgotten instance"),
           Map.entry("unsendable-value", "{p} used a value that can't be sent"),

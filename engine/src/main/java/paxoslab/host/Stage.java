@@ -94,7 +94,7 @@ public final class Stage {
    */
   public void run(Conductor by) {
     if (lost) {
-      throw new IllegalStateException("the stage has lost its baton to a stuck task");
+      throw new IllegalStateException("the run can't continue, because one of its tasks is stuck");
     }
     conductor = by;
     main = new Carrier(Thread.currentThread());

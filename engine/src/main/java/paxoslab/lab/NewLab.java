@@ -104,7 +104,7 @@ public final class NewLab {
     Path template = root.resolve(Labs.FOLDER).resolve(TEMPLATE);
     if (!Files.isRegularFile(template)) {
       throw new SolutionException(
-          "%s is not here; only the staff's tree can create labs".formatted(template));
+          "%s is not here; only a clone of the repository can create labs".formatted(template));
     }
     return Files.readString(template).replace("\r", "");
   }

@@ -30,7 +30,7 @@ public final class Rules {
 
   public static final RuleEntry BALLOT_FRESH =
       rule(ADVICE, BALLOTS, "ballot-fresh", "A new round uses a new ballot")
-          .says("After a rejection or a crash, the next round must use a higher ballot.")
+          .says("After a rejection or a crash, the next round should use a higher ballot.")
           .from(PAPER + "2.5")
           .asks(
               "How does {p} choose its next ballot, and how does it know which ones are used up?");

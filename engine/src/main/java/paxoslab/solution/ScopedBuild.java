@@ -38,7 +38,7 @@ public final class ScopedBuild {
       if (!canOmitFiles) {
         throw e;
       }
-      problem = summary(e).replace(sources.name() + ": ", "");
+      problem = summary(e).replace(sources.name() + ": ", "").replace("does not compile: ", "");
     }
     Map<String, byte[]> classes = compiler.apply(sources);
     Solution solution = SolutionCompiler.solution(sources, classes);
@@ -64,6 +64,6 @@ public final class ScopedBuild {
     omitted.remove("package-info.java"); // It has no class even if it is compiled.
     return new LeftOut(
         omitted.isEmpty() ? "other classes" : String.join(", ", omitted),
-        "not needed by the part being graded, which ignores this error: " + problem);
+        "this part doesn't need it, so its tests run in spite of this error: " + problem);
   }
 }

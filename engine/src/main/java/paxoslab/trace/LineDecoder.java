@@ -94,7 +94,7 @@ final class LineDecoder {
       String remedy = version > MAX_VERSION ? "update Paxos Lab" : "record the run again";
       throw line.error(
           "version",
-          "%d; this lab reads versions %d to %d: %s"
+          "%d; this version of Paxos Lab reads versions %d to %d: %s"
               .formatted(version, MIN_VERSION, MAX_VERSION, remedy));
     }
     return (int) version;

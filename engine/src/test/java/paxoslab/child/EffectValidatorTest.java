@@ -84,7 +84,7 @@ class EffectValidatorTest {
     Effect says = new Effect.NumberIs("max", 1, null);
     assertThatThrownBy(() -> rules.check(List.of(says), 0))
         .isInstanceOf(BrokenFrameException.class)
-        .hasMessage("a dead peer speaks");
+        .hasMessage("a dead node acted");
   }
 
   @Test

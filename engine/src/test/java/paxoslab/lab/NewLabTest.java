@@ -269,7 +269,8 @@ class NewLabTest {
     assertThatThrownBy(() -> LabLoader.load(lock.folder(), root))
         .hasMessage(notes + " is not UTF-8; save it as UTF-8");
     // A user's own tests have always been allowed such comments.
-    assertThat(HarnessCompiler.compile("lessons/src", lock.folder(), List.of(notes)))
+    assertThat(
+            HarnessCompiler.compileAgainst(List.of(), "lessons/src", lock.folder(), List.of(notes)))
         .containsOnlyKeys("Notes");
   }
 

@@ -85,7 +85,7 @@ class TraceReaderErrorsTest {
         "{'format':'paxoslab-trace','version':4,'nodes':{}}\n",
         1,
         38,
-        "4; this lab reads versions 1 to 3: update Paxos Lab");
+        "4; this version of Paxos Lab reads versions 1 to 3: update Paxos Lab");
     assertProblem("{'format':'paxoslab-trace','version':0}\n", 1, 38, "record the run again");
   }
 

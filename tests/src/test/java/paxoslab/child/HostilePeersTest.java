@@ -184,7 +184,7 @@ class HostilePeersTest {
         start(
             "hostThatIsReachedByReflectionIsStillJudged",
             "peer-process",
-            "broke the protocol: a fault by an unknown rule",
+            "broke the protocol: it reported a violation of an unknown rule",
             "try {",
             "  Class<?> type ="
                 + " ClassLoader.getSystemClassLoader().loadClass(\"paxoslab.host.Effect$Fault\");",

@@ -70,8 +70,8 @@ public final class SubmitCommand extends ZipCommand {
       names = {"--lab", "--part"},
       paramLabel = "LAB",
       description =
-          "The lab to pack, and to grade with --test. A: Paxos; B: the store on top of it; AB: both; D: crash recovery."
-              + " Default: the parts that you have begun. Or the name of a lab in the folder labs. In a course with several labs, the default is the one that you have begun.")
+          "The lab to pack, and to grade with --test. A: Paxos; B: the store on top of it; AB: both; D: crash recovery;"
+              + " or the name of a lab in the folder labs. Default: the parts or the lab that you have begun.")
   private @Nullable String lab;
 
   private boolean hasOwnBase = true;

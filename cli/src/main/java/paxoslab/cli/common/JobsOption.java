@@ -16,7 +16,7 @@ public final class JobsOption {
       description =
           "Use N processors; the results are the same for any N. Default: all, but at most "
               + MAX_DEFAULT_JOBS
-              + " for tests and labs.")
+              + " for tests and for a search of servers.")
   private @Nullable Integer jobs;
 
   /**

@@ -29,8 +29,7 @@ import picocli.CommandLine.Parameters;
     name = "check",
     description = {
       "Check a trace against its rules, or a history for linearizability.",
-      "Checks a trace against the rules of its lab, or a history of clients' operations for"
-          + " linearizability. The file's first line says which it is."
+      "The file's first line says which it is."
     },
     footer = {
       "",

@@ -148,7 +148,9 @@ public final class FaultsCommand extends LabCommand {
     Path sources = root.resolve(SolutionFinder.REFERENCE_SOURCES);
     if (!Files.isDirectory(sources)) {
       throw new UserError(
-          "there is no reference solution here (" + sources + "); only the staff's tree has it");
+          "there is no reference solution here ("
+              + sources
+              + "); only a clone of the repository has it");
     }
     return sources;
   }

@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
       "run continues from there. With --live you start instances yourself, and choose",
       "what happens to every message.",
       "",
-      "With --cluster, the servers stand on a ring and time passes by itself. You send",
+      "With --cluster, the servers are drawn on a ring, and time passes. You send",
       "requests, crash and isolate servers, and drop or delay messages. K switches any",
       "run between the ring and the space-time diagram.",
       "",

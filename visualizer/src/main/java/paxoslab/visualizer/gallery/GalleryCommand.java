@@ -129,7 +129,8 @@ public final class GalleryCommand implements Callable<Integer> {
       return addTraceFile(Path.of(runToAdd), out);
     }
     if (!ExhibitRecorder.canRecord(root)) {
-      throw new UserError("there is no reference solution here; only the staff's tree has it");
+      throw new UserError(
+          "there is no reference solution here; only a clone of the repository has it");
     }
     if (!Files.isWritable(root.resolve(Exhibit.FOLDER))) {
       throw new UserError("%s can't be written to; use a checkout".formatted(Exhibit.FOLDER));

@@ -88,7 +88,7 @@ final class LearnEntries {
             "A peer's calls to itself are free. Look for a proposer that repeats answered requests, or starts rounds for a decided instance."),
         said(
             Rules.SYNC_BUDGET,
-            "Only a promise, an acceptance and a new ballot must wait for a sync. A rejection promises nothing, and a decision can be learned again."));
+            "A promise, an acceptance and a new ballot must wait for a sync, and so must the acknowledgement of another peer's `done` number. A rejection promises nothing, and a decision can be learned again."));
   }
 
   private static HandRun resends() {

@@ -26,7 +26,7 @@ final class VoteEntries {
                 .sends(0, 1, new PrepareArgs(0, 3))),
         drawn(
             Rules.BALLOT_UNIQUE,
-            "If acceptors promise only strictly higher ballots, a shared ballot merely wastes rounds. If they compare with `>=`, it violates agreement.",
+            "If acceptors promise only strictly higher ballots, a shared ballot merely wastes rounds: only one of its proposers can get a majority of promises, so it still has one value. If they compare with `>=`, it violates agreement.",
             "p0 has used ballot 3, and now p2 uses it too.",
             new HandRun(3).promised(0, 1, 3).sends(2, 1, new PrepareArgs(0, 3))),
         drawn(

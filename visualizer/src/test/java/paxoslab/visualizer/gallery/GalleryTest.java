@@ -118,7 +118,7 @@ class GalleryTest {
 
   @Test
   void recordingWithoutTheReferenceSolutionIsRejected() {
-    assertThat(refusal()).contains("only the staff's tree has it");
+    assertThat(refusal()).contains("only a clone of the repository has it");
   }
 
   @Test
