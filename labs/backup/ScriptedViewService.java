@@ -21,7 +21,7 @@ import paxoslab.sim.Verdict;
  * A scripted view service for testing the student's bank servers. It follows the handout's rules on
  * view changes, but has no clock, so it may consider any server dead.
  */
-final class ScriptedViewService implements HonestServer {
+public final class ScriptedViewService implements HonestServer {
   private static final int MAX_PLANNED_CHANGES = 4;
 
   /** The bank servers that are known so far. */
@@ -48,7 +48,7 @@ final class ScriptedViewService implements HonestServer {
   private final Deque<PlannedChange> plannedChanges = new ArrayDeque<>();
 
   /** Continues from a view with a primary and no backup. */
-  ScriptedViewService(int number, String primary) {
+  public ScriptedViewService(int number, String primary) {
     view = new View(number, primary, "");
     servers.add(primary);
   }
@@ -75,12 +75,12 @@ final class ScriptedViewService implements HonestServer {
   }
 
   /** Plans a view change that makes an idle server the backup. */
-  void replaceBackup() {
+  public void replaceBackup() {
     plannedChanges.add(new PlannedChange(ViewRole.BACKUP, /* backupChoice= */ 0));
   }
 
   /** Plans a view change that promotes the backup. */
-  void replacePrimary() {
+  public void replacePrimary() {
     plannedChanges.add(new PlannedChange(ViewRole.PRIMARY, /* backupChoice= */ 0));
   }
 
@@ -88,7 +88,7 @@ final class ScriptedViewService implements HonestServer {
    * Drops deposits to the backup, which may still believe that it is the primary. The handout
    * doesn't require a server to learn a view from a state transfer, so that must not cost points.
    */
-  Verdict shieldBackup(Message message, Service<?> bank) {
+  public Verdict shieldBackup(Message message, Service<?> bank) {
     boolean isDepositToBackup =
         !message.reply()
             && message.is(DepositArgs.class)

@@ -17,7 +17,7 @@ import paxoslab.junit.Topic;
  * on messages, so a bug is detected only if a client sees it, which takes many seeds.
  */
 @Topic(value = "Random faults", stage = 2)
-class SwarmLessons {
+public class SwarmLessons {
   /** Enough for a few elections, or for a client to try each server. */
   private static final Duration TAKEOVER = millis(1_500);
 
@@ -33,7 +33,7 @@ class SwarmLessons {
 
   /** There are no puts, so each result shows the key's whole history. */
   @Lesson(id = "I08", points = 15, seeds = 50, title = "Faults strike in the middle of operations")
-  void races(@Servers(value = 3, clients = 4) Service<Store> store) {
+  public void races(@Servers(value = 3, clients = 4) Service<Store> store) {
     Swarm.of(store, "get", "append").withCrashes().playRaces();
     readAll(store, 0);
     // The scripted ending hardly varies, so only about one seed in eight runs it.

@@ -6,11 +6,11 @@ import kv.api.Store;
 import paxoslab.junit.Service;
 
 /** Steps that several tests share. */
-final class Steps {
+public final class Steps {
   private Steps() {}
 
   /** Each client starts writes and a read on the same two keys. Doesn't wait for them. */
-  static void work(Service<Store> store, int round) {
+  public static void work(Service<Store> store, int round) {
     for (int client = 0; client < store.clients(); client++) {
       String value = "%c%d".formatted('x' + client, round);
       store.client(client).ask(c -> c.append("a", value));
@@ -20,14 +20,14 @@ final class Steps {
   }
 
   /** Starts this many puts at a client, to make the log grow. */
-  static void fillLog(Service<Store> store, int client, int operations) {
+  public static void fillLog(Service<Store> store, int client, int operations) {
     for (int i = 1; i <= operations; i++) {
       String value = String.valueOf(i);
       store.client(client).tell(c -> c.put("much", value));
     }
   }
 
-  static void crashAll(Service<Store> store) {
+  public static void crashAll(Service<Store> store) {
     for (int server = 0; server < store.servers(); server++) {
       store.crash(server);
     }
@@ -38,7 +38,7 @@ final class Steps {
   }
 
   /** Reads both keys, and waits for all operations. */
-  static void readAll(Service<Store> store) {
+  public static void readAll(Service<Store> store) {
     store.client(0).ask(c -> c.get("a"));
     store.client(0).ask(c -> c.get("b"));
     store.await();

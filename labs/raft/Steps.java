@@ -31,7 +31,7 @@ public final class Steps {
 
   private Steps() {}
 
-  static void runUntil(Service<Writer> raft, int maxMillis, BooleanSupplier done) {
+  public static void runUntil(Service<Writer> raft, int maxMillis, BooleanSupplier done) {
     for (int waited = 0; waited < maxMillis && !done.getAsBoolean(); waited += POLL_MILLIS) {
       raft.run(millis(POLL_MILLIS));
     }

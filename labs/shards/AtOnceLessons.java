@@ -12,8 +12,8 @@ import shards.api.ShardedStore;
 
 /** Tests concurrent clients while shards move, and servers crash or the network is unreliable. */
 @Topic(value = "Everything at once", title = "Migration under faults", stage = 3)
-class AtOnceLessons {
-  static final List<String> KEYS = List.of("a", "b", "c");
+public class AtOnceLessons {
+  public static final List<String> KEYS = List.of("a", "b", "c");
 
   @Lesson(
       id = "W11",
@@ -58,7 +58,7 @@ class AtOnceLessons {
     }
   }
 
-  static void readAll(Service<ShardedStore> store) {
+  public static void readAll(Service<ShardedStore> store) {
     KEYS.forEach(key -> store.client(store.clients() - 1).ask(c -> c.get(key)));
     store.await();
   }

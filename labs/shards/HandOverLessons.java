@@ -34,7 +34,7 @@ import shards.api.ShardedStore;
  * {@code added} runs steps that replays of older traces skip.
  */
 @Topic(value = "Groups that hand over", title = "Shard migration", stage = 2)
-class HandOverLessons {
+public class HandOverLessons {
   /** Keys in five different shards. */
   private static final List<String> KEYS = List.of("a", "c", "e", "g", "i");
 
@@ -118,7 +118,7 @@ class HandOverLessons {
   }
 
   /** A shard moves while a server of its old group still waits to hear that a get is decided. */
-  static void readDuringMove(Service<ShardedStore> store, String slowServer, int newOwner) {
+  public static void readDuringMove(Service<ShardedStore> store, String slowServer, int newOwner) {
     store.client(1).tell(c -> c.append("a", "+"));
     store.client(1).ask(c -> c.get("a")); // By now the server has caught up.
     store.await();
@@ -269,7 +269,7 @@ class HandOverLessons {
   }
 
   /** Lets {@link #SILENCE} pass, or less if the nodes send very many messages. */
-  static void waitInSilence(Service<ShardedStore> store) {
+  public static void waitInSilence(Service<ShardedStore> store) {
     store.runBetween(seconds(10), SILENCE);
   }
 }

@@ -29,7 +29,7 @@ import shards.api.ShardedStore;
  */
 public final class ShardsLab implements Lab {
   /** The most groups that any test has. A group that doesn't exist can't join. */
-  static final int MAX_GROUPS = 3;
+  public static final int MAX_GROUPS = 3;
 
   @Override
   public List<Role> servers() {

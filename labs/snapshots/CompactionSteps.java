@@ -14,14 +14,14 @@ import raft.api.Snapshot;
 import raft.api.Writer;
 
 /** Steps that several tests share, and the check that a log has been compacted. */
-final class CompactionSteps {
+public final class CompactionSteps {
   /** Enough writes to make each server compact its log. */
-  static final int MANY_WRITES = Snapshot.MOST_ENTRIES + 5;
+  public static final int MANY_WRITES = Snapshot.MOST_ENTRIES + 5;
 
   private CompactionSteps() {}
 
   /** A client writes this many strings, such as a7 and a8, and the test waits for them. */
-  static void writeAndWait(Service<Writer> raft, int client, int count) {
+  public static void writeAndWait(Service<Writer> raft, int client, int count) {
     for (int number = 0; number < count; number++) {
       String text = "%c%d".formatted('a' + client, number);
       raft.client(client).ask(c -> c.write(text));
@@ -33,14 +33,14 @@ final class CompactionSteps {
    * Waits a second, and expects every server to have compacted its log. Tests need this check,
    * because keeping the whole log violates no invariant.
    */
-  static void expectCompacted(Service<Writer> raft) {
+  public static void expectCompacted(Service<Writer> raft) {
     raft.run(millis(1_000));
     for (int server = 0; server < raft.servers(); server++) {
       expectCompacted(raft, server);
     }
   }
 
-  static void expectCompacted(Service<Writer> raft, int server) {
+  public static void expectCompacted(Service<Writer> raft, int server) {
     String name = raft.name(server);
     int commitIndex = raft.latest(EntriesArgs.class).map(EntriesArgs::leaderCommit).orElse(0);
     int snapshotIndex = snapshotIndex(raft, server);
@@ -55,7 +55,7 @@ final class CompactionSteps {
   }
 
   /** The last index that a snapshot on the server's disk covers; 0 if there is none. */
-  static int snapshotIndex(Service<Writer> raft, int server) {
+  public static int snapshotIndex(Service<Writer> raft, int server) {
     return raft.onDisk(server, Snapshot.class).stream()
         .mapToInt(Snapshot::lastIncludedIndex)
         .max()
@@ -66,7 +66,7 @@ final class CompactionSteps {
    * Makes this one of three servers the leader: the third misses a write, and the old leader is
    * then cut off.
    */
-  static void makeLeader(Service<Writer> raft, int server) {
+  public static void makeLeader(Service<Writer> raft, int server) {
     int oldLeader = leader(raft);
     if (oldLeader != server) {
       int thirdServer = 3 - server - oldLeader; // The three indexes add up to 3.

@@ -20,19 +20,19 @@ import paxoslab.sim.Verdict;
  * Actions that several Multi-Paxos tests share, such as waiting for a leader. A test can't inspect
  * the servers, so the current leader and ballot are inferred from the heartbeats sent so far.
  */
-final class MultipaxosSteps {
+public final class MultipaxosSteps {
   /** About twenty election timeouts. */
-  static final Duration MAX_ELECTION_TIME = seconds(10);
+  public static final Duration MAX_ELECTION_TIME = seconds(10);
 
   /** Outlasts a timeout of ten minutes, even one that is checked only once a minute. */
-  static final Duration SILENCE = Duration.ofMinutes(12);
+  public static final Duration SILENCE = Duration.ofMinutes(12);
 
   private static final int POLLS = 500;
 
   private MultipaxosSteps() {}
 
   /** Lets time pass until the condition holds; returns false if it doesn't in time. */
-  static boolean runUntil(Service<Appender> paxos, Duration limit, BooleanSupplier done) {
+  public static boolean runUntil(Service<Appender> paxos, Duration limit, BooleanSupplier done) {
     for (int poll = 0; poll < POLLS && !done.getAsBoolean(); poll++) {
       paxos.run(limit.dividedBy(POLLS));
     }
@@ -40,7 +40,7 @@ final class MultipaxosSteps {
   }
 
   /** Waits for the first heartbeat, and returns the server that leads the highest ballot. */
-  static int awaitLeader(Service<Appender> paxos) {
+  public static int awaitLeader(Service<Appender> paxos) {
     paxos.expect(
         runUntil(paxos, MAX_ELECTION_TIME, () -> highestBallot(paxos) >= 0),
         "no server sent a heartbeat within 10 s",
@@ -64,12 +64,12 @@ final class MultipaxosSteps {
   }
 
   /** Whether any server has sent an accept with a ballot above this one. */
-  static boolean hasProposedAbove(Service<Appender> paxos, int ballot) {
+  public static boolean hasProposedAbove(Service<Appender> paxos, int ballot) {
     return paxos.latest(AcceptArgs.class, accept -> accept.ballot() > ballot).isPresent();
   }
 
   /** Waits until s0 proposes again, after scripted servers have promised this ballot. */
-  static void awaitTakeOver(Service<Appender> paxos, int ballot) {
+  public static void awaitTakeOver(Service<Appender> paxos, int ballot) {
     expectWithHeartbeats(
         paxos,
         runUntil(paxos, MAX_ELECTION_TIME, () -> hasProposedAbove(paxos, ballot)),
@@ -82,7 +82,7 @@ final class MultipaxosSteps {
    * Fails the test unless the condition holds. If it fails and no server has sent another a
    * heartbeat, reports that instead, as the more basic problem.
    */
-  static void expectWithHeartbeats(
+  public static void expectWithHeartbeats(
       Service<Appender> paxos, boolean holds, String otherwise, String question) {
     if (!holds && paxos.remoteCalls(HeartbeatArgs.class) == 0) {
       awaitLeader(paxos);
@@ -95,7 +95,7 @@ final class MultipaxosSteps {
   }
 
   /** The highest ballot of any heartbeat, or -1. */
-  static int highestBallot(Service<Appender> paxos) {
+  public static int highestBallot(Service<Appender> paxos) {
     int highest = -1;
     while (true) {
       int known = highest;
@@ -108,12 +108,12 @@ final class MultipaxosSteps {
   }
 
   /** Starts an append at a client, without waiting for it. */
-  static void append(Service<Appender> paxos, int client, String text) {
+  public static void append(Service<Appender> paxos, int client, String text) {
     paxos.client(client).ask(c -> c.append(text));
   }
 
   /** An idle client appends this many strings, such as A1 and A2, and the test waits for them. */
-  static void appendAndWait(Service<Appender> paxos, int client, int commands) {
+  public static void appendAndWait(Service<Appender> paxos, int client, int commands) {
     int before = paxos.client(client).completed();
     for (int i = 1; i <= commands; i++) {
       // Capital letters, because in a diagram b1 means ballot 1, and c1 is a client.
@@ -123,7 +123,7 @@ final class MultipaxosSteps {
   }
 
   /** Cuts the links between a server and the other servers. Clients still reach it. */
-  static void isolate(Service<Appender> paxos, int server) {
+  public static void isolate(Service<Appender> paxos, int server) {
     for (int other = 0; other < paxos.servers(); other++) {
       if (other != server) {
         paxos.cut(server, other);
@@ -133,7 +133,7 @@ final class MultipaxosSteps {
   }
 
   /** Crashes servers at the same time, and restarts them. */
-  static void reboot(Service<Appender> paxos, int... servers) {
+  public static void reboot(Service<Appender> paxos, int... servers) {
     IntStream.of(servers).forEach(paxos::crash);
     IntStream.of(servers).forEach(paxos::restart);
   }
@@ -142,7 +142,7 @@ final class MultipaxosSteps {
    * Tries to make this server the leader, by dropping the others' prepares for up to 3 s. The test
    * continues even if it doesn't lead.
    */
-  static void tryToElect(Service<Appender> paxos, int server) {
+  public static void tryToElect(Service<Appender> paxos, int server) {
     int before = highestBallot(paxos);
     paxos.rule(
         (message, choices) ->
@@ -154,14 +154,14 @@ final class MultipaxosSteps {
   }
 
   /** The newest snapshot on a server's disk. */
-  static Snapshot snapshotOf(Service<Appender> paxos, int server) {
+  public static Snapshot snapshotOf(Service<Appender> paxos, int server) {
     return paxos.onDisk(server, Snapshot.class).stream()
         .max(Comparator.comparingInt(Snapshot::lastSlot))
         .orElse(Snapshot.NONE);
   }
 
   /** Lets {@link #SILENCE} pass, or less if the nodes send very many messages. */
-  static void waitInSilence(Service<Appender> paxos) {
+  public static void waitInSilence(Service<Appender> paxos) {
     paxos.runBetween(seconds(10), SILENCE);
   }
 }

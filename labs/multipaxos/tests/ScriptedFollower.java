@@ -23,41 +23,41 @@ import multipaxos.api.SubmitReply;
  * A server that a test runs in place of the student's code. It starts with given proposals, acts as
  * a correct acceptor, and never leads.
  */
-final class ScriptedFollower {
+public final class ScriptedFollower {
   private final TreeMap<Integer, Proposal> accepted = new TreeMap<>();
   private final Set<Integer> chosen = new HashSet<>();
   private int promised;
   private int executed;
 
-  ScriptedFollower(int promised, Proposal... proposals) {
+  public ScriptedFollower(int promised, Proposal... proposals) {
     follow(promised, proposals);
   }
 
   /** A proposal of a client that takes no part in the test. */
-  static Proposal proposal(int slot, int ballot, String text) {
+  public static Proposal proposal(int slot, int ballot, String text) {
     return new Proposal(slot, ballot, new Command(text.charAt(0), 1, text));
   }
 
-  int executed() {
+  public int executed() {
     return executed;
   }
 
-  int promised() {
+  public int promised() {
     return promised;
   }
 
   /** The highest slot in which it has accepted a proposal, or 0. */
-  int lastSlot() {
+  public int lastSlot() {
     return accepted.isEmpty() ? 0 : accepted.lastKey();
   }
 
   /** Promises a ballot to another scripted server, and accepts its proposals. */
-  void follow(int ballot, Proposal... proposals) {
+  public void follow(int ballot, Proposal... proposals) {
     promise(ballot);
     Stream.of(proposals).forEach(proposal -> accepted.put(proposal.slot(), proposal));
   }
 
-  Record answer(Record request) {
+  public Record answer(Record request) {
     if (request instanceof PrepareArgs prepare) {
       boolean ok = promise(prepare.ballot());
       List<Proposal> reported = List.copyOf(accepted.tailMap(prepare.fromSlot()).values());

@@ -29,18 +29,18 @@ import paxoslab.junit.Service;
  * requests of s0, which runs the student's code. {@code paxos.play} replaces a server by a
  * function, and {@code paxos.say(from, to, request)} sends a request in its name.
  */
-final class ScriptedPaxosLeaders {
+public final class ScriptedPaxosLeaders {
   private static final int SERVERS = 3;
   private static final int STUDENT = 0;
   private static final int FIRST_SLOT = 1;
 
   /** The client of all entries, which takes no part in the test. */
-  static final int CLIENT = 9;
+  public static final int CLIENT = 9;
 
   private static final Duration CALL_TIMEOUT = millis(500);
   private static final int NO_REPLY = Integer.MIN_VALUE;
 
-  static final String ACCEPT_QUESTION =
+  public static final String ACCEPT_QUESTION =
       "Which ballots may an acceptor accept, and what does it reply then?";
 
   private final Service<Appender> paxos;
@@ -50,13 +50,13 @@ final class ScriptedPaxosLeaders {
 
   private int highestBallot;
 
-  ScriptedPaxosLeaders(Service<Appender> paxos) {
+  public ScriptedPaxosLeaders(Service<Appender> paxos) {
     this.paxos = paxos;
     paxos.play(1, this::answer);
     paxos.play(2, this::answer);
   }
 
-  static Entry entry(int slot, int opId, String text) {
+  public static Entry entry(int slot, int opId, String text) {
     return new Entry(slot, new Command(CLIENT, opId, text));
   }
 
@@ -70,7 +70,7 @@ final class ScriptedPaxosLeaders {
   }
 
   /** Runs phase 1 without s0, and returns the ballot. */
-  int leadWithoutStudent(int server) {
+  public int leadWithoutStudent(int server) {
     // A ballot is round * SERVERS + server. This one is two rounds above the highest.
     highestBallot = (highestBallot / SERVERS + 2) * SERVERS + server;
     sendToOtherScripted(server, new PrepareArgs(highestBallot, FIRST_SLOT));
@@ -78,7 +78,7 @@ final class ScriptedPaxosLeaders {
   }
 
   /** Tries higher and higher ballots until s0 promises one, and returns that ballot. */
-  int prepare(int server) {
+  public int prepare(int server) {
     for (int attempt = 0; attempt < 20; attempt++) {
       PrepareArgs request = new PrepareArgs(leadWithoutStudent(server), FIRST_SLOT);
       Optional<PrepareReply> reply = callStudent(server, request, PrepareReply.class);
@@ -95,17 +95,17 @@ final class ScriptedPaxosLeaders {
   }
 
   /** Sends s0 one prepare of a new ballot, for the slots from this one on. s0 may reject it. */
-  void prepareFrom(int server, int slot) {
+  public void prepareFrom(int server, int slot) {
     callStudent(server, new PrepareArgs(leadWithoutStudent(server), slot), PrepareReply.class);
   }
 
   /** Sends s0 a delayed or duplicated prepare of a ballot that has already begun. */
-  void prepareLate(int ballot) {
+  public void prepareLate(int ballot) {
     callStudent(owner(ballot), new PrepareArgs(ballot, FIRST_SLOT), PrepareReply.class);
   }
 
   /** Two prepares or accepts reach s0 at the same time, in this order. Waits for one reply. */
-  void sendConcurrently(Record first, Record second) {
+  public void sendConcurrently(Record first, Record second) {
     List<Record> replies = new ArrayList<>();
     paxos.say(sender(first), STUDENT, first, replies::add);
     paxos.say(sender(second), STUDENT, second, replies::add);
@@ -126,7 +126,7 @@ final class ScriptedPaxosLeaders {
    * Makes a server the leader of s0, and returns its ballot. Retries a few times if s0 rejects the
    * heartbeat, because s0 may have started its own election.
    */
-  int lead(int server) {
+  public int lead(int server) {
     int ballot = prepare(server);
     for (int attempt = 0; attempt < 3 && !tryHeartbeat(ballot); attempt++) {
       ballot = prepare(server);
@@ -140,12 +140,12 @@ final class ScriptedPaxosLeaders {
   }
 
   /** Sends entries to s0 only, and returns its reply. */
-  Optional<AcceptReply> sendAccept(int ballot, Entry... entries) {
+  public Optional<AcceptReply> sendAccept(int ballot, Entry... entries) {
     return callStudent(owner(ballot), new AcceptArgs(ballot, List.of(entries)), AcceptReply.class);
   }
 
   /** The current leader sends entries to s0, which has to accept them. */
-  void propose(int ballot, Entry... entries) {
+  public void propose(int ballot, Entry... entries) {
     heartbeat(ballot, List.of());
     Optional<AcceptReply> reply = sendAccept(ballot, entries);
     paxos.expect(reply.isPresent(), "s0 did not reply to an accept within 500 ms");
@@ -157,7 +157,7 @@ final class ScriptedPaxosLeaders {
   }
 
   /** The scripted servers choose entries without s0. */
-  void choose(int ballot, List<Entry> entries) {
+  public void choose(int ballot, List<Entry> entries) {
     sendToOtherScripted(owner(ballot), new AcceptArgs(ballot, entries));
   }
 
@@ -165,7 +165,7 @@ final class ScriptedPaxosLeaders {
    * Announces chosen entries, and expects s0 to report exactly this last executed slot within a
    * second.
    */
-  void announce(int ballot, List<Entry> chosen, int expectedSlot) {
+  public void announce(int ballot, List<Entry> chosen, int expectedSlot) {
     Optional<HeartbeatReply> first = heartbeat(ballot, chosen);
     int executed = first.map(HeartbeatReply::executed).orElse(NO_REPLY);
     for (int beat = 0; beat < 10 && executed < expectedSlot; beat++) {
@@ -190,12 +190,12 @@ final class ScriptedPaxosLeaders {
         "When does a replica execute a chosen command, and what does it do with a command or a snapshot that arrives out of order?");
   }
 
-  Optional<HeartbeatReply> heartbeat(int ballot, List<Entry> chosen) {
+  public Optional<HeartbeatReply> heartbeat(int ballot, List<Entry> chosen) {
     HeartbeatArgs request = new HeartbeatArgs(ballot, paxos.name(owner(ballot)), chosen);
     return callStudent(owner(ballot), request, HeartbeatReply.class);
   }
 
-  void install(int server, Snapshot snapshot) {
+  public void install(int server, Snapshot snapshot) {
     callStudent(server, new SnapshotArgs(snapshot), SnapshotReply.class);
   }
 

@@ -31,7 +31,7 @@ class PagesTest {
   static Stream<String> pages() throws IOException {
     try (Stream<Path> top = Files.list(ROOT);
         Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-      return Stream.concat(top, docs)
+      return Stream.concat(Stream.concat(top, docs), Stream.of(ROOT.resolve("tests/README.md")))
           .map(file -> ROOT.relativize(file).toString().replace('\\', '/'))
           .filter(name -> name.endsWith(".md"))
           .sorted()

@@ -60,7 +60,9 @@ public record Bundle(
       throws IOException {
     if (!Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES))) {
       throw new IOException(
-          "there is no reference solution in " + root + "; only the staff's tree makes bundles");
+          "there is no reference solution in "
+              + root
+              + "; only a clone of the repository makes bundles");
     }
     LabJars jars = LabJars.of(classPath, root, JavaFxJars.repack(toolkit));
     return of(root, others, untaught, jars, Instant.now());
@@ -72,8 +74,10 @@ public record Bundle(
       throws IOException {
     SortedMap<String, byte[]> files = new TreeMap<>();
     SortedMap<String, Integer> leftOut = new TreeMap<>();
+    Optional<String> labTestsJar = LabTestsJar.path(others);
     StudentProject project =
-        new StudentProject(Files.readAllBytes(root.resolve(StudentProject.POM)), jars, untaught);
+        new StudentProject(
+            Files.readAllBytes(root.resolve(StudentProject.POM)), jars, labTestsJar, untaught);
     for (String path : ProjectFiles.of(root)) {
       if (isHandedOut(path, untaught)) {
         byte[] content = Files.readAllBytes(root.resolve(path));
@@ -100,7 +104,8 @@ public record Bundle(
     }
     List<String> unreadable = List.copyOf(leaks.unreadable());
     files.putAll(jars.files());
-    PrecompiledLabs.addTo(files, jars);
+    Map<String, byte[]> labClasses = PrecompiledLabs.addTo(files, jars);
+    labTestsJar.ifPresent(path -> files.put(path, LabTestsJar.pack(labClasses, files)));
     BundleManifest listed = BundleManifest.of(files, Optional.of(made));
     String folder = folder(files, listed);
     files.put(BundleManifest.NAME, listed.text());

@@ -13,6 +13,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
+import paxoslab.bundle.source.LibrarySources;
 
 /**
  * Builds the folder {@code lib} of a packaged distribution, with everything needed to run without a
@@ -50,10 +51,13 @@ record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String,
                 .map(part -> " " + part.baseName + "-" + version + ".jar")
                 .collect(Collectors.joining());
     SortedMap<String, byte[]> ownContents = new TreeMap<>();
+    SortedMap<String, byte[]> files = new TreeMap<>();
     for (var part : lab.ownEntries().entrySet()) {
       String name = part.getKey().baseName + "-" + version;
       SortedMap<String, byte[]> classes = JarKind.readClasses(part.getValue());
       SortedMap<String, byte[]> sources = part.getKey().sources(root);
+      LibrarySources.withholdSolutions(sources);
+      files.putAll(LibrarySources.select(sources));
       classes.forEach((path, content) -> ownContents.put(name + ".jar/" + path, content));
       sources.forEach((path, content) -> ownContents.put(name + "-sources.jar/" + path, content));
       if (part.getKey() == JarKind.HARNESS) {
@@ -71,7 +75,6 @@ record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String,
     SortedMap<String, byte[]> checksumInput = new TreeMap<>(ownContents);
     checksumInput.put(manifestClassPath, new byte[0]);
     String folder = "lab-" + BundleManifest.checksum(checksumInput);
-    SortedMap<String, byte[]> files = new TreeMap<>();
     jars.forEach((name, content) -> files.put(LIB + folder + "/" + name, content));
     javaFx
         .files()

@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import paxoslab.lab.LabClasses;
 import paxoslab.lab.Labs;
@@ -20,40 +22,46 @@ import paxoslab.trace.files.OutputFolder;
 final class PrecompiledLabs {
   private PrecompiledLabs() {}
 
-  /** Adds the labs' classes to a distribution that has these jars. */
-  static void addTo(Map<String, byte[]> files, LabJars jars) throws IOException {
-    addTo(files, LabJars.LIB + jars.folder() + "/");
+  /** A lab's classes by binary name, and their cache file. */
+  private record CompiledLab(Map<String, byte[]> classes, String fileName, byte[] packed) {}
+
+  /** As {@link #addTo(Map, String)}, for a distribution that has these jars. */
+  static Map<String, byte[]> addTo(Map<String, byte[]> files, LabJars jars) throws IOException {
+    return addTo(files, LabJars.LIB + jars.folder() + "/");
   }
 
   /**
-   * Adds the labs' classes to a distribution.
+   * Adds the labs' classes to a distribution, and returns them by binary name.
    *
    * @param files its contents by path
    * @param jars the folder of the harness's jar, with a final slash
    */
-  static void addTo(Map<String, byte[]> files, String jars) throws IOException {
+  static Map<String, byte[]> addTo(Map<String, byte[]> files, String jars) throws IOException {
     Path copy = Files.createTempDirectory("lab-compile-");
+    Map<String, byte[]> classes = new TreeMap<>();
     try {
-      for (Map<String, byte[]> lab :
+      for (Optional<CompiledLab> lab :
           Parallel.map(writeLabs(files, copy), folder -> compile(folder, copy))) {
-        lab.forEach((name, classes) -> files.put(jars + name, classes));
+        if (lab.isPresent()) {
+          files.put(jars + lab.get().fileName(), lab.get().packed());
+          classes.putAll(lab.get().classes());
+        }
       }
     } finally {
       Folders.delete(copy);
     }
+    return classes;
   }
 
-  /**
-   * Compiles a lab into one archive, and returns it keyed by its file name; empty if the lab
-   * doesn't compile.
-   */
-  private static Map<String, byte[]> compile(Path folder, Path root) throws IOException {
+  /** Compiles a lab; empty if it doesn't compile. */
+  private static Optional<CompiledLab> compile(Path folder, Path root) throws IOException {
     try {
-      LabClasses classes = new LabClasses(folder);
-      return Map.of(classes.fileName(), classes.pack(OutputFolder.locate(root)));
+      LabClasses lab = new LabClasses(folder);
+      Map<String, byte[]> classes = lab.get(OutputFolder.locate(root));
+      return Optional.of(new CompiledLab(classes, lab.fileName(), lab.pack(classes)));
     } catch (SolutionException unfinished) {
       // Staff may pack a lab that they are still writing. Any command that uses it reports this.
-      return Map.of();
+      return Optional.empty();
     }
   }
 

@@ -8,21 +8,13 @@ import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
-import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
-import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import javax.tools.JavaCompiler;
-import javax.tools.JavaFileManager;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
-import paxoslab.solution.Javac;
+import paxoslab.bundle.source.ParsedSource;
 
 /**
  * Checks whether a source of the student's part is the untouched stub: fields without values, a
@@ -43,20 +35,10 @@ public final class StubCheck {
   private final List<Problem> problems = new ArrayList<>();
 
   private StubCheck(String path, String text) throws IOException {
-    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    if (compiler == null) {
-      throw new IOException("this Java has no compiler; use a JDK, 17 or newer");
-    }
-    List<JavaFileObject> sources = List.of(source(text));
+    ParsedSource parsed = ParsedSource.of(text);
     this.path = path;
-    try (JavaFileManager libraries = Javac.borrowFileManager(compiler)) {
-      JavacTask task =
-          (JavacTask)
-              compiler.getTask(
-                  null, libraries, ignored -> {}, List.of("-proc:none"), null, sources);
-      positions = Trees.instance(task).getSourcePositions();
-      unit = task.parse().iterator().next();
-    }
+    positions = parsed.trees().getSourcePositions();
+    unit = parsed.unit();
   }
 
   /** True for a source that is still as students get it. */
@@ -76,15 +58,6 @@ public final class StubCheck {
       }
     }
     return check.problems;
-  }
-
-  private static JavaFileObject source(String text) {
-    return new SimpleJavaFileObject(URI.create("string:///Stub.java"), JavaFileObject.Kind.SOURCE) {
-      @Override
-      public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-        return text;
-      }
-    };
   }
 
   private void member(Tree member) {

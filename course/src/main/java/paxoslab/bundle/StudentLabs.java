@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import paxoslab.bundle.source.LibrarySources;
+import paxoslab.bundle.source.SourceOutline;
 import paxoslab.junit.HonestServer;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.Continuation;
@@ -60,10 +62,11 @@ public final class StudentLabs {
 
     // Students get no sources of untaught classes, nor of the tests' correct scripted servers,
     // which would reveal half a solution.
+    SortedMap<String, byte[]> scriptedServers =
+        classFiles(lab, HonestServer.class::isAssignableFrom);
     SortedMap<String, byte[]> compiledOnly =
-        classFiles(
-            lab,
-            type -> HonestServer.class.isAssignableFrom(type) || untaught.contains(type.getName()));
+        classFiles(lab, type -> untaught.contains(type.getName()));
+    compiledOnly.putAll(scriptedServers);
     // The API's sources lose the later lab's methods below, but the scripted servers and the
     // invariants need the complete interfaces.
     SortedMap<String, byte[]> jar =
@@ -79,7 +82,12 @@ public final class StudentLabs {
       if (subfolder.equals(InstalledLab.OWN_LESSONS)) {
         files.put(
             OwnLessons.SOURCES + path.substring(subfolder.length()), content(lab, path, root));
-      } else if (!STAFF_FOLDERS.contains(subfolder) && !compiledOnly.containsKey(classFile)) {
+      } else if (STAFF_FOLDERS.contains(subfolder)) {
+        continue;
+      } else if (scriptedServers.containsKey(classFile)) {
+        String outlinePath = LibrarySources.FOLDER + lab.name() + "/" + path;
+        files.put(outlinePath, SourceOutline.of(content(lab, path, root)));
+      } else if (!compiledOnly.containsKey(classFile)) {
         boolean isApi = subfolder.equals(InstalledLab.API);
         byte[] content = content(lab, path, root);
         if (isApi && hidesLaterLab) {

@@ -40,7 +40,7 @@ final class StudentProject {
             <artifactId>%s</artifactId>
             <version>%s</version>
             <scope>system</scope>
-            <systemPath>${lab.jars}/%s</systemPath>
+            <systemPath>%s</systemPath>
           </dependency>
       """;
 
@@ -58,6 +58,7 @@ final class StudentProject {
               "org.apache.maven.plugin.surefire=off",
               "org.apache.maven.plugins.resources=warn",
               "org.apache.maven.shared.filtering=warn",
+              "org.codehaus.mojo.exec=error",
               "org.codehaus.mojo.buildhelper=warn"));
 
   /** IntelliJ IDEA omits system-scoped jars when it starts a program, unless this option is set. */
@@ -80,9 +81,12 @@ final class StudentProject {
 
   private final String staffPom;
   private final LabJars jars;
+  private final Optional<String> labTestsJar;
   private final ExcludedLabFiles untaught;
 
-  StudentProject(byte[] staffPom, LabJars jars, ExcludedLabFiles untaught) {
+  StudentProject(
+      byte[] staffPom, LabJars jars, Optional<String> labTestsJar, ExcludedLabFiles untaught) {
+    this.labTestsJar = labTestsJar;
     this.staffPom = new String(staffPom, StandardCharsets.UTF_8);
     this.jars = jars;
     this.untaught = untaught;
@@ -144,7 +148,7 @@ final class StudentProject {
 
   /**
    * Replaces the placeholders in the pom's template. An unknown name stands for the version of that
-   * Maven plugin in the staff's pom.
+   * plugin or library in the staff's pom.
    */
   private String fillTemplate(String template) throws IOException {
     Map<String, Function<String, Optional<String>>> resolvers =
@@ -183,9 +187,14 @@ final class StudentProject {
       String file = path.substring(path.lastIndexOf('/') + 1);
       Matcher jar = JAR.matcher(file);
       if (jar.matches() && OWN_JARS.contains(jar.group(1))) {
-        xml.append(OWN_DEPENDENCY.formatted(jar.group(1), jar.group(2), file));
+        xml.append(OWN_DEPENDENCY.formatted(jar.group(1), jar.group(2), "${lab.jars}/" + file));
       }
     }
+    labTestsJar.ifPresent(
+        path ->
+            xml.append(
+                OWN_DEPENDENCY.formatted(
+                    "lab-tests", "${project.version}", "${project.basedir}/" + path)));
     return xml.toString();
   }
 }

@@ -29,7 +29,8 @@ final class StudentTree {
           "lab-skeleton/src/test/",
           "lab.cmd",
           "lessons/src/",
-          "pom.xml");
+          "pom.xml",
+          "tests/README.md");
 
   /** Files below the parts above that only staff need. */
   private static final List<String> STAFF =

@@ -18,18 +18,25 @@ public final class TestSources {
   /** Their source root. Older trees may have left other sources in {@code tests/src}. */
   public static final String FOLDER = "tests/java/";
 
+  private static final String SUITE_PACKAGES = "paxoslab/(?:graded|store|restart)/";
+
+  /** The tests and their helpers. These packages' other classes belong to the grader. */
   private static final Pattern ORIGINAL =
-      Pattern.compile("tests/src/main/java/(paxoslab/(?:graded|store|restart)/\\w+Lessons\\.java)");
+      Pattern.compile(
+          "tests/src/main/java/("
+              + SUITE_PACKAGES
+              + "(?:\\w+Lessons|\\w+Group|AbandonedRounds|ClientRoute|ScriptedProposers|Silence)\\.java)");
 
   /**
-   * Matches a test method as google-java-format writes it. Group 1 is its id, and group 2 its body.
+   * Matches a test method as google-java-format writes it. Its groups are the id, the signature and
+   * the body.
    */
   private static final Pattern TEST_METHOD =
-      Pattern.compile("(?ms)^  @Lesson\\(id = \"(\\w+)\".*?\\{$(.*?)\\n  }$");
+      Pattern.compile("(?ms)^  @Lesson\\(\\s*id = \"(\\w+)\".*?\\)$(.*?\\{)$(.*?)\\n  }$");
 
   private TestSources() {}
 
-  /** True for a file of the staff's tree that students get as a test's source. */
+  /** True for a file of the staff's tree that students get as the source of a test or helper. */
   static boolean isOriginal(String path) {
     return ORIGINAL.matcher(path).matches();
   }
@@ -39,8 +46,9 @@ public final class TestSources {
   }
 
   /**
-   * Removes the bodies of the tests that the course leaves out or hides. The methods and all line
-   * numbers stay, so that stack traces from the jar's classes point to the right lines.
+   * Removes the titles, points and bodies of the tests that the course leaves out or hides. The
+   * methods and all line numbers stay, so that stack traces from the jar's classes point to the
+   * right lines.
    */
   static byte[] withoutExcludedTests(byte[] source, ExcludedLabFiles untaught) {
     return TEST_METHOD
@@ -50,26 +58,43 @@ public final class TestSources {
               if (!untaught.excludes(FOLDER + "#" + test.group(1))) {
                 return "$0";
               }
-              String lineBreaks = test.group(2).replaceAll("[^\\n]", "");
-              String body = "\n    throw new AssertionError(\"your course leaves this test out\");";
-              return Matcher.quoteReplacement(
-                  test.group().replace(test.group(2), body + lineBreaks.substring(1)));
+              String rest =
+                  "  @Lesson(id = \"%s\")%s\n    throw new AssertionError(\"your course leaves this test out\");"
+                      .formatted(test.group(1), test.group(2));
+              long missingLines = test.group().lines().count() - rest.lines().count();
+              return Matcher.quoteReplacement(rest + "\n".repeat((int) missingLines) + "  }");
             })
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  /** The paths of the test sources that a student has edited or added. */
+  /** The paths of the tests and helpers that a student has edited or added. */
   public static List<String> edited(Path tree) throws IOException {
     BundleManifest handedOut = BundleManifest.readFromTree(tree);
     List<String> edited = new ArrayList<>();
     for (String file : ProjectFiles.found(tree.resolve(FOLDER))) {
       String path = FOLDER + file;
-      if (file.matches("paxoslab/.*Lessons\\.java")
+      if (file.matches(SUITE_PACKAGES + ".*\\.java")
           && !handedOut.isUntouched(path, Files.readAllBytes(tree.resolve(path)))) {
         edited.add(path);
       }
     }
     return edited;
+  }
+
+  /**
+   * The edited files that a graded Paxos test may depend on: its own, and any helper.
+   *
+   * @param edited as {@link #edited} returns them
+   */
+  public static List<String> affecting(Class<?> test, List<String> edited) {
+    return edited.stream()
+        .filter(path -> path.equals(pathOf(test)) || !path.endsWith("Lessons.java"))
+        .toList();
+  }
+
+  /** True if this is a student's tree, and not a clone of the repository. */
+  public static boolean isStudentTree(Path root) {
+    return Files.exists(root.resolve(BundleManifest.NAME));
   }
 
   /** True for the provided example of a student-written test, unless the student has edited it. */

@@ -5,8 +5,9 @@
  * <p>A bundle is made only if it holds nothing secret: {@link paxoslab.bundle.Bundle} compares
  * every file with the reference solution and the fault catalogue, and looks at the stub.
  *
- * <p>Imports {@code faults}, {@code intake}, {@code junit}, {@code lab}, {@code os}, {@code rules},
- * {@code runner}, {@code solution}, {@code solution.bytecode}, {@code trace}, {@code trace.files}.
+ * <p>Imports {@code bundle.source}, {@code faults}, {@code intake}, {@code junit}, {@code lab},
+ * {@code os}, {@code rules}, {@code runner}, {@code solution}, {@code solution.bytecode}, {@code
+ * trace}, {@code trace.files}.
  *
  * <pre>{@code
  * Path toolkit = root.resolve("target/lab/javafx");

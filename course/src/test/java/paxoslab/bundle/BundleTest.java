@@ -357,7 +357,7 @@ class BundleTest {
                 Bundle.of(
                     root.resolve("docs"), Map.of(), ExcludedLabFiles.NOTHING, List.of(), root))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("only the staff's tree makes bundles");
+        .hasMessageContaining("only a clone of the repository makes bundles");
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -33,6 +34,7 @@ class StudentProjectTest {
     return new StudentProject(
         Files.readAllBytes(ROOT.resolve("pom.xml")),
         new LabJars("lab-1", files, new TreeMap<>()),
+        Optional.empty(),
         ExcludedLabFiles.NOTHING);
   }
 

@@ -4,14 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.TreeUpdate.Fate;
+import paxoslab.bundle.source.LibrarySources;
 import paxoslab.config.ProjectRoot;
 import paxoslab.runner.LessonMethod;
 import paxoslab.store.Part;
@@ -39,9 +46,45 @@ class TestSourcesTest {
 
       assertThat(new String(fitted, UTF_8))
           .hasLineCount((int) new String(source, UTF_8).lines().count())
+          .doesNotContain('"' + test.title() + '"')
           .containsOnlyOnce("throw new AssertionError(\"your course")
           .containsPattern(test.method().getName() + "\\([^;]*?\\) \\{\\s+throw .*;\\s+}");
     }
+  }
+
+  @Test
+  void studentsHaveTheSourceOfEveryClassThatAGradedTestUses() throws IOException {
+    Path root = ProjectRoot.ofProcess();
+    Map<String, byte[]> library = new TreeMap<>(JarKind.HARNESS.sources(root));
+    library.putAll(JarKind.API.sources(root));
+    Set<String> readable = new TreeSet<>(LibrarySources.select(library).keySet());
+    List<String> tests =
+        library.keySet().stream()
+            .filter(path -> StudentTree.holds("tests/src/main/java/" + path))
+            .toList();
+    tests.forEach(path -> readable.add(LibrarySources.FOLDER + path));
+
+    for (String path : tests) {
+      String classFile = "/" + path.replace(".java", ".class");
+      try (InputStream in = Part.class.getResourceAsStream(classFile)) {
+        String constants = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+        assertThat(Pattern.compile("paxoslab(/[a-z]+)+/[A-Z]\\w*").matcher(constants).results())
+            .as(path)
+            .extracting(type -> LibrarySources.FOLDER + type.group() + ".java")
+            .isSubsetOf(readable);
+      }
+    }
+  }
+
+  @Test
+  void theScriptedPeersAreOnlyOutlined() throws IOException {
+    Map<String, byte[]> sources = JarKind.HARNESS.sources(ProjectRoot.ofProcess());
+
+    LibrarySources.withholdSolutions(sources);
+
+    assertThat(new String(sources.get("paxoslab/graded/HonestPeers.java"), UTF_8))
+        .containsSubsequence("Scripted peers", "class HonestPeers {", "playRareOrders();", "}")
+        .doesNotContain("PrepareReply", "private ");
   }
 
   private Path unpackedBundle(String name) throws IOException {

@@ -64,20 +64,26 @@ public final class HarnessCompiler {
   }
 
   /**
-   * Compiles sources.
+   * Compiles sources that may use the classes of some labs, which the result doesn't contain.
    *
    * @param displayName the folder's name in messages
    * @return class bytes by binary name, in the order in which javac wrote them
    * @throws SolutionException if they don't compile
    */
-  public static Map<String, byte[]> compile(String displayName, Path folder, List<Path> sources) {
-    return compile(displayName, List.of(folder), sources);
+  public static Map<String, byte[]> compileAgainst(
+      List<InstalledLab> labs, String displayName, Path folder, List<Path> sources) {
+    List<Path> labFolders = labs.stream().map(InstalledLab::folder).toList();
+    List<Path> sourcePath = labFolders.stream().map(Path::getParent).distinct().toList();
+    return runJavac(displayName, folder, sources, jarsIn(labFolders), sourcePath);
+  }
+
+  private static List<Path> jarsIn(List<Path> folders) {
+    return folders.stream().map(lab -> lab.resolve(COMPILED_JAR)).filter(Files::exists).toList();
   }
 
   /** Compiles the sources of several folders. Error messages give paths relative to the first. */
   static Map<String, byte[]> compile(String displayName, List<Path> folders, List<Path> sources) {
-    List<Path> jars =
-        folders.stream().map(folder -> folder.resolve(COMPILED_JAR)).filter(Files::exists).toList();
+    List<Path> jars = jarsIn(folders);
     Map<String, byte[]> classes =
         runJavac(displayName, folders.get(0), sources, jars, /* sourcePath= */ List.of());
     jars.forEach(jar -> classes.putAll(ClassFiles.inJar(jar)));
@@ -198,7 +204,7 @@ public final class HarnessCompiler {
       return classes.keySet().stream().<Class<?>>map(this::loadCompiled).toList();
     }
 
-    private Class<?> loadCompiled(String name) {
+    protected final Class<?> loadCompiled(String name) {
       try {
         return loadClass(name);
       } catch (ClassNotFoundException e) {
@@ -207,7 +213,7 @@ public final class HarnessCompiler {
     }
 
     /** True for a class that comes from this loader even if the class path has it too. */
-    protected boolean provides(String name) {
+    protected final boolean provides(String name) {
       return classes.containsKey(name) || importedClasses.containsKey(name);
     }
 
@@ -226,6 +232,11 @@ public final class HarnessCompiler {
       if (name.startsWith("paxoslab.") || !provides(name)) {
         return super.loadClass(name, resolve);
       }
+      return loadOwn(name);
+    }
+
+    /** Loads one of this loader's classes without asking the parent. */
+    protected final Class<?> loadOwn(String name) throws ClassNotFoundException {
       synchronized (getClassLoadingLock(name)) {
         Class<?> loaded = findLoadedClass(name);
         return loaded == null ? findClass(name) : loaded;

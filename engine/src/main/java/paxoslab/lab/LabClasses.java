@@ -54,10 +54,10 @@ public final class LabClasses {
    * Returns the content of the cache file for a packaged distribution, which keeps it beside the
    * engine's jar.
    *
-   * @throws SolutionException if the lab doesn't compile
+   * @param classes as {@link #get} returns them
    */
-  public byte[] pack(Path cache) throws IOException {
-    return CompileCache.encode(digest, get(cache));
+  public byte[] pack(Map<String, byte[]> classes) throws IOException {
+    return CompileCache.encode(digest, classes);
   }
 
   /** True if some classes come in a jar without sources, as in the students' version of a lab. */
@@ -69,8 +69,12 @@ public final class LabClasses {
     return CompileCache.loadPackaged(fileName(), digest);
   }
 
-  /** Class bytes by binary name. Nothing is cached unless the folder {@code cache} exists. */
-  Map<String, byte[]> get(Path cache) {
+  /**
+   * Class bytes by binary name. Nothing is cached unless the folder {@code cache} exists.
+   *
+   * @throws SolutionException if the lab doesn't compile
+   */
+  public Map<String, byte[]> get(Path cache) {
     return packaged().orElseGet(() -> readCacheOrCompile(cache));
   }
 

@@ -215,8 +215,13 @@ public record LessonMethod(
     Class<?> type = method.getDeclaringClass();
     // A lab's messages may also be on the class path, but its declaration is with its lessons.
     return lab == null
-        ? !type.getName().startsWith("paxoslab.")
+        ? !type.getName().startsWith("paxoslab.") || type.getClassLoader() instanceof OwnTestLoader
         : type.getClassLoader() != lab.declaration().getClass().getClassLoader();
+  }
+
+  /** True if its source is in a folder {@code hidden}, which students don't get. */
+  public boolean isWithheld() {
+    return ("." + method.getDeclaringClass().getName()).contains(".hidden.");
   }
 
   /** The nodes that take part in it, with the first of its {@link #sizes}. */

@@ -2,25 +2,18 @@ package paxoslab.runner;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import paxoslab.host.TestLoopHook;
-import paxoslab.junit.Service;
 import paxoslab.lab.DeclaredIds;
 import paxoslab.lab.HarnessCompiler;
-import paxoslab.lab.HarnessCompiler.Loader;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
-import paxoslab.solution.bytecode.LoopInstrumenter;
 
 /**
  * Compiles and loads the tests that students and instructors write in {@code lessons/src}, for any
@@ -53,19 +46,16 @@ public final class OwnLessons {
     if (sources.isEmpty()) {
       return List.of();
     }
-    Map<String, InstalledLab> labs = importedLabs(sources, root, course);
-    List<Path> all = new ArrayList<>(sources);
-    labs.values()
-        .forEach(
-            lab -> all.addAll(HarnessCompiler.sources(lab.folder().resolve(InstalledLab.API))));
-    Map<String, byte[]> classes = HarnessCompiler.compile(SOURCES, folder, all);
-    // The labs' APIs were compiled only to resolve the imports; the labs load these classes.
-    classes.keySet().removeIf(name -> labs.keySet().stream().anyMatch(name::startsWith));
+    List<String> texts = sources.stream().map(OwnLessons::read).toList();
+    List<InstalledLab> labs = new ArrayList<>();
+    for (String name : Labs.names(root)) {
+      if (texts.stream().anyMatch(text -> OwnTestLoader.uses(text, name))) {
+        labs.add(Labs.find(name, root, course));
+      }
+    }
+    Map<String, byte[]> classes = HarnessCompiler.compileAgainst(labs, SOURCES, folder, sources);
     try {
-      List<LessonMethod> lessons =
-          LessonMethod.in(new OwnLoader(classes, labs).loadAll()).stream()
-              .map(lesson -> assignToLab(lesson, labs))
-              .toList();
+      List<LessonMethod> lessons = OwnTestLoader.loadTests(classes, texts, labs);
       LessonMethod.requireDistinct(SOURCES, lessons);
       return lessons;
     } catch (IllegalArgumentException e) {
@@ -108,12 +98,8 @@ public final class OwnLessons {
   private static boolean replaces(LessonMethod courseTest, LessonMethod shipped) {
     return courseTest.id().equals(shipped.id())
         && !shipped.splitFrom().isEmpty()
-        && !isHidden(shipped)
-        && (courseTest.splitFrom().isEmpty() || isHidden(courseTest));
-  }
-
-  private static boolean isHidden(LessonMethod test) {
-    return test.method().getDeclaringClass().getName().contains(".hidden.");
+        && !shipped.isWithheld()
+        && (courseTest.splitFrom().isEmpty() || courseTest.isWithheld());
   }
 
   /** Removes tests, and gives their points back to the tests that they were split from. */
@@ -137,77 +123,11 @@ public final class OwnLessons {
         .sum();
   }
 
-  /** The labs whose API the sources import, by the API's package prefix. */
-  private static Map<String, InstalledLab> importedLabs(
-      List<Path> sources, Path root, Path course) {
-    Map<String, InstalledLab> labs = new TreeMap<>();
-    for (String name : Labs.names(root)) {
-      String api = name + "." + InstalledLab.API + ".";
-      if (sources.stream().anyMatch(source -> read(source).contains("import " + api))) {
-        labs.put(api, Labs.find(name, root, course));
-      }
-    }
-    return labs;
-  }
-
   private static String read(Path source) {
     try {
       return Files.readString(source);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  /**
-   * Assigns a test with a {@code Service<Adder>} parameter to the lab that has this client type.
-   */
-  private static LessonMethod assignToLab(LessonMethod lesson, Map<String, InstalledLab> labs) {
-    Type parameterType = lesson.method().getGenericParameterTypes()[0];
-    if (lesson.method().getParameterTypes()[0] != Service.class) {
-      return lesson;
-    }
-    String client =
-        parameterType instanceof ParameterizedType service
-            ? service.getActualTypeArguments()[0].getTypeName()
-            : "";
-    return labs.values().stream()
-        .filter(lab -> lab.client().getName().equals(client))
-        .findFirst()
-        .map(lesson::in)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    lesson.id() + ": no lab has the client " + client + " of its Service"));
-  }
-
-  /** Loads a lab's message classes from the loader that its servers and clients use. */
-  private static final class OwnLoader extends Loader {
-    private final Map<String, InstalledLab> labs;
-
-    OwnLoader(Map<String, byte[]> classes, Map<String, InstalledLab> labs) {
-      super(classes);
-      this.labs = labs;
-    }
-
-    @Override
-    protected byte[] rewrite(byte[] compiled) {
-      // Each loop iteration calls the hook, so that an endless loop in a test can be stopped.
-      return LoopInstrumenter.instrument(TestLoopHook.class, "iterate", compiled);
-    }
-
-    @Override
-    protected boolean provides(String name) {
-      return super.provides(name) || labs.keySet().stream().anyMatch(name::startsWith);
-    }
-
-    @Override
-    protected Class<?> findClass(String name) throws ClassNotFoundException {
-      for (Map.Entry<String, InstalledLab> lab : labs.entrySet()) {
-        if (name.startsWith(lab.getKey())) {
-          return lab.getValue().client().getClassLoader().loadClass(name);
-        }
-      }
-      return super.findClass(name);
     }
   }
 }

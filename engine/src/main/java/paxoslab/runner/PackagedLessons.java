@@ -17,14 +17,20 @@ final class PackagedLessons extends URLClassLoader {
   /** One loader for each suite, so that repeated lookups return equal tests. */
   private static final Map<Class<?>, PackagedLessons> LOADERS = new ConcurrentHashMap<>();
 
-  private final String packagePrefix;
+  /** The packages of the suites, which use each other's helpers. */
+  private static final List<String> PACKAGES =
+      List.of("paxoslab.graded.", "paxoslab.store.", "paxoslab.restart.");
 
   private PackagedLessons(URL harness, Class<?> first) {
     super(new URL[] {harness}, first.getClassLoader());
-    packagePrefix = first.getPackageName() + ".";
   }
 
-  /** Replaces each class by its version in the jar, if there is one. All must be in one package. */
+  /** True for a class in the package of a Paxos suite. */
+  static boolean isInSuitePackage(String className) {
+    return PACKAGES.stream().anyMatch(className::startsWith);
+  }
+
+  /** Replaces each class by its version in the jar, if there is one. */
   static List<Class<?>> fromHarnessJar(List<Class<?>> classes) {
     return fromHarnessJar(HARNESS, classes);
   }
@@ -50,12 +56,11 @@ final class PackagedLessons extends URLClassLoader {
     }
   }
 
-  /** The whole package comes from the jar, because its tests share package-private helpers. */
+  /** The helpers come from the jar too, because students can edit their copies. */
   @Override
   protected synchronized Class<?> loadClass(String name, boolean resolve)
       throws ClassNotFoundException {
-    if (!name.startsWith(packagePrefix)
-        || findResource(name.replace('.', '/') + ".class") == null) {
+    if (!isInSuitePackage(name) || findResource(name.replace('.', '/') + ".class") == null) {
       return super.loadClass(name, resolve);
     }
     Class<?> loaded = findLoadedClass(name);

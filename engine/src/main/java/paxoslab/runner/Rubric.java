@@ -78,7 +78,8 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries, Set<String> 
    */
   static Optional<Rubric> beside(Class<?> type) {
     URL file = type.getResource(FILE);
-    return file == null
+    // A student's copy of a graded test may have kept its package.
+    return file == null || type.getClassLoader() instanceof OwnTestLoader
         ? Optional.empty()
         : Optional.of(READ.computeIfAbsent(file.toString(), unread -> read(type, file)));
   }

@@ -28,7 +28,7 @@ import paxoslab.sim.Verdict;
  * invariants on every message, so the tests need no assertions.
  */
 @Topic(value = "Competing proposers", stage = 2)
-class AcceptedValuesLessons {
+public class AcceptedValuesLessons {
   @Lesson(id = "B23", title = "A preempted proposer retries", points = 5, seeds = 1)
   void whoOutbidIsDead(@Peers(3) Cluster cluster) {
     // A preempted proposer must retry, because the peer that preempted it may have died.
@@ -151,7 +151,7 @@ class AcceptedValuesLessons {
    * needs all three promises. In whatever order it asks, the newer value arrives first in one
    * instance, last in another, and from p4 itself in a third.
    */
-  static void highestAtEveryPeer(Cluster cluster, int firstSeq) {
+  public static void highestAtEveryPeer(Cluster cluster, int firstSeq) {
     List<Placement> placements = new ArrayList<>();
     for (int olderAt = 2; olderAt <= 4; olderAt++) {
       for (int newerAt = 2; newerAt <= 4; newerAt++) {

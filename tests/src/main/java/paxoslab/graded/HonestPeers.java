@@ -118,8 +118,15 @@ public final class HonestPeers {
    * Runs three message orders that random schedules seldom produce, each in an unused instance. It
    * needs five peers, with the student's as p0. The tests B24, B26 and B27 aim at the first two
    * orders too, but their timing is too fast for a proposer that calls one peer after another.
+   *
+   * <ol>
+   *   <li>p0 learns the chosen value, and then gets the accept of an older ballot.
+   *   <li>p0 proposes where the others have accepted a newer value than its own acceptor, at a
+   *       ballot above 35,000. Meanwhile its own acceptor promises a still higher ballot.
+   *   <li>p0 accepts a ballot whose prepare it has missed, and then gets an older accept.
+   * </ol>
    */
-  void playRareOrders() {
+  public void playRareOrders() {
     cluster.clearRules();
     cluster.heal();
     cluster.channel(Channel.reliable());

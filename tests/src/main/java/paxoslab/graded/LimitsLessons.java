@@ -62,7 +62,7 @@ class LimitsLessons {
 
   @Lesson(id = "G05", title = "Forget high instances, then stay idle", points = 5, seeds = 1)
   void quietWhenDecided(@Peers(3) Cluster cluster) {
-    // Numbers of a group that has run for some time: Java boxes them again each time.
+    // Above 127, two equal Integers are different objects, so comparing them with == fails.
     for (int seq = 1_000; seq < 1_005; seq++) {
       PeerGroup.startEverywhere(cluster, seq, "v" + seq);
     }
@@ -70,6 +70,7 @@ class LimitsLessons {
     PeerGroup.doneEverywhere(cluster, 1_002);
     PeerGroup.agreeOnOneMore(cluster, 1_005);
     cluster.awaitMin(1_003);
+    // The invariants still apply. A peer that merely keeps sending gets only a warning.
     cluster.run(Duration.ofMinutes(2));
   }
 

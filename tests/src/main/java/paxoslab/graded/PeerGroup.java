@@ -22,22 +22,22 @@ public final class PeerGroup {
    * The most instances that a test starts together. Each waiting task needs a thread, a correct
    * peer may have ten for an instance, and a small Mac allows 2,048.
    */
-  static final int BATCH = 100;
+  public static final int BATCH = 100;
 
   /** Lets a batch's tasks end that outlive its decisions, such as those that wait for a timeout. */
-  static final Duration AFTER_BATCH = seconds(2);
+  public static final Duration AFTER_BATCH = seconds(2);
 
   private PeerGroup() {}
 
   /** Every peer starts every instance from 0 up, each with a value of its own. */
-  static void startEverywhere(Cluster cluster, int instances) {
+  public static void startEverywhere(Cluster cluster, int instances) {
     for (int seq = 0; seq < instances; seq++) {
       startEverywhere(cluster, seq, "v" + seq);
     }
   }
 
   /** Every peer starts this instance, each with a value of its own. */
-  static void startEverywhere(Cluster cluster, int seq, String value) {
+  public static void startEverywhere(Cluster cluster, int seq, String value) {
     for (int peer = 0; peer < cluster.size(); peer++) {
       cluster.peer(peer).start(seq, value + "." + peer);
     }
@@ -47,7 +47,7 @@ public final class PeerGroup {
    * An accept takes a minute to arrive; its receivers have promised a newer ballot by then, and
    * heard nothing since. A promise has no end, so they refuse it.
    */
-  static void acceptAMinuteLate(Cluster cluster, int seq) {
+  public static void acceptAMinuteLate(Cluster cluster, int seq) {
     cluster.rule(MessageFilter.requests(AcceptArgs.class).from(0).late(seconds(60)));
     cluster.peer(0).start(seq, "a minute late");
     cluster.run(millis(20));
@@ -62,33 +62,33 @@ public final class PeerGroup {
   }
 
   /** Every peer's application is done with all instances up to this one. */
-  static void doneEverywhere(Cluster cluster, int seq) {
+  public static void doneEverywhere(Cluster cluster, int seq) {
     for (int peer = 0; peer < cluster.size(); peer++) {
       cluster.peer(peer).done(seq);
     }
   }
 
   /** News of done may travel with the next agreement, so there is one. */
-  static void agreeOnOneMore(Cluster cluster, int seq) {
+  public static void agreeOnOneMore(Cluster cluster, int seq) {
     cluster.peer(0).start(seq, "one more");
     cluster.awaitDecided(seq, cluster.size());
   }
 
   /** One peer after another starts an instance, from 0 up. */
-  static void startInTurns(Cluster cluster, int instances, String value) {
+  public static void startInTurns(Cluster cluster, int instances, String value) {
     for (int seq = 0; seq < instances; seq++) {
       cluster.peer(seq % cluster.size()).start(seq, value + seq);
     }
   }
 
   /** The same, until every peer knows all decisions. */
-  static void agreeOn(Cluster cluster, int instances) {
+  public static void agreeOn(Cluster cluster, int instances) {
     startInTurns(cluster, instances, "v");
     cluster.awaitAllDecided(instances, cluster.size());
   }
 
   /** Every peer is done with all instances below this one, and forgets them. */
-  static void forgetBelow(Cluster cluster, int seq) {
+  public static void forgetBelow(Cluster cluster, int seq) {
     doneEverywhere(cluster, seq - 1);
     agreeOnOneMore(cluster, seq);
     cluster.awaitMin(seq);
@@ -105,30 +105,30 @@ public final class PeerGroup {
   }
 
   /** Messages take some milliseconds, and overtake each other. */
-  static Channel quick() {
+  public static Channel quick() {
     return new Channel(Latency.uniform(500, 5_000), List.of());
   }
 
   /** Expects a peer to report this instance as pending, because nobody could tell it anything. */
-  static void expectPending(Cluster cluster, int peer, int seq) {
+  public static void expectPending(Cluster cluster, int peer, int seq) {
     expect(
         cluster, peer, seq, Fate.PENDING, Rules.LESSON, "that peer can't have learned a decision");
   }
 
   /** Expects a peer to report this instance as forgotten. */
-  static void expectForgotten(Cluster cluster, int peer, int seq) {
+  public static void expectForgotten(Cluster cluster, int peer, int seq) {
     expect(
         cluster, peer, seq, Fate.FORGOTTEN, Rules.FORGOTTEN_STAYS, "that instance is below min()");
   }
 
-  static void expectForgottenEverywhere(Cluster cluster, int seq) {
+  public static void expectForgottenEverywhere(Cluster cluster, int seq) {
     for (int peer = 0; peer < cluster.size(); peer++) {
       expectForgotten(cluster, peer, seq);
     }
   }
 
   /** Expects a peer to know the decision of this instance still. */
-  static void expectChosen(Cluster cluster, int peer, int seq) {
+  public static void expectChosen(Cluster cluster, int peer, int seq) {
     String why = "that instance was chosen, and is not below min()";
     expect(cluster, peer, seq, Fate.CHOSEN, Rules.FORGOTTEN_STAYS, why);
   }
@@ -140,13 +140,13 @@ public final class PeerGroup {
     cluster.expect(fate == expected, rule.id(), otherwise);
   }
 
-  static void expectMax(Cluster cluster, int peer, int expected) {
+  public static void expectMax(Cluster cluster, int peer, int expected) {
     int max = cluster.peer(peer).max();
     String otherwise = "max() at p%d is %d, and should be %d".formatted(peer, max, expected);
     cluster.expect(max == expected, Rules.MAX_LAW.id(), otherwise);
   }
 
-  static void expectMaxEverywhere(Cluster cluster, int expected) {
+  public static void expectMaxEverywhere(Cluster cluster, int expected) {
     for (int peer = 0; peer < cluster.size(); peer++) {
       expectMax(cluster, peer, expected);
     }
@@ -155,7 +155,7 @@ public final class PeerGroup {
   /**
    * Expects that every live peer's min stays at this number: some peer still needs the instance.
    */
-  static void expectMinStays(Cluster cluster, int expected) {
+  public static void expectMinStays(Cluster cluster, int expected) {
     for (int peer = 0; peer < cluster.size(); peer++) {
       int min = cluster.peer(peer).min();
       String tooHigh =

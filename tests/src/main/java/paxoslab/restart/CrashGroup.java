@@ -10,7 +10,7 @@ import paxoslab.junit.Cluster;
 import paxoslab.sim.Verdict;
 
 /** Steps on several peers that the crash tests share. */
-final class CrashGroup {
+public final class CrashGroup {
   /** A quarter of a sync, so that a crash can interrupt one. */
   private static final Duration POLL_INTERVAL = Durations.micros(500);
 
@@ -20,7 +20,7 @@ final class CrashGroup {
   private CrashGroup() {}
 
   /** Crashes these peers at the same time, and restarts them from their disks. */
-  static void crash(Cluster cluster, int... peers) {
+  public static void crash(Cluster cluster, int... peers) {
     for (int peer : peers) {
       cluster.peer(peer).crash();
     }
@@ -30,20 +30,20 @@ final class CrashGroup {
   }
 
   /** Starts an instance at every peer, because a restarted peer may have lost its proposal. */
-  static void startEverywhere(Cluster cluster, int seq, String value) {
+  public static void startEverywhere(Cluster cluster, int seq, String value) {
     for (int peer = 0; peer < cluster.size(); peer++) {
       cluster.peer(peer).start(seq, value + peer);
     }
   }
 
-  static void doneEverywhere(Cluster cluster, int seq) {
+  public static void doneEverywhere(Cluster cluster, int seq) {
     for (int peer = 0; peer < cluster.size(); peer++) {
       cluster.peer(peer).done(seq);
     }
   }
 
   /** Unused instances for the rounds of a test: 0, {@code step}, and so on. */
-  static Iterator<Integer> instances(int step) {
+  public static Iterator<Integer> instances(int step) {
     return Stream.iterate(0, seq -> seq + step).iterator();
   }
 
@@ -52,7 +52,7 @@ final class CrashGroup {
    * it crashes, loses all unsynced writes, and restarts. A crash by a rule may keep such writes
    * instead.
    */
-  static void proposeAndCrashInPhaseTwo(Cluster cluster, int seq, int victim) {
+  public static void proposeAndCrashInPhaseTwo(Cluster cluster, int seq, int victim) {
     AtomicBoolean sent = new AtomicBoolean();
     cluster.rule(
         (message, choices) -> {

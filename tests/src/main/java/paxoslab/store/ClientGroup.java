@@ -8,16 +8,16 @@ import paxoslab.sim.Verdict;
 import paxoslab.wire.Messages;
 
 /** Client workloads and network faults that the tests of the store share. */
-final class ClientGroup {
+public final class ClientGroup {
   private ClientGroup() {}
 
   /** A unique string that identifies the client and the operation that wrote it. */
-  static String mark(int client, int number) {
+  public static String mark(int client, int number) {
     return "(" + client + "." + number + ")";
   }
 
   /** Each client appends this many {@linkplain #mark unique strings} to a key, in order. */
-  static void appendMarks(Store store, String key, int appendsPerClient) {
+  public static void appendMarks(Store store, String key, int appendsPerClient) {
     for (int client = 0; client < store.clients(); client++) {
       for (int number = 0; number < appendsPerClient; number++) {
         store.client(client).append(key, mark(client, number));
@@ -26,7 +26,7 @@ final class ClientGroup {
   }
 
   /** Reads a key and waits. The linearizability check at the end of the run verifies the result. */
-  static void read(Store store, int client, String key) {
+  public static void read(Store store, int client, String key) {
     store.client(client).get(key);
     store.await(List.of(store.client(client)));
   }
@@ -35,7 +35,7 @@ final class ClientGroup {
    * Each client starts this many random operations on a few keys: 50 % appends, 10 % puts and 40 %
    * gets.
    */
-  static void mix(Store store, int operations, int keys) {
+  public static void mix(Store store, int operations, int keys) {
     for (int number = 1; number <= operations; number++) {
       for (int client = 0; client < store.clients(); client++) {
         String key = "k" + store.random().nextInt(keys);
@@ -52,12 +52,12 @@ final class ClientGroup {
   }
 
   /** A network fault that leads a client to one server; see {@link ClientRoute}. */
-  static Rule reachesOnly(Store store, int client, int server) {
+  public static Rule reachesOnly(Store store, int client, int server) {
     return new ClientRoute(store.node("c" + client), server, store.servers());
   }
 
   /** A network fault that delays the other peers' messages to a server, but not its clients'. */
-  static Rule hearsLate(int server, Duration delay) {
+  public static Rule hearsLate(int server, Duration delay) {
     Verdict late = new Verdict.Delay(delay.toNanos() / 1_000);
     return (message, choices) ->
         message.to() == server && message.from() != server && !Messages.isOfStore(message.request())
@@ -66,10 +66,10 @@ final class ClientGroup {
   }
 
   /**
-   * A client reads a key at each of these servers, one after another, and can reach only that
-   * server each time.
+   * A client reads a key at each of these servers, one after another. {@link ClientRoute} steers it
+   * to that server.
    */
-  static void readAtEach(Store store, int client, List<Integer> servers, String key) {
+  public static void readAtEach(Store store, int client, List<Integer> servers, String key) {
     for (int server : servers) {
       store.clearRules();
       store.rule(reachesOnly(store, client, server));
@@ -82,7 +82,7 @@ final class ClientGroup {
    * All clients append at the same time. Call this once each has found its server, because one
    * client may finish while another still searches.
    */
-  static void race(Store store, int appendsPerClient) {
+  public static void race(Store store, int appendsPerClient) {
     appendMarks(store, "race", appendsPerClient);
     store.await();
     read(store, 0, "race");

@@ -86,16 +86,29 @@ public final class StudentsCourse {
    */
   public static ExcludedLabFiles untaughtLabFiles(Path root) throws IOException {
     List<LabContents> taught = TaughtLabs.listedOrAll(root);
+    // Such a course teaches Paxos, and its students get no lab's folder.
+    boolean listsNoLabs = TaughtLabs.listed(root).isEmpty();
     List<String> needed =
         new ArrayList<>(
             LabPrerequisites.of(CourseFile.ofProject(root).labs(), root).ungradedLabs());
     // Parts B and D always need the files of part A, whose package and invariants they share.
     taught.forEach(lab -> needed.addAll(lab.needs()));
-    return new ExcludedLabFiles(
-        LabContents.all(root).stream()
-            .filter(lab -> !taught.contains(lab) && !needed.contains(lab.name()))
-            .flatMap(lab -> lab.pathPrefixes().stream())
-            .toList());
+    List<String> prefixes = new ArrayList<>();
+    boolean hasLabFolder = false;
+    for (LabContents lab : LabContents.all(root)) {
+      boolean hasFolder = !LabPrerequisites.isPart(lab.name());
+      if (!taught.contains(lab) && !needed.contains(lab.name())) {
+        prefixes.addAll(lab.pathPrefixes());
+      } else if (hasFolder && listsNoLabs) {
+        prefixes.addAll(lab.files());
+      } else {
+        hasLabFolder |= hasFolder;
+      }
+    }
+    if (!hasLabFolder) {
+      prefixes.add("tests/README.md#Labs with clients");
+    }
+    return new ExcludedLabFiles(prefixes);
   }
 
   /** Returns the generated files by path, or none if the project has no {@code course.json}. */

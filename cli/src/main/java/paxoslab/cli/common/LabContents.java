@@ -74,6 +74,7 @@ public record LabContents(
                   "docs/images/checks/",
                   "docs/student/writing-tests.md#Paxos peers",
                   "lessons/src/MyLessons.java",
+                  "tests/README.md#Paxos",
                   TEST_SOURCES + "graded/",
                   STUDENT_SOURCES + "PaxosPeer.java",
                   STUDENT_SOURCES + "package-info.java"),
@@ -120,7 +121,7 @@ public record LabContents(
   }
 
   /** True if a lab or part comes with the project, and so is not a course's own. */
-  static boolean isBuiltIn(String name) {
+  public static boolean isBuiltIn(String name) {
     return ORDER.contains(name);
   }
 
@@ -137,7 +138,7 @@ public record LabContents(
         InstalledLab.title(root.resolve(folder), name),
         List.of(),
         folder + InstalledLab.HANDOUT,
-        List.of(folder),
+        List.of(folder, "docs/student/writing-tests.md#An example for `" + name + "`"),
         List.of(folder + "gallery/"));
   }
 

@@ -6,16 +6,25 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.bundle.StaffTree;
+import paxoslab.cli.common.LabContents;
+import paxoslab.config.ProjectRoot;
 import paxoslab.course.rubric.Base;
+import paxoslab.docs.WholeZip;
 
 /** Checks that a bundle contains nothing about labs that the course doesn't teach. */
 @Tag("slow")
@@ -23,7 +32,6 @@ class CourseBundleTest {
   /** The protocol, but neither the product's name nor its packages. */
   private static final String PAXOS = "paxos(?!lab|-lab| lab)";
 
-  private static final Pattern LINK = Pattern.compile("]\\((?!https?:|#)([^)#\\s]+)");
   private static final String STUBS = "lab-skeleton/src/main/java/paxoslab/student/";
 
   @TempDir private Path root;
@@ -38,18 +46,44 @@ class CourseBundleTest {
   /** Returns the bundle's text files, after checking that their links resolve. */
   private Map<String, String> bundle(String labs) throws IOException {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"" + labs + "\"}");
+    return bundle();
+  }
+
+  private Map<String, String> bundle() throws IOException {
     Map<String, String> files = new TreeMap<>();
     tree.bundled(StudentsCourse.files(root), StudentsCourse.untaughtLabFiles(root))
         .forEach((path, bytes) -> files.put(path, new String(bytes, StandardCharsets.UTF_8)));
-    files.forEach(
-        (page, text) ->
-            LINK.matcher(page.endsWith(".md") ? text : "")
-                .results()
-                .map(link -> Path.of(page).resolveSibling(link.group(1)).normalize().toString())
-                .forEach(
-                    target ->
-                        assertThat(files.keySet()).as(page).contains(target.replace('\\', '/'))));
+    WholeZip.assertPagesResolve(files);
     return files;
+  }
+
+  @Test
+  void withoutACourseFileStudentsGetThePaxosTestsWithTheirHelpers() throws IOException {
+    Map<String, String> files = bundle();
+
+    assertThat(files.keySet())
+        .contains("tests/README.md", "tests/java/paxoslab/graded/PeerGroup.java")
+        .noneMatch(path -> path.startsWith("labs/") || path.endsWith("HonestPeers.java"));
+  }
+
+  /** Each lab alone, and seeded samples of them. */
+  static Stream<String> labSets() {
+    List<String> labs =
+        LabContents.all(ProjectRoot.ofProcess()).stream().map(LabContents::name).toList();
+    List<String> sets = new ArrayList<>(labs);
+    Random random = new Random(1);
+    for (int i = 0; i < 15; i++) {
+      sets.add(String.join(" ", labs.stream().filter(lab -> random.nextInt(3) == 0).toList()));
+    }
+    sets.add(String.join(" ", labs));
+    return sets.stream().filter(set -> !set.isEmpty());
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest
+  @MethodSource("labSets")
+  void anySetOfLabsHasWholePages(String labs) throws IOException {
+    assertThat(bundle(labs)).containsKeys("README.md", "handout.md", "tests/README.md");
   }
 
   @Test
@@ -66,6 +100,10 @@ class CourseBundleTest {
     assertThat(files.get("CHANGELOG.md"))
         .contains("(labs/shards/handout.md)")
         .doesNotContain("(labs/snapshots/handout.md)");
+    assertThat(files).doesNotContainKey("labs/raft/HonestRaft.java");
+    assertThat(files.get("lib/src/raft/HonestRaft.java"))
+        .contains("A correct Raft server", "public void sendWholeLog(int follower);")
+        .doesNotContain("private ", "return ");
     assertNothingNames(files, PAXOS + "|part [A-D]\\b|docs/(author|instructor)");
   }
 

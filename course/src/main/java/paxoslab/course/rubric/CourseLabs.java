@@ -12,8 +12,11 @@ import java.util.Set;
  * @param weights the labs in order, each with its points in the course total; either all labs have
  *     a weight or none has
  * @param testIds the ids of the tests
+ * @param withHiddenTests the labs in which the grader runs further tests; only the students' copy
+ *     of the file names them
  */
-public record CourseLabs(Map<String, Optional<Integer>> weights, Set<String> testIds) {
+public record CourseLabs(
+    Map<String, Optional<Integer>> weights, Set<String> testIds, Set<String> withHiddenTests) {
   /**
    * Reads the names without checking that the labs and tests exist.
    *

@@ -71,7 +71,7 @@ public final class RubricReader {
   private static final Set<String> COURSE_FIELDS =
       fields(
           "assignment zone due labs on base late hints visibility secret attested solo bounds laws"
-              + " leaveOut lessons stages topics");
+              + " leaveOut lessons stages topics hiddenTests");
 
   /** The fields of one lab's entry. All but lab and weight may also appear at the top level. */
   private static final Set<String> LAB_FIELDS =
@@ -193,7 +193,10 @@ public final class RubricReader {
           Stream.concat(Stream.of(top), labs.stream())
               .flatMap(fields -> TestSettingsReader.entries(fields).stream())
               .forEach(lesson -> lessons.add(orDefault(lesson.text("id"), "")));
-          return new CourseLabs(weights, lessons);
+          return new CourseLabs(
+              weights,
+              lessons,
+              Set.copyOf(JsonFile.splitNames(orDefault(top.text("hiddenTests"), ""))));
         });
   }
 

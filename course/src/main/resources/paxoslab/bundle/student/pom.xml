@@ -42,6 +42,13 @@
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
     </dependency>
+    <!-- @Nullable, in the tests' helpers. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>@jspecify@</version>
+      <scope>test</scope>
+    </dependency>
 @dependencies@  </dependencies>
 
   <build>
@@ -130,12 +137,28 @@
             <disable>true</disable>
           </statelessTestsetInfoReporter>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <!-- "verdict" below fails the build instead, without advice on dump files. -->
+              <testFailureIgnore>true</testFailureIgnore>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- Runs in Maven's own process, and prints the report when Maven ends. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>@exec-maven-plugin@</version>
+        <configuration>
+          <arguments>
+            <argument>${project.basedir}</argument>
+          </arguments>
+          <classpathScope>compile</classpathScope>
+          <cleanupDaemonThreads>false</cleanupDaemonThreads>
+        </configuration>
         <executions>
           <execution>
             <?m2e ignore?>
@@ -146,11 +169,17 @@
             </goals>
             <configuration>
               <mainClass>paxoslab.cli.MavenExitReporter</mainClass>
-              <arguments>
-                <argument>${project.basedir}</argument>
-              </arguments>
-              <classpathScope>compile</classpathScope>
-              <cleanupDaemonThreads>false</cleanupDaemonThreads>
+            </configuration>
+          </execution>
+          <execution>
+            <?m2e ignore?>
+            <id>verdict</id>
+            <phase>test</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>paxoslab.cli.MavenVerdict</mainClass>
             </configuration>
           </execution>
         </executions>
