@@ -26,6 +26,7 @@ public final class MavenExitReporter {
 
   /** The only argument is the project's directory. */
   public static void main(String[] args) throws IOException, URISyntaxException {
+    MavenVerdict.reset(Path.of(args[0]));
     // The Maven daemon doesn't exit after a build, so the hook would not run.
     if (System.getProperties().stringPropertyNames().stream()
         .noneMatch(property -> property.startsWith("mvnd."))) {
@@ -61,9 +62,7 @@ public final class MavenExitReporter {
 
     Printer(Path root) throws IOException, URISyntaxException {
       compileErrors = compileLikeGrader(root);
-      warnings =
-          MavenWarnings.editedTests(root)
-              + MavenWarnings.ambiguousSelection(System.getProperty("test", ""));
+      warnings = MavenWarnings.ambiguousSelection(System.getProperty("test", ""));
       ownTests = createEmptyFile(root, Section.OWN_TESTS);
       grade = createEmptyFile(root, Section.GRADE);
       ownFailures = createEmptyFile(root, Section.OWN_FAILURES);

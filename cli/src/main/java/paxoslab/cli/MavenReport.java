@@ -14,12 +14,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import paxoslab.bundle.TestSources;
 import paxoslab.cli.MavenOutput.Section;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.GradedBase;
 import paxoslab.cli.common.Terminal;
+import paxoslab.cli.run.EditedTests;
+import paxoslab.cli.run.NextTopic;
 import paxoslab.cli.run.ReplayText;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.rubric.Base;
@@ -78,7 +79,7 @@ public final class MavenReport implements LessonListener {
   private final Set<String> rejectedTests = new HashSet<>();
 
   private final CourseFile course;
-  private final List<String> editedTests;
+  private final EditedTests editedTests;
   private @Nullable Header header;
 
   /** The first file that could not be written. */
@@ -97,7 +98,7 @@ public final class MavenReport implements LessonListener {
     this.out = out;
     try {
       course = CourseFile.ofProject(root);
-      editedTests = TestSources.edited(root);
+      editedTests = EditedTests.in(root);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -204,6 +205,10 @@ public final class MavenReport implements LessonListener {
     } else if (!own.results().isEmpty() && !graded.refused()) {
       print(Section.OWN_TESTS, report.ownTests(own));
     }
+    String edits = editedTests.editsRan(results.stream().map(LessonResult::lesson).toList());
+    if (!edits.isEmpty()) {
+      print(Section.OWN_TESTS, edits);
+    }
     Path output = TraceFolder.of(root);
     if (graded.results().isEmpty()) {
       // Under Maven, the screen may end on the grading of CourseLessons.
@@ -221,13 +226,17 @@ public final class MavenReport implements LessonListener {
     if (usualSeeds) {
       write(() -> fell = new LastPoints(output.resolve("points.json")).update(graded));
     }
-    print(Section.GRADE, "\n" + report.text(graded, fell));
+    Optional<NextTopic> next =
+        MavenOutput.isUsed() && !graded.refused()
+            ? NextTopic.of(graded.results(), course)
+            : Optional.empty();
+    String command = next.map(failing -> failing.mavenLine(root)).orElse("");
+    print(Section.GRADE, "\n" + report.text(graded, fell) + command);
   }
 
   /** A test that the student has edited earns no points: the grader runs the original. */
   private boolean counts(LessonMethod lesson) {
-    return course.grades(lesson)
-        && !editedTests.contains(TestSources.pathOf(lesson.method().getDeclaringClass()));
+    return course.grades(lesson) && !editedTests.affect(lesson);
   }
 
   /** Those results that count in the course, or the others. */

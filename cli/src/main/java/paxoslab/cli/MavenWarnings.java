@@ -5,8 +5,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import paxoslab.bundle.TestSources;
 import paxoslab.bundle.TreeUpdate;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.lab.Labs;
@@ -41,7 +39,7 @@ final class MavenWarnings {
       } catch (SolutionException e) {
         // Maven may stop before the tests, and "./lab why" must not explain older code.
         WhyFile.in(TraceFolder.of(root)).delete();
-        return "\nYour code for %s doesn't compile as the grader compiles it.\n%s\n%s"
+        return "\nYour code for %s doesn't compile with the grader's settings.\n%s\n%s"
             .formatted(
                 lab.isEmpty() ? "Paxos" : "the lab " + lab,
                 e.inFull(),
@@ -92,22 +90,5 @@ final class MavenWarnings {
     }
     return "\nNot run: %s. -Dtest takes either ids or classes; run them separately.\n"
         .formatted(String.join(", ", ids));
-  }
-
-  /**
-   * Returns a warning if the student has edited their copy of the graded tests; otherwise no text.
-   */
-  static String editedTests(Path root) throws IOException {
-    List<String> edited = TestSources.edited(root);
-    return edited.isEmpty()
-        ? ""
-        : """
-
-        You changed these tests. Your versions earn no points:
-        %s
-        The grader and ./lab test run the originals. To restore them, run ./lab update
-        with the zip that you unpacked.
-        """
-            .formatted(edited.stream().map(path -> "  " + path).collect(Collectors.joining("\n")));
   }
 }

@@ -19,8 +19,10 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 import org.opentest4j.AssertionFailedError;
 import paxoslab.cli.MavenOutput.Section;
+import paxoslab.cli.common.FileErrors;
 import paxoslab.config.ProjectRoot;
 import paxoslab.junit.Lesson;
+import paxoslab.junit.Service;
 import paxoslab.report.LineWrap;
 import paxoslab.solution.SolutionCompiler;
 
@@ -57,6 +59,11 @@ public final class OwnTestsReport implements TestExecutionListener {
   /** The number of the student's own tests that passed. */
   private int passed;
 
+  private boolean hasRunTest;
+
+  /** Why JUnit skipped the first test that only its lab can run. */
+  private @Nullable String skipReason;
+
   private @Nullable TestPlan testPlan;
 
   public OwnTestsReport() {
@@ -76,11 +83,21 @@ public final class OwnTestsReport implements TestExecutionListener {
 
   @Override
   public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
-    if (!enabled || result.getStatus() == TestExecutionResult.Status.ABORTED) {
+    if (!enabled) {
       return;
     }
     Throwable failure = result.getThrowable().orElse(null);
     TestSource source = sourceOf(test);
+    if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
+      if (skipReason == null && failure != null && needsItsLab(source)) {
+        skipReason = message(failure);
+      }
+      return;
+    }
+    hasRunTest |= test.isTest();
+    if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+      FileErrors.unchecked(() -> MavenVerdict.recordFailure(root));
+    }
     if (source instanceof MethodSource method && isSimulated(method)) {
       recordSimulatedTest(method, failure, test.isTest());
     } else if (failure == null) {
@@ -93,6 +110,11 @@ public final class OwnTestsReport implements TestExecutionListener {
     } else {
       errors.add(message(failure));
     }
+  }
+
+  private static boolean needsItsLab(@Nullable TestSource source) {
+    return source instanceof MethodSource method
+        && List.of(method.getJavaMethod().getParameterTypes()).contains(Service.class);
   }
 
   /** The method or class of a test; for a dynamic test, its factory method. */
@@ -199,6 +221,12 @@ public final class OwnTestsReport implements TestExecutionListener {
     for (String error : errors) {
       MavenOutput.add(root, Section.GRADE, "\nError: " + error + "\n", out);
     }
+    // A full run includes such tests by their ids, but selecting their class runs nothing.
+    if (skipReason != null && !hasRunTest) {
+      MavenOutput.add(root, Section.GRADE, "\nNot run: " + skipReason + "\n", out);
+    }
+    skipReason = null;
+    hasRunTest = false;
     failures.clear();
     errors.clear();
     passed = 0;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;
@@ -24,6 +25,8 @@ import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import paxoslab.junit.Lesson;
+import paxoslab.junit.Servers;
+import paxoslab.junit.Service;
 
 class OwnTestsReportTest {
   private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -58,6 +61,11 @@ class OwnTestsReportTest {
     void withoutCluster() {}
   }
 
+  static class NeedsItsLab {
+    @Lesson(id = "X02")
+    void ofAnotherLab(@Servers(value = 1, clients = 1) Service<Runnable> service) {}
+  }
+
   static class TenFailures {
     @TestFactory
     Stream<DynamicTest> fromAFile() {
@@ -65,6 +73,23 @@ class OwnTestsReportTest {
       return IntStream.range(0, 10)
           .mapToObj(row -> dynamicTest("row " + row, file, () -> assertEquals(-1, row)));
     }
+  }
+
+  @Test
+  void aFailureFailsMavensBuildUntilTheNextOneBegins() throws IOException {
+    assertThat(MavenVerdict.hasFailed(folder)).isFalse();
+
+    run(report(true), BrokenSetup.class);
+
+    assertThat(MavenVerdict.hasFailed(folder)).isTrue();
+    MavenVerdict.reset(folder);
+    assertThat(MavenVerdict.hasFailed(folder)).isFalse();
+  }
+
+  @Test
+  void aRunOfNothingButALabsTestSaysWhichCommandRunsIt() {
+    assertThat(run(true, NeedsItsLab.class, Students.class)).doesNotContain("X02");
+    assertThat(run(true, NeedsItsLab.class)).contains("test --only X02");
   }
 
   private OwnTestsReport report(boolean underMaven) {

@@ -89,7 +89,7 @@ abstract class CourseScenario {
 
     assertThat(maven.total()).isEqualTo(new Score(0, pointsOfFirstLab()));
     assertThat(maven.text()).containsSubsequence("First failure", "BUILD FAILURE");
-    assertThat(maven.text()).doesNotContain("Tests run:", "--lab", "X01");
+    assertThat(maven.text()).doesNotContain("Tests run:", "dump files", "--lab", "X01");
     assertThat(maven.text().lines().filter(line -> !line.startsWith("running: ")))
         .hasSizeLessThanOrEqualTo(TWO_SCREENS);
   }
@@ -172,7 +172,10 @@ abstract class CourseScenario {
     Screen maven = student.run("mvn test").exitsWith(1);
     student.succeed("rm -f target/lab/points.json");
     Screen launcher = student.run("./lab test 2>/dev/null").exitsWith(1);
-    assertThat(maven.text().strip()).endsWith(launcher.text().strip());
+    // Only the command for the next topic differs.
+    String nextTopic = "(?m)^next topic .*";
+    assertThat(maven.text().replaceAll(nextTopic, "next topic").strip())
+        .endsWith(launcher.text().replaceAll(nextTopic, "next topic").strip());
     assertThat(maven.total()).isEqualTo(launcher.total());
     return maven;
   }

@@ -68,7 +68,8 @@ class MavenOptionsIT {
 
       assertThat(screen.total()).isEqualTo(new Score(0, 760));
       assertThat(screen.text())
-          .containsSubsequence(GRADED_TEST, "Total", "BallotTest.java:6", "the ballot fell");
+          .containsSubsequence("Total", GRADED_TEST, "mvn test -Dtest=A\n")
+          .containsSubsequence("Total", "BallotTest.java:6", "the ballot fell");
     }
   }
 

@@ -96,6 +96,19 @@ class TwoLabsCourseIT extends CourseScenario {
 
   @Test
   @Order(9)
+  void aCopyOfAGradedTestCallsItsHelpersUnderMaven() throws Exception {
+    Terminal student = home.in("student");
+    student.succeed(
+        """
+        sed -e 's/^package \\(.*\\);/import \\1.*;/' -e 's/class Election/class Copied/' -e 's/"H0/"X1/' \\
+          labs/multipaxos/tests/ElectionLessons.java >lessons/src/CopiedLessons.java
+        """);
+
+    assertThat(student.succeed("mvn test -Dtest=X11").text()).containsPattern("ok +X11");
+  }
+
+  @Test
+  @Order(10)
   void aCompileErrorInAnotherLabNamesThatLabAndOffersThisOne() throws Exception {
     Terminal student = home.in("student");
     student.succeed("echo oops >> lab-skeleton/src/main/java/paxoslab/student/PaxosPeer.java");

@@ -20,10 +20,11 @@ public final class FirstFailure {
   /**
    * Returns the text to print for the latest result, which is usually empty. The first real bug is
    * announced, and so is an unimplemented stub that is the first failure of all. Forbidden code is
-   * not, because the final report follows immediately.
+   * not, because the final report follows immediately. Nor is a test that needs a later step than
+   * those after it.
    */
   public String announce(LessonResult result, Report report) {
-    if (result.passed() || hasAnnouncedBug) {
+    if (result.passed() || hasAnnouncedBug || ScoredBug.needsSecondStep(result.lesson())) {
       return "";
     }
     Mistake mistake = Mistake.of(result);

@@ -66,7 +66,13 @@ record Mistake(
         all.stream().filter(r -> some.stream().anyMatch(s -> s == r)).toList();
     // Only some results keep their events: those that ran first, which need not come first here.
     List<LessonResult> traced = lessons.stream().filter(r -> events(r) > 0).toList();
-    List<LessonResult> candidates = traced.isEmpty() ? lessons : traced;
+    List<LessonResult> shown = traced.isEmpty() ? lessons : traced;
+    // A student at the first step should read a run that needs nothing of the second.
+    List<LessonResult> current =
+        shown.stream().filter(r -> !ScoredBug.needsSecondStep(r.lesson())).toList();
+    boolean failsFirstStep =
+        !current.isEmpty() && current.get(0).lesson().stage() == shown.get(0).lesson().stage();
+    List<LessonResult> candidates = failsFirstStep ? current : shown;
     List<LessonResult> named =
         candidates.stream()
             .filter(r -> r.told().flatMap(Trace::failure).map(Finding::where).isPresent())
@@ -123,7 +129,14 @@ record Mistake(
 
   /** The sentences that precede its line, because the cause may be in the base or in the test. */
   List<String> notes(Function<LessonMethod, Optional<String>> onBase) {
-    return Stream.concat(onBase.apply(first.lesson()).stream(), ownTest().stream()).toList();
+    List<String> notes = new ArrayList<>();
+    onBase.apply(first.lesson()).ifPresent(notes::add);
+    ownTest().ifPresent(notes::add);
+    if (lessons.stream().allMatch(failed -> ScoredBug.needsSecondStep(failed.lesson()))) {
+      notes.add(
+          first.lesson().id() + " passes only with the step \"Competing proposers\" (handout §7).");
+    }
+    return notes;
   }
 
   /** The line that the student's own test had reached, and the faults that it had left in force. */

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.diagnose.Hints;
 import paxoslab.rules.HostRules;
+import paxoslab.runner.LessonMethod;
 import paxoslab.trace.Finding;
 import paxoslab.wire.Place;
 
@@ -32,6 +33,11 @@ public interface ScoredBug {
 
   /** The tests of the first topic that can't pass before the second topic is implemented. */
   Set<String> NEED_THE_SECOND_STEP = Set.of("A03", "A08");
+
+  /** True for one of {@link #NEED_THE_SECOND_STEP}, unless another test has taken its id. */
+  static boolean needsSecondStep(LessonMethod test) {
+    return test.lab() == null && !test.isOwn() && NEED_THE_SECOND_STEP.contains(test.id());
+  }
 
   /** The violated rule, with the student's line and the cause where they are known. */
   Finding finding();

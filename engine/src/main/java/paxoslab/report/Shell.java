@@ -40,7 +40,7 @@ public enum Shell {
    * Quotes an argument. A path may contain a name that a student chose, so the shell must not
    * expand or run any part of it.
    */
-  private String quoted(String argument) {
+  public String quoted(String argument) {
     if (this == WINDOWS) {
       // PowerShell expands $ between double quotes, and cmd has no other quotes.
       return '"' + argument.replaceAll("[$`\"\\u201c-\\u201e]", "`$0") + '"';

@@ -8,22 +8,33 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import paxoslab.lab.HarnessCompiler;
 import paxoslab.runner.LessonMethod;
+import paxoslab.runner.OwnLessons;
 
 /** Finds the source of a test in a student's tree or in a checkout. */
-final class TestSource {
+public final class TestSource {
   private TestSource() {}
 
   /** The file and the line of the test's method; empty if the user doesn't have the file. */
-  static Optional<String> find(LessonMethod test, RunAgain paths) {
+  public static Optional<String> find(LessonMethod test, RunAgain paths) {
     String name =
         test.method().getDeclaringClass().getNestHost().getName().replace('.', '/') + ".java";
     List<Path> files = new ArrayList<>();
-    for (String folder : List.of("lessons/src", "tests/java", "tests/src/main/java")) {
+    for (String folder : List.of("tests/java", "tests/src/main/java")) {
       files.add(paths.root().resolve(folder).resolve(name));
     }
     if (test.lab() != null) {
-      files.add(paths.root().resolve("labs").resolve(name));
+      files.add(test.lab().folder().resolveSibling(name));
+    }
+    if (test.isOwn()) {
+      // Its file needn't be named after its class, or lie in the folder of its package.
+      String declaration = "class " + test.method().getDeclaringClass().getSimpleName();
+      HarnessCompiler.sources(paths.root().resolve(OwnLessons.SOURCES)).stream()
+          .filter(file -> read(file).matches("(?s).*\\b" + Pattern.quote(declaration) + "\\b.*"))
+          .findFirst()
+          .ifPresent(file -> files.add(0, file));
     }
     return files.stream()
         .filter(Files::isReadable)
@@ -32,11 +43,15 @@ final class TestSource {
   }
 
   private static String line(Path file, LessonMethod test) {
+    String source = read(file);
+    int method = source.indexOf("void " + test.method().getName() + "(");
+    return method < 0 ? "" : ":" + source.substring(0, method + 1).lines().count();
+  }
+
+  private static String read(Path file) {
     try {
       // This charset accepts any bytes.
-      String source = Files.readString(file, StandardCharsets.ISO_8859_1);
-      int method = source.indexOf("void " + test.method().getName() + "(");
-      return method < 0 ? "" : ":" + source.substring(0, method + 1).lines().count();
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -10,11 +10,13 @@ import paxoslab.cli.common.Json;
 import paxoslab.cli.common.UserError;
 import paxoslab.config.JsonFile;
 import paxoslab.runner.LessonMethod;
+import paxoslab.store.Assignment;
 
 /**
  * Turns the staff's {@code course.json} into the students' copy. It removes the settings for secret
  * seeds and other checks that only the grader makes. It also lists the hidden tests under {@code
- * leaveOut}, so that they look like tests that the course doesn't use.
+ * leaveOut}, so that they look like tests that the course doesn't use. Students learn only which
+ * labs have such tests.
  */
 final class CourseFileRedactor {
   private static final List<String> SECRET_FIELDS =
@@ -38,7 +40,22 @@ final class CourseFileRedactor {
     CourseFileRedactor redactor = new CourseFileRedactor(course);
     redactor.removeSecrets(copy);
     redactor.leaveOutHiddenTests(copy);
+    redactor.nameLabsWithHiddenTests(copy);
     return Json.text(copy);
+  }
+
+  private void nameLabsWithHiddenTests(JsonObject json) {
+    List<String> names = new ArrayList<>();
+    for (Assignment lab : course.labs()) {
+      if (course.includedTests(lab).stream()
+          .anyMatch(
+              test -> test.points() > 0 && (test.isWithheld() || hiddenIds.contains(test.id())))) {
+        names.add(lab.name());
+      }
+    }
+    if (!names.isEmpty()) {
+      json.addProperty("hiddenTests", String.join(" ", names));
+    }
   }
 
   /** Removes secret fields and the entries of hidden tests, at any depth. */
@@ -90,14 +107,13 @@ final class CourseFileRedactor {
   private boolean isSourceWithheld(JsonObject entry) {
     for (LessonMethod test : course.gradedOwnTests()) {
       if (test.id().equals(textOrEmpty(entry, "id"))) {
-        boolean isWithheld = test.method().getDeclaringClass().getName().startsWith("hidden.");
-        if (!isWithheld && isHidden(entry)) {
+        if (!test.isWithheld() && isHidden(entry)) {
           throw new UserError(
               "test %s is hidden, but students would get its source; move it to"
                       .formatted(test.id())
                   + " lessons/src/hidden");
         }
-        return isWithheld;
+        return test.isWithheld();
       }
     }
     return false;

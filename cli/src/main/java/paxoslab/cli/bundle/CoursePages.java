@@ -62,6 +62,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
 
       ```sh
       ./lab test                                      # grade the lab that you have begun
+      ./lab test --list                               # each test's title, points and source
       ./lab test --watch                              # test again after each save
       ./lab why 1                                     # explain the first problem
       ./lab test --only {test} --seeds 100               # one test with 100 seeds
@@ -80,11 +81,12 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
    */
   String readme(String paxosReadme) {
     String[] parts = CODE_BLOCK.split(paxosReadme, 2);
+    CourseExamples examples = CourseExamples.of(labs.get(0));
     return README_TEMPLATE
-            .replace("{test}", CourseExamples.of(labs.get(0)).testId())
+            .replace("{test}", examples.testId())
             .replace("{labs}", labList("[handout.md](handout.md)"))
             .replace("{title}", title)
-        + parts[parts.length - 1];
+        + examples.rewrite(parts[parts.length - 1]);
   }
 
   /**

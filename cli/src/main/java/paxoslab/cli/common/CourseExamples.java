@@ -11,15 +11,17 @@ import paxoslab.store.Assignment;
  * use a course's first lab.
  *
  * @param testId the id of that lab's last test
+ * @param firstTopic the letter with which the id of its first test begins
  * @param server the name of a server in that test
  */
-public record CourseExamples(String lab, String testId, String server) {
+public record CourseExamples(String lab, String testId, char firstTopic, String server) {
   private static final Pattern EXAMPLE_TEST_ID = Pattern.compile("(?i)\\b(?:[AB]\\d\\d|Z04)\\b");
 
   public static CourseExamples of(Assignment firstLab) {
     List<LessonMethod> tests = firstLab.lessons();
     LessonMethod last = tests.get(tests.size() - 1);
-    return new CourseExamples(firstLab.name(), last.id(), last.cast().names().get(0));
+    return new CourseExamples(
+        firstLab.name(), last.id(), tests.get(0).id().charAt(0), last.cast().names().get(0));
   }
 
   /** Returns the text with this course's test, server and lab in place of the default examples. */
@@ -31,7 +33,8 @@ public record CourseExamples(String lab, String testId, String server) {
                 Character.isLowerCase(id.group().charAt(0))
                     ? testId.toLowerCase(Locale.ROOT)
                     : testId)
-        .replace("--only A\"", "--only " + testId.charAt(0) + "\"")
+        .replace("--only A\"", "--only " + firstTopic + "\"")
+        .replace("-Dtest=A`", "-Dtest=" + firstTopic + "`")
         .replace("--peer p0", "--peer " + server)
         .replace("--lab counter", "--lab " + lab);
   }

@@ -48,13 +48,15 @@ import paxoslab.store.Part;
  * @param labRubrics the rubric of each lab that the file lists, by the lab's name
  * @param weights the points that a lab counts in the course's total, by the lab's name, if the file
  *     sets them
+ * @param labsWithHiddenTests in a student's folder, the labs in which the grader runs further tests
  */
 public record CourseFile(
     Optional<CourseRubric> rubric,
     List<LessonMethod> gradedOwnTests,
     List<Assignment> labs,
     Map<String, CourseRubric> labRubrics,
-    Map<String, Integer> weights) {
+    Map<String, Integer> weights,
+    Set<String> labsWithHiddenTests) {
   public static final String NAME = "course.json";
 
   private static final List<Assignment> PAXOS_PARTS =
@@ -62,7 +64,7 @@ public record CourseFile(
 
   /** The default settings, without a course file. */
   public static final CourseFile DEFAULT =
-      new CourseFile(Optional.empty(), List.of(), PAXOS_PARTS, Map.of(), Map.of());
+      new CourseFile(Optional.empty(), List.of(), PAXOS_PARTS, Map.of(), Map.of(), Set.of());
 
   /**
    * Reads the course file of the project in {@code root}, or returns the defaults if it has none.
@@ -99,7 +101,8 @@ public record CourseFile(
     List<LessonMethod> ownTests = loadOwnTests(declared.testIds(), labs, root, file);
 
     // Reading a rubric requires the course's tests, so list them with a preliminary instance.
-    CourseFile withoutRubrics = new CourseFile(Optional.empty(), ownTests, labs, Map.of(), weights);
+    CourseFile withoutRubrics =
+        new CourseFile(Optional.empty(), ownTests, labs, Map.of(), weights, Set.of());
     List<LessonMethod> knownTests = withoutRubrics.allTests();
     Map<String, CourseRubric> rubrics = new HashMap<>();
     for (Assignment lab : listedLabs) {
@@ -116,7 +119,8 @@ public record CourseFile(
     } else {
       rubric = withoutRubrics.readRubricOfUnlistedLab(file, gradedLab, root);
     }
-    return new CourseFile(Optional.of(rubric), ownTests, labs, rubrics, weights);
+    return new CourseFile(
+        Optional.of(rubric), ownTests, labs, rubrics, weights, declared.withHiddenTests());
   }
 
   /** Returns the labs that the file lists explicitly; empty if the course defaults to Paxos. */
@@ -135,7 +139,8 @@ public record CourseFile(
   /** This course, reduced to one of its labs. */
   public CourseFile restrictedTo(Assignment lab) {
     requireLab(lab.name());
-    return new CourseFile(rubric, gradedOwnTests, List.of(lab), labRubrics, weights);
+    return new CourseFile(
+        rubric, gradedOwnTests, List.of(lab), labRubrics, weights, labsWithHiddenTests);
   }
 
   private void requireLab(String lab) {
@@ -267,7 +272,8 @@ public record CourseFile(
     return withCourseSettings(tests.stream().filter(this::includes).toList());
   }
 
-  private boolean includes(LessonMethod test) {
+  /** False if the course leaves a test out. */
+  public boolean includes(LessonMethod test) {
     Optional<CourseRubric> testRubric = rubricFor(test);
     return testRubric.isEmpty() || !testRubric.get().selectTests(List.of(test)).isEmpty();
   }
@@ -314,6 +320,11 @@ public record CourseFile(
         .filter(
             testRubric -> testRubric.visibility(test.id(), SeedKind.VISIBLE) == Visibility.HIDDEN)
         .isPresent();
+  }
+
+  /** True if the grader adds tests to a lab's total that this folder lacks. */
+  public boolean hasHiddenTests(String lab) {
+    return labsWithHiddenTests.contains(lab);
   }
 
   /** The default hint level for a report on these tests. */

@@ -31,6 +31,7 @@ import paxoslab.report.Palette;
 import paxoslab.report.Report;
 import paxoslab.report.ResultsFile;
 import paxoslab.report.RunAgain;
+import paxoslab.report.ScoredBug;
 import paxoslab.rules.Rules;
 import paxoslab.runner.FailureShortener;
 import paxoslab.runner.LessonMethod;
@@ -199,6 +200,11 @@ final class TestRound {
     }
   }
 
+  /** The command that runs some tests with this round's solution and base. */
+  String commandFor(String selection) {
+    return report.again().only(selection);
+  }
+
   private void gradeAllLabs(Listener listener) {
     Processors.pin(/* job= */ 0); // Keeps this thread on one processor, if pinning is enabled.
     for (TestedLab lab : testsToRun.stream().map(labs::labOf).distinct().toList()) {
@@ -323,6 +329,7 @@ final class TestRound {
     private volatile boolean anyTestFailed;
     private int finishedTests;
     private boolean hasShownFailure;
+    private boolean hasCurrentFailure;
 
     Listener(Progress progress, RoundRecord results, BooleanSupplier cancelled) {
       this.progress = progress;
@@ -367,7 +374,10 @@ final class TestRound {
         Palette palette = surroundings.palette();
         show(result.passed() ? palette.good(id + " passes.") : palette.bad(id + " fails."));
         show("\n\n");
-      } else if (!anyTestFailed && !request.isJson() && !options.debugged()) {
+      } else if (!hasCurrentFailure
+          && isCurrent(result)
+          && !request.isJson()
+          && !options.debugged()) {
         result
             .firstFailure()
             .flatMap(SeedRun::failure)
@@ -385,6 +395,7 @@ final class TestRound {
       peerOutput.add(result);
       narratedResult = shouldNarrate(result) ? result : null;
       anyTestFailed |= !result.passed();
+      hasCurrentFailure |= !result.passed() && isCurrent(result);
       // JSON has no way to say that a test didn't run, so such a round always continues.
       tooManyStuckThreads = !request.isJson() && !result.passed() && reachedStuckThreadLimit();
       finishedTests++;
@@ -392,6 +403,11 @@ final class TestRound {
         showEarly(firstFailureText.get());
       }
       rootCommand.resultListener().ended(result, labs.labOf(result.lesson()).solution, report);
+    }
+
+    /** False for a test that the student can't pass yet, if others were selected too. */
+    private boolean isCurrent(LessonResult result) {
+      return testsToRun.size() == 1 || !ScoredBug.needsSecondStep(result.lesson());
     }
 
     private boolean reachedStuckThreadLimit() {

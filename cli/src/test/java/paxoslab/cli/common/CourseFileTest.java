@@ -225,7 +225,8 @@ class CourseFileTest {
             """);
     assertThat(text(files, "course.json"))
         .contains("\"leaveOut\": \"B C D E F G A11 A02\"")
-        .doesNotContain("secret", "hidden");
+        .contains("\"hiddenTests\": \"A\"")
+        .doesNotContain("secret", "visibility");
   }
 
   @Test

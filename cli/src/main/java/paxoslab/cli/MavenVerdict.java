@@ -1,0 +1,40 @@
+package paxoslab.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import paxoslab.os.HeldFiles;
+import paxoslab.report.TraceFolder;
+
+/**
+ * Fails a student's Maven build if a test has failed. Surefire would do that with advice on dump
+ * files and XML reports, which no option turns off. The tests' JVM passes its verdict in a file.
+ */
+public final class MavenVerdict {
+  private MavenVerdict() {}
+
+  /** The only argument is the project's directory. */
+  public static void main(String[] args) {
+    if (hasFailed(Path.of(args[0])) && !Boolean.getBoolean("maven.test.failure.ignore")) {
+      throw new IllegalStateException("Some tests failed; see their report.");
+    }
+  }
+
+  static boolean hasFailed(Path root) {
+    return Files.exists(failureFile(root));
+  }
+
+  /** Forgets the verdict of an earlier build. */
+  static void reset(Path root) throws IOException {
+    HeldFiles.delete(failureFile(root));
+  }
+
+  static void recordFailure(Path root) throws IOException {
+    Files.createDirectories(TraceFolder.of(root));
+    Files.writeString(failureFile(root), "");
+  }
+
+  private static Path failureFile(Path root) {
+    return TraceFolder.of(root).resolve("maven-failed.txt");
+  }
+}

@@ -1,0 +1,126 @@
+package paxoslab.cli.run;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import paxoslab.bundle.TestSources;
+import paxoslab.cli.common.CourseFile;
+import paxoslab.cli.common.LabContents;
+import paxoslab.cli.common.OptionSyntax;
+import paxoslab.report.ScoredBug;
+import paxoslab.report.Shell;
+import paxoslab.runner.LessonMethod;
+import paxoslab.runner.LessonResult;
+import paxoslab.store.Assignment;
+import paxoslab.store.Part;
+
+/**
+ * The earliest of several topics that fail. A report ends with the command that tests only that.
+ *
+ * @param selection the ids or prefixes that select its tests, separated by commas
+ * @param lab the lab to name with them, because a course's own lab may reuse ids; else null
+ */
+public record NextTopic(String selection, @Nullable String lab) {
+  private static final String LABEL = "next topic  ";
+
+  /** What the students' pom accepts as ids in {@code -Dtest}. */
+  private static final String MAVEN_IDS = "[A-Za-z]\\d*(,[A-Za-z]\\d*)*";
+
+  /**
+   * Finds the topic; empty unless graded tests of several topics have failed.
+   *
+   * @param results in the order of the report
+   */
+  public static Optional<NextTopic> of(List<LessonResult> results, CourseFile course) {
+    List<LessonMethod> failed = new ArrayList<>();
+    for (LessonResult result : results) {
+      if (!result.passed() && course.grades(result.lesson())) {
+        failed.add(result.lesson());
+      }
+    }
+    if (failed.stream().map(LessonMethod::topic).distinct().count() < 2) {
+      return Optional.empty();
+    }
+    LessonMethod earliest = failed.get(0);
+    Set<String> topics = new LinkedHashSet<>(List.of(earliest.topic()));
+    // The first topic's remaining failures may wait for the second, which then belongs with it.
+    failed.stream()
+        .filter(test -> !ScoredBug.needsSecondStep(test))
+        .findFirst()
+        .filter(test -> test.stage() == earliest.stage() + 1)
+        .ifPresent(test -> topics.add(test.topic()));
+
+    Assignment assignment =
+        earliest.lab() == null
+            ? Assignment.of(Part.of(earliest))
+            : new Assignment(null, earliest.lab());
+    List<String> selected = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    for (LessonMethod test : course.includedTests(assignment)) {
+      (topics.contains(test.topic()) ? selected : others).add(test.id());
+    }
+    boolean mayClash =
+        course.labs().stream().anyMatch(taught -> !LabContents.isBuiltIn(taught.name()))
+            || !LabContents.isBuiltIn(assignment.name());
+    return selected.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new NextTopic(shortestPrefixes(selected, others), mayClash ? assignment.name() : null));
+  }
+
+  private static String shortestPrefixes(List<String> selected, List<String> others) {
+    Set<String> prefixes = new LinkedHashSet<>();
+    for (String id : selected) {
+      int length = 1;
+      while (length < id.length() && beginsAny(id.substring(0, length), others)) {
+        length++;
+      }
+      prefixes.add(id.substring(0, length));
+    }
+    return String.join(",", prefixes);
+  }
+
+  private static boolean beginsAny(String prefix, List<String> ids) {
+    return ids.stream().anyMatch(id -> id.startsWith(prefix));
+  }
+
+  /**
+   * The report's last line for {@code ./lab test}.
+   *
+   * @param command the command with {@link #selection}, and with the round's solution
+   */
+  String launcherLine(String command) {
+    return LABEL + command + (lab == null ? "" : " " + OptionSyntax.LAUNCHER.lab(lab)) + "\n";
+  }
+
+  String watchLine() {
+    return LABEL + "type \"only " + selection + "\" and Enter\n";
+  }
+
+  /** The report's last line for {@code mvn test}, which repeats the user's kind of option. */
+  public String mavenLine(Path root) {
+    boolean usedLabOnly =
+        System.getProperty("test") == null && !System.getProperty("lab.only", "").isBlank();
+    // In a clone, -Dtest selects only classes.
+    boolean takesTest = TestSources.isStudentTree(root) && selection.matches(MAVEN_IDS);
+    StringBuilder command = new StringBuilder("mvn test ");
+    if (takesTest && !usedLabOnly) {
+      String option = "-Dtest=" + selection;
+      command.append(selection.contains(",") ? '"' + option + '"' : option);
+    } else {
+      command.append("\"-Dlab.only=").append(selection).append('"');
+    }
+    if (lab != null) {
+      command.append(' ').append(OptionSyntax.MAVEN.lab(lab));
+    }
+    String solution = System.getProperty("lab.solution", TestCommand.STUDENTS);
+    if (!solution.isBlank() && !solution.equals(TestCommand.STUDENTS)) {
+      command.append(' ').append(Shell.ofProcess().quoted("-Dlab.solution=" + solution));
+    }
+    return LABEL + command + "\n";
+  }
+}
