@@ -98,7 +98,12 @@ class StudentLabsTest {
   void scriptedServersAreShippedCompiledAndStillRun() throws IOException {
     Map<String, byte[]> files = files("raft");
     assertThat(files).containsKey("labs/raft/compiled.jar");
-    assertThat(files.keySet()).noneMatch(path -> path.endsWith("HonestRaft.java"));
+    assertThat(files.keySet())
+        .filteredOn(path -> path.endsWith("HonestRaft.java"))
+        .containsExactly("lib/src/raft/HonestRaft.java");
+    assertThat(new String(files.get("lib/src/raft/HonestRaft.java"), StandardCharsets.UTF_8))
+        .contains("class HonestRaft")
+        .doesNotContain("private ", "return ");
 
     unpack(files);
     InstalledLab raft = Labs.find("raft", tree);

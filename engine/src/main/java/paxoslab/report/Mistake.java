@@ -60,28 +60,32 @@ record Mistake(
     return of(List.of(result), List.of(result));
   }
 
+  /** A student at the first step should read a run that needs nothing of the second. */
+  private static List<LessonResult> preferFirstStep(List<LessonResult> results) {
+    List<LessonResult> current =
+        results.stream().filter(r -> !ScoredBug.needsSecondStep(r.lesson())).toList();
+    boolean failsFirstStep =
+        !current.isEmpty() && current.get(0).lesson().stage() == results.get(0).lesson().stage();
+    return failsFirstStep ? current : results;
+  }
+
   /** The mistake of some lessons, which get the order that they have among all. */
   private static Mistake of(List<LessonResult> some, List<LessonResult> all) {
     List<LessonResult> lessons =
         all.stream().filter(r -> some.stream().anyMatch(s -> s == r)).toList();
     // Only some results keep their events: those that ran first, which need not come first here.
     List<LessonResult> traced = lessons.stream().filter(r -> events(r) > 0).toList();
-    List<LessonResult> shown = traced.isEmpty() ? lessons : traced;
-    // A student at the first step should read a run that needs nothing of the second.
-    List<LessonResult> current =
-        shown.stream().filter(r -> !ScoredBug.needsSecondStep(r.lesson())).toList();
-    boolean failsFirstStep =
-        !current.isEmpty() && current.get(0).lesson().stage() == shown.get(0).lesson().stage();
-    List<LessonResult> candidates = failsFirstStep ? current : shown;
+    List<LessonResult> candidates = traced.isEmpty() ? lessons : traced;
     List<LessonResult> named =
-        candidates.stream()
-            .filter(r -> r.told().flatMap(Trace::failure).map(Finding::where).isPresent())
-            .toList();
+        preferFirstStep(
+            candidates.stream()
+                .filter(r -> r.told().flatMap(Trace::failure).map(Finding::where).isPresent())
+                .toList());
     // Code that isn't written yet is begun with the first lesson, though it may name no line.
     String rule = lessons.get(0).told().flatMap(Trace::failure).orElseThrow().rule();
     boolean unwritten = rule.equals(HostRules.NOT_IMPLEMENTED.id());
     LessonResult earliest =
-        unwritten ? lessons.get(0) : (named.isEmpty() ? candidates : named).get(0);
+        unwritten ? lessons.get(0) : (named.isEmpty() ? preferFirstStep(candidates) : named).get(0);
     LessonResult first =
         named.stream()
             .filter(r -> r.shortest() != null && 2 * events(r) < events(earliest))

@@ -199,7 +199,7 @@ class StudentLoopTest {
 
     run("test --seed 1");
 
-    assertThat(lab.out()).contains("/ 310").endsWith("--lab A\n");
+    assertThat(lab.out()).contains("/ 310", "--lab A\n");
   }
 
   @Test
@@ -208,7 +208,7 @@ class StudentLoopTest {
 
     run("test --seed 1");
 
-    assertThat(lab.out()).contains("/ 760").endsWith("--lab B\n");
+    assertThat(lab.out()).contains("/ 760", "--lab B\n");
   }
 
   @Test

@@ -88,14 +88,14 @@ class WatchLoopTest {
   void runsThePreviousFailureFirstAndReportsInTheUsualOrder() throws IOException {
     save(START);
     Files.writeString(
-        Files.createDirectories(root.resolve("target/lab")).resolve("failed.txt"), "/A03");
+        Files.createDirectories(root.resolve("target/lab")).resolve("failed.txt"), "/A02");
     student.types("q");
 
     watch("A01,A02,A03");
 
     assertThat(student.screen(0))
-        .containsSubsequence("A03: ", "FAIL  A01", "FAIL  A02", "FAIL  A03");
-    assertThat(student.screen(0).indexOf("A03")).isLessThan(student.screen(0).indexOf("A01"));
+        .containsSubsequence("A02: ", "FAIL  A01", "FAIL  A02", "FAIL  A03");
+    assertThat(student.screen(0).indexOf("A02")).isLessThan(student.screen(0).indexOf("A01"));
   }
 
   @Test
