@@ -15,6 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Env;
 import paxoslab.intake.Digest;
@@ -50,7 +53,7 @@ public final class CompileCache {
     }
     try {
       Path file = Files.createDirectories(Path.of(folder)).resolve(digest.get());
-      return loadOrCompile(file, buildId(), compile);
+      return loadOrCompile(file, ContentId.VALUE, compile);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -95,6 +98,46 @@ public final class CompileCache {
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
+    }
+  }
+
+  /**
+   * As {@link BuildId}, but equal for a folder of classes and its jar. A build's quick tests use
+   * the one and its slow tests the other, and they would overwrite each other's shared files.
+   */
+  private static final class ContentId {
+    static final String VALUE =
+        Runtime.version() + " " + checksum(CompileCache.class) + " " + checksum(Env.class);
+
+    /** The sum of the CRCs of the class files, which a jar stores. */
+    private static long checksum(Class<?> type) {
+      Path jarOrFolder = location(type);
+      try {
+        return Files.isDirectory(jarOrFolder) ? ofFolder(jarOrFolder) : ofJar(jarOrFolder);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    private static long ofJar(Path jar) throws IOException {
+      try (ZipFile zip = new ZipFile(jar.toFile())) {
+        return zip.stream()
+            .filter(entry -> entry.getName().endsWith(".class"))
+            .mapToLong(ZipEntry::getCrc)
+            .sum();
+      }
+    }
+
+    private static long ofFolder(Path folder) throws IOException {
+      long sum = 0;
+      try (Stream<Path> files = Files.walk(folder)) {
+        for (Path file : files.filter(path -> path.toString().endsWith(".class")).toList()) {
+          CRC32 crc = new CRC32();
+          crc.update(Files.readAllBytes(file));
+          sum += crc.getValue();
+        }
+      }
+      return sum;
     }
   }
 

@@ -164,6 +164,8 @@ class GradeCommandTest {
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-Dlab.root=" + root,
                 "-cp",
                 System.getProperty("java.class.path"),
