@@ -14,6 +14,7 @@ import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
 import paxoslab.api.SeqReply;
 import paxoslab.check.store.StoreChecks;
+import paxoslab.topology.FaultNote;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
@@ -134,7 +135,7 @@ public final class EventText {
       return who + (log.isClaim() ? " " : " logs: ") + Brief.oneLine(log.text());
     } else if (event instanceof TraceEvent.Note note) {
       return (note.peer() == TraceEvent.NONE ? "" : who + " ")
-          + Brief.oneLine(note.shown(this::name));
+          + Brief.oneLine(FaultNote.shown(note, this::name));
     }
     throw new IllegalArgumentException("no words for " + event);
   }

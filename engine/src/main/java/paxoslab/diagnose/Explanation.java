@@ -14,6 +14,7 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
+import paxoslab.sim.DroppableMessages;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -78,9 +79,8 @@ public final class Explanation {
     Finding none =
         new Finding("", Severity.ADVICE, TraceEvent.NONE, TraceEvent.NONE, "", List.of(), null);
     Explanation told = new Explanation(none, trace, new Heading("", "", "", 0));
-    return new StoryTable(
-            told.withStory(StoryBuilder.rowsUpToViolation(none, trace, told.words)).story(), "")
-        .text();
+    List<Step> rows = told.rowsUpTo(TraceEvent.NONE, /* listsLostRequests= */ false);
+    return new StoryTable(told.withStory(rows).story(), "").text();
   }
 
   /**
@@ -106,15 +106,36 @@ public final class Explanation {
 
   /** Tells the whole run instead of the evidence, if a page can hold it. */
   public Explanation withWholeStory() {
-    // A missed deadline is also about what came after the last evidence.
-    List<Step> all =
-        finding.facts().waited() > 0
-            ? StoryBuilder.rowsForWholeRun(finding, trace, words)
-            : List.of();
-    all = fits(all) ? all : StoryBuilder.rowsUpToViolation(finding, trace, words);
-    whole = fits(all);
+    List<Step> all = List.of();
+    if (finding.facts().waited() > 0) {
+      // A missed deadline is also about what came after the last evidence.
+      all = rowsIfTheyFit(Integer.MAX_VALUE);
+    }
+    if (all.isEmpty()) {
+      all = rowsIfTheyFit(StoryBuilder.lastRelevantEvent(finding));
+    }
+    whole = !all.isEmpty();
     story = whole ? all : story;
     return this;
+  }
+
+  /**
+   * The rows up to an event; empty if they are too many. Lost requests have rows if there is room,
+   * unless the run was shortened by further drops, which the heading counts.
+   */
+  private List<Step> rowsIfTheyFit(int lastEventId) {
+    if (DroppableMessages.countForcedDrops(trace.events(), trace.choices()) == 0) {
+      List<Step> withLosses = rowsUpTo(lastEventId, /* listsLostRequests= */ true);
+      if (fits(withLosses)) {
+        return withLosses;
+      }
+    }
+    List<Step> rows = rowsUpTo(lastEventId, /* listsLostRequests= */ false);
+    return fits(rows) ? rows : List.of();
+  }
+
+  private List<Step> rowsUpTo(int lastEventId, boolean listsLostRequests) {
+    return StoryBuilder.rowsUpTo(lastEventId, finding, trace, words, listsLostRequests);
   }
 
   private static boolean fits(List<Step> rows) {
@@ -235,14 +256,20 @@ public final class Explanation {
             .toList();
   }
 
-  /** Only the first row of a request has its arrow, because two would read as two messages. */
+  /**
+   * Only the first row of each copy of a request has an arrow, because two would read as two
+   * messages.
+   */
   private List<Step> withSharedArrows() {
     List<Step> steps = new ArrayList<>();
     Set<Integer> drawn = new HashSet<>();
+    MessageRemarks remarks = new MessageRemarks(finding, index);
     for (Step step : story) {
       TraceEvent event = index.event(step.id()).orElse(null);
       Send request = event == null ? null : index.request(event).orElse(null);
-      if (request == null) {
+      if (event == null || request == null) {
+        steps.add(step);
+      } else if (remarks.isSecondCopy(event) && drawn.add(deliveryId(event))) {
         steps.add(step);
       } else if (drawn.add(request.id())) {
         String own = "%s (request sent at event %d)".formatted(step.outcome(), request.id());
@@ -260,6 +287,10 @@ public final class Explanation {
       }
     }
     return steps;
+  }
+
+  private static int deliveryId(TraceEvent arrivalOrReply) {
+    return arrivalOrReply instanceof Reply ? arrivalOrReply.cause() : arrivalOrReply.id();
   }
 
   /** True if the row would pass for the outcome of an earlier request with the same words. */

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.rules.HostRules;
+import paxoslab.topology.ActiveFaults;
+import paxoslab.topology.FaultHistory;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
@@ -17,12 +19,13 @@ import paxoslab.trace.TraceEvent.Call;
 /**
  * Selects the events that a failure report lists when the whole run is too long to print. It starts
  * from the violation's <i>evidence</i>, the events that prove the violation, and adds the latest
- * crashes, restarts and delays of the nodes involved.
+ * crashes, restarts and delays of the nodes involved, and the changes of the network meanwhile.
  */
 final class KeyEventSelector {
   private static final int MAX_EVIDENCE = 12;
   private static final int MAX_CRASHES = 4;
   private static final int MAX_DELAYS = 2;
+  private static final int MAX_NETWORK_CHANGES = 4;
 
   private KeyEventSelector() {}
 
@@ -31,6 +34,38 @@ final class KeyEventSelector {
    * that it answers.
    */
   static List<TraceEvent> select(Finding finding, List<TraceEvent> evidence, Trace trace) {
+    List<TraceEvent> events = new ArrayList<>(selectAtNodes(finding, evidence, trace));
+    networkChanges(finding, events, trace).stream().limit(MAX_NETWORK_CHANGES).forEach(events::add);
+    events.sort(Comparator.comparingInt(TraceEvent::id));
+    return events;
+  }
+
+  /**
+   * The changes of the network that the selected events lack, from the first of them to the
+   * violation. Partitions and heals come before single links, and later changes before earlier
+   * ones.
+   */
+  private static List<TraceEvent> networkChanges(
+      Finding finding, List<TraceEvent> selected, Trace trace) {
+    if (selected.isEmpty()) {
+      return List.of();
+    }
+    FaultHistory faults = new FaultHistory(trace.events(), trace.header().peers());
+    int first = selected.get(0).id();
+    int last = Math.max(finding.at(), selected.get(selected.size() - 1).id());
+    return trace.events().stream()
+        .filter(event -> first < event.id() && event.id() <= last)
+        .filter(event -> ActiveFaults.isNetworkEvent(event) && faults.isChange(event))
+        .filter(event -> !selected.contains(event))
+        .sorted(
+            Comparator.comparing(ActiveFaults::concernsWholeNetwork)
+                .thenComparing(TraceEvent::id)
+                .reversed())
+        .toList();
+  }
+
+  private static List<TraceEvent> selectAtNodes(
+      Finding finding, List<TraceEvent> evidence, Trace trace) {
     return Stream.of(
             limitEvidence(finding, evidence),
             latestCrashes(finding, evidence, trace),
@@ -81,9 +116,10 @@ final class KeyEventSelector {
         || finding.steps().stream().anyMatch(step -> step.event() == event.id());
   }
 
-  /** Returns the table's heading, which counts the omitted evidence and crashes. */
+  /** Returns the table's heading, which counts the omitted evidence and faults. */
   static String heading(Finding finding, List<TraceEvent> evidence, Trace trace) {
     List<TraceEvent> shown = select(finding, evidence, trace);
+    int omittedChanges = networkChanges(finding, shown, trace).size();
     long omittedEvidence =
         evidence.stream().filter(event -> !shown.contains(event)).distinct().count();
     long omittedCrashes =
@@ -98,6 +134,10 @@ final class KeyEventSelector {
     if (omittedCrashes > 0) {
       omitted.add(
           "at least %d more crash%s".formatted(omittedCrashes, omittedCrashes == 1 ? "" : "es"));
+    }
+    if (omittedChanges > 0) {
+      omitted.add(
+          "%d more network change%s".formatted(omittedChanges, omittedChanges == 1 ? "" : "s"));
     }
     return "Key events"
         + (omitted.isEmpty() ? "" : " (without " + Names.joinWithAnd(omitted) + ")");

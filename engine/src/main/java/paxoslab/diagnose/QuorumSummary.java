@@ -106,6 +106,9 @@ record QuorumSummary(EventText eventText, int majority) {
             .toList();
     List<Votes> shown = all.subList(Math.max(0, all.size() - MAX_BALLOTS), all.size());
     List<String> lines = new ArrayList<>();
+    if (shown.size() < all.size()) {
+      lines.add("only the highest %d of %d ballots:".formatted(shown.size(), all.size()));
+    }
     LookalikeValues values =
         new LookalikeValues(
             shown.stream().flatMap(votes -> Stream.ofNullable(votes.round.value())));

@@ -2,14 +2,22 @@ package paxoslab.diagnose;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
-import paxoslab.trace.NetworkCut;
+import java.util.stream.Collectors;
+import paxoslab.topology.FaultHistory;
+import paxoslab.topology.FaultNote;
+import paxoslab.topology.FaultNote.SlowSync;
+import paxoslab.topology.InjectedFault;
+import paxoslab.topology.InjectedFault.Clog;
+import paxoslab.topology.InjectedFault.Crash;
+import paxoslab.topology.InjectedFault.CutLinks;
+import paxoslab.topology.InjectedFault.Deafness;
+import paxoslab.topology.InjectedFault.Pause;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Drop;
-import paxoslab.trace.TraceEvent.Kill;
-import paxoslab.trace.TraceEvent.Note;
 
 /**
  * Summarizes the faults that a test injected into a run: crashes, partitions, pauses, and lost or
@@ -31,59 +39,50 @@ public final class RunFaults {
 
   /** Describes all faults, as in {@code the crash of s1 (event 12) and 3 lost messages}. */
   static String describe(Trace trace) {
-    List<TraceEvent> events = trace.events();
-    Function<TraceEvent, String> nodeName =
-        event -> trace.header().nodes().get(event.peer()).name();
+    TraceIndex index = new TraceIndex(trace);
+    FaultHistory history = index.faults();
+    Function<InjectedFault, String> node = fault -> index.name(fault.start().peer());
+    Map<Boolean, List<CutLinks>> cuts =
+        history.all(CutLinks.class).stream().collect(Collectors.partitioningBy(CutLinks::isOneWay));
     List<String> faults = new ArrayList<>();
-
-    List<Kill> crashes = RunIndex.eventsOfType(events, Kill.class).toList();
     faults.addAll(
-        nameOrCount(crashes, crash -> "the crash of " + nodeName.apply(crash), "crashes"));
-    List<TraceEvent> cuts = events.stream().filter(RunFaults::cutsLinks).toList();
-    faults.addAll(nameOrCount(cuts, cut -> "a partition", "partitions"));
-
-    List<String> delayed =
-        RunIndex.eventsOfType(events, Note.class)
-            .filter(note -> note.peer() != TraceEvent.NONE)
-            .map(nodeName)
-            .distinct()
-            .sorted()
-            .toList();
-    if (!delayed.isEmpty()) {
-      faults.add("pauses or slow syncs (" + String.join(", ", delayed) + ")");
-    }
-    faults.addAll(describeMessageFaults(events));
+        nameOrCount(
+            history.all(Crash.class), crash -> "the crash of " + node.apply(crash), "crashes"));
+    faults.addAll(
+        nameOrCount(cuts.getOrDefault(false, List.of()), cut -> "a partition", "partitions"));
+    faults.addAll(
+        nameOrCount(cuts.getOrDefault(true, List.of()), cut -> "a cut link", "cut links"));
+    faults.addAll(nameOrCount(history.all(Clog.class), clog -> "a clogged link", "clogged links"));
+    faults.addAll(
+        nameOrCount(
+            history.all(Deafness.class),
+            deaf -> "the deafness of " + node.apply(deaf),
+            "periods of deafness"));
+    faults.addAll(
+        nameOrCount(
+            history.all(Pause.class), pause -> "a pause of " + node.apply(pause), "pauses"));
+    long slowSyncs =
+        trace.events().stream().filter(event -> FaultNote.of(event) instanceof SlowSync).count();
+    faults.addAll(countUnlessZero(slowSyncs, "slow sync"));
+    faults.addAll(describeMessageFaults(trace.events()));
     return Names.joinWithAnd(faults);
   }
 
   /**
-   * Describes the crashes and network cuts that are still in force at the end of a run, and counts
-   * the lost and duplicated messages.
+   * Describes the faults that are still in force at the end of a run, and counts the lost and
+   * duplicated messages.
    */
   public static String describeActive(Trace trace) {
-    List<TraceEvent> active = new ArrayList<>();
-    for (TraceEvent event : trace.events()) {
-      active.removeIf(fault -> ends(event, fault));
-      if (cutsLinks(event) || event instanceof Kill) {
-        active.add(event);
-      }
-    }
-    EventText eventText = new EventText(new TraceIndex(trace));
-    List<String> faults =
-        new ArrayList<>(active.stream().limit(MAX_NAMED).map(eventText::sentence).toList());
+    TraceIndex index = new TraceIndex(trace);
+    List<InjectedFault> active = index.faults().atEnd().all();
+    EventText eventText = new EventText(index);
+    List<String> faults = new ArrayList<>();
+    active.stream()
+        .limit(MAX_NAMED)
+        .forEach(fault -> faults.add(eventText.sentence(fault.start())));
     faults.addAll(countUnlessZero(active.size() - faults.size(), "more fault"));
     describeMessageFaults(trace.events()).forEach(count -> faults.add(count + " so far"));
     return faults.isEmpty() ? "none" : String.join("; ", faults);
-  }
-
-  private static boolean ends(TraceEvent event, TraceEvent fault) {
-    if (fault instanceof Kill) {
-      return event instanceof TraceEvent.Restart && event.peer() == fault.peer();
-    } else if (event instanceof TraceEvent.Partition next) {
-      return fault instanceof TraceEvent.Partition && !(next.cut() instanceof NetworkCut.OneWay);
-    }
-    return event instanceof TraceEvent.Heal
-        || (event instanceof TraceEvent.Deaf && event.peer() == fault.peer());
   }
 
   private static List<String> describeMessageFaults(List<TraceEvent> events) {
@@ -98,17 +97,14 @@ public final class RunFaults {
     return faults;
   }
 
-  private static boolean cutsLinks(TraceEvent event) {
-    return event instanceof TraceEvent.Partition
-        || (event instanceof TraceEvent.Deaf deaf && deaf.deaf());
-  }
-
   private static List<String> nameOrCount(
-      List<? extends TraceEvent> faults, Function<TraceEvent, String> describe, String plural) {
+      List<? extends InjectedFault> faults,
+      Function<InjectedFault, String> describe,
+      String plural) {
     return faults.size() > MAX_NAMED
         ? List.of(faults.size() + " " + plural)
         : faults.stream()
-            .map(fault -> describe.apply(fault) + " (event " + fault.id() + ")")
+            .map(fault -> describe.apply(fault) + " (event " + fault.start().id() + ")")
             .toList();
   }
 

@@ -184,6 +184,6 @@ public record StalledTask(
     if (sameOutcomeCount > 1) {
       text += String.format(Locale.ROOT, " (%,d such calls)", sameOutcomeCount);
     }
-    return sameOutcomeCount < series.size() ? text + "; the next is in flight" : text;
+    return sameOutcomeCount < series.size() ? text + "; the next is pending" : text;
   }
 }

@@ -37,12 +37,16 @@ import paxoslab.trace.TraceEvent.Timeout;
 final class StoryBuilder {
   private final Finding finding;
   private final EventText eventText;
+  private final MessageRemarks remarks;
 
   /** The ids of the events that must be represented in the table. */
   private final Set<Integer> evidence;
 
   /** The id of the last event that the table covers. */
   private final int lastEventId;
+
+  /** True if each request that the network lost gets a row. */
+  private boolean listsLostRequests;
 
   private final List<Step> rows = new ArrayList<>();
 
@@ -58,22 +62,13 @@ final class StoryBuilder {
   /** The index of each peer's last row. */
   private final Map<Integer, Integer> lastRowByNode = new HashMap<>();
 
-  /** The nodes that the test currently keeps from receiving requests. */
-  private final Set<Integer> deafNodes = new HashSet<>();
-
-  private boolean partitioned;
-
   private StoryBuilder(
       Finding finding, EventText eventText, int lastEventId, List<Integer> evidence) {
     this.finding = finding;
     this.eventText = eventText;
+    this.remarks = new MessageRemarks(finding, eventText.index);
     this.evidence = new HashSet<>(evidence);
     this.lastEventId = lastEventId;
-  }
-
-  /** Returns the rows from the start of the run to the violation and its last evidence. */
-  static List<Step> rowsUpToViolation(Finding finding, Trace trace, EventText eventText) {
-    return upTo(lastRelevantEvent(finding), finding, trace, eventText);
   }
 
   /**
@@ -129,12 +124,14 @@ final class StoryBuilder {
   private void markInFlight(int rowIndex, DeliverReply arrival) {
     rows.set(
         rowIndex,
-        withRemark(rows.get(rowIndex), "in flight until event %d".formatted(arrival.id())));
+        withRemarks(rows.get(rowIndex), List.of("in flight until event " + arrival.id())));
   }
 
-  /** Appends a remark in parentheses to the row's outcome. */
-  private static Step withRemark(Step row, String remark) {
-    return row.saying(row.outcome() + " (" + remark + ")");
+  /** Appends remarks in parentheses to the row's outcome. */
+  private static Step withRemarks(Step row, List<String> texts) {
+    return texts.isEmpty()
+        ? row
+        : row.saying(row.outcome() + " (" + String.join(", ", texts) + ")");
   }
 
   /** The id of the violating event or of the last evidence, whichever is later. */
@@ -142,14 +139,15 @@ final class StoryBuilder {
     return finding.evidence().stream().reduce(finding.at(), Math::max);
   }
 
-  /** Returns the rows of the whole run. */
-  static List<Step> rowsForWholeRun(Finding finding, Trace trace, EventText eventText) {
-    return upTo(Integer.MAX_VALUE, finding, trace, eventText);
-  }
-
-  private static List<Step> upTo(
-      int lastEventId, Finding finding, Trace trace, EventText eventText) {
+  /** Returns the rows from the start of the run to an event. */
+  static List<Step> rowsUpTo(
+      int lastEventId,
+      Finding finding,
+      Trace trace,
+      EventText eventText,
+      boolean listsLostRequests) {
     StoryBuilder story = new StoryBuilder(finding, eventText, lastEventId, finding.evidence());
+    story.listsLostRequests = listsLostRequests;
     Predicate<TraceEvent> isReplication = replicationFilter(eventText.index);
     // Replication traffic would fill the page, so it is shown only if the evidence includes it.
     boolean showsReplication =
@@ -201,7 +199,6 @@ final class StoryBuilder {
 
   private void addEvent(TraceEvent event) {
     boolean isEvidence = evidence.contains(event.id());
-    boolean changesFaults = trackFaults(event);
     if (event instanceof TraceEvent.Reply reply) {
       addRow(replyRow(reply), event);
       rowByReply.put(reply.id(), rows.size() - 1);
@@ -210,11 +207,27 @@ final class StoryBuilder {
     } else if (isEvidence && isShownWithItsReply(event)) {
       markAsEvidence(requireNonNull(rowByReply.get(event.send())));
     } else if (isEvidence
-        || changesFaults
+        || changesFaults(event)
         || busyArrivals.contains(event.id())
-        || isApplicationEvent(event)) {
+        || isApplicationEvent(event)
+        || (listsLostRequests && isLostBetweenServers(event))) {
       addRow(rowNotingLoss(event), event);
     }
+  }
+
+  /** The row of a timeout, which a client always has, already shows that its request was lost. */
+  private boolean isLostBetweenServers(TraceEvent event) {
+    return event instanceof Send send
+        && send.from() < eventText.index.header.peers()
+        && isLostWithoutOwnRow(send)
+        && eventText
+            .index
+            .eventsOfRequest(send, Timeout.class)
+            .noneMatch(timeout -> evidence.contains(timeout.id()))
+        && eventText
+            .index
+            .eventsOfRequest(send, Drop.class)
+            .anyMatch(drop -> drop.why() == TraceEvent.Why.LOSS);
   }
 
   /** True for a call by the application, a decision, or a client's result or timeout. */
@@ -236,11 +249,21 @@ final class StoryBuilder {
   /** Returns an event's row, which notes a lost request unless the loss has its own row. */
   private Step rowNotingLoss(TraceEvent event) {
     Step row = Step.of(event, eventText);
-    if (!(event instanceof Send || event instanceof Timeout)
-        || eventText.index.request(event).filter(this::isLostWithoutOwnRow).isEmpty()) {
-      return row;
+    List<String> texts = remarks.of(event, row);
+    if ((event instanceof Send || event instanceof Timeout)
+        && eventText.index.request(event).filter(this::isLostWithoutOwnRow).isPresent()) {
+      texts.add(event instanceof Send ? "lost" : "request lost");
+    } else if (event instanceof Timeout && hasLostReplyWithoutRow(event)) {
+      texts.add("reply lost");
     }
-    return withRemark(row, event instanceof Send ? "lost" : "request lost");
+    return withRemarks(row, texts);
+  }
+
+  private boolean hasLostReplyWithoutRow(TraceEvent timeout) {
+    return eventText.index.request(timeout).stream()
+        .flatMap(request -> eventText.index.eventsOfRequest(request, Drop.class))
+        .filter(drop -> drop.id() < timeout.id() && drop.send() != timeout.send())
+        .anyMatch(drop -> !rowByReply.containsKey(drop.send()));
   }
 
   /**
@@ -272,20 +295,26 @@ final class StoryBuilder {
   /** Returns a reply's row, which says what happened to the reply if it didn't arrive. */
   private Step replyRow(TraceEvent.Reply reply) {
     Step row = Step.of(reply, eventText);
-    if (reply.id() == finding.at() || findOutcome(reply, DeliverReply.class).isPresent()) {
-      return row;
+    List<String> texts = remarks.of(reply, row);
+    Optional<DeliverReply> arrival = findOutcome(reply, DeliverReply.class);
+    if (arrival.isPresent()) {
+      texts.addAll(remarks.ofArrival(reply, arrival.get()));
+    } else if (reply.id() != finding.at()) {
+      texts.add(fateOfUndelivered(reply));
     }
-    String fate =
-        findOutcome(reply, Drop.class)
-            .map(
-                drop ->
-                    switch (drop.why()) {
-                      case LATE -> "call had ended";
-                      case DEAD -> "caller crashed";
-                      case LOSS, PARTITION -> "reply lost";
-                    })
-            .orElse("reply in flight");
-    return withRemark(row, fate);
+    return withRemarks(row, texts);
+  }
+
+  private String fateOfUndelivered(TraceEvent.Reply reply) {
+    return findOutcome(reply, Drop.class)
+        .map(
+            drop ->
+                switch (drop.why()) {
+                  case LATE -> "call had ended";
+                  case DEAD -> "caller crashed";
+                  case LOSS, PARTITION -> "reply lost";
+                })
+        .orElse("reply in flight");
   }
 
   /**
@@ -319,7 +348,7 @@ final class StoryBuilder {
   private void addReplyArrival(DeliverReply arrival) {
     Integer replyRow = rowByReply.get(arrival.send());
     if (replyRow == null) {
-      addRow(Step.of(arrival, eventText), arrival);
+      addRow(rowNotingLoss(arrival), arrival);
       return;
     }
     boolean receiverActedMeanwhile = lastRowByNode.getOrDefault(arrival.to(), -1) > replyRow;
@@ -358,23 +387,11 @@ final class StoryBuilder {
   }
 
   /**
-   * Updates the active network faults, and returns true if the event starts or ends a fault. A run
-   * that was shortened for the report may heal a fault that never began, and that gets no row.
+   * True if the event starts or ends a fault, or notes something about a node. A run that was
+   * shortened for the report may heal a fault that never began, and that gets no row.
    */
-  private boolean trackFaults(TraceEvent event) {
-    if (event instanceof TraceEvent.Partition) {
-      partitioned = true;
-      return true;
-    } else if (event instanceof TraceEvent.Heal) {
-      boolean hadFault = partitioned || !deafNodes.isEmpty();
-      partitioned = false;
-      deafNodes.clear();
-      return hadFault;
-    } else if (event instanceof TraceEvent.Deaf deaf) {
-      return deaf.deaf() ? deafNodes.add(deaf.peer()) : deafNodes.remove(deaf.peer());
-    } else if (event instanceof TraceEvent.Note) {
-      return event.peer() != TraceEvent.NONE; // A pause or a slow sync.
-    }
-    return event instanceof TraceEvent.Kill || event instanceof TraceEvent.Restart;
+  private boolean changesFaults(TraceEvent event) {
+    return eventText.index.faults().isChange(event)
+        || (event instanceof TraceEvent.Note && event.peer() != TraceEvent.NONE);
   }
 }

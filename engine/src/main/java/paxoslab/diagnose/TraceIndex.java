@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import paxoslab.topology.FaultHistory;
 import paxoslab.trace.Header;
 import paxoslab.trace.NetworkCut;
 import paxoslab.trace.RunIndex;
@@ -15,6 +16,7 @@ public final class TraceIndex extends RunIndex {
   final Header header;
   private final Trace trace;
   private @Nullable ReplicatedCommands commands;
+  private @Nullable FaultHistory faults;
 
   /** Looks into this trace, whose events' ids rise. */
   public TraceIndex(Trace trace) {
@@ -34,6 +36,14 @@ public final class TraceIndex extends RunIndex {
       commands = new ReplicatedCommands(trace);
     }
     return commands;
+  }
+
+  /** The faults of the events that the trace has when this is first called. */
+  public FaultHistory faults() {
+    if (faults == null) {
+      faults = new FaultHistory(trace.events(), header.peers());
+    }
+    return faults;
   }
 
   /** A node's name; its number where the trace names none. */

@@ -27,7 +27,7 @@ public record WaitText(String node, TaskSnapshot task) {
   }
 
   /** The {@link #sentence} with the time since which the task has been there. */
-  String sentenceWithTime() {
+  public String sentenceWithTime() {
     String firstWait = VirtualTime.format(task.firstWait());
     String since = VirtualTime.format(task.since());
     if (task.state() == State.ENDED) {

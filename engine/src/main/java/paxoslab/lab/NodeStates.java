@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.DiskRecords;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Disk;
-import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.wire.Decoder;
 import paxoslab.wire.Encoder;
@@ -33,11 +33,12 @@ final class NodeStates {
   /** The restarts of all nodes, oldest first. */
   private final List<Restart> restarts = new ArrayList<>();
 
-  private final Set<Integer> down = new HashSet<>();
+  private ActiveFaults faults;
 
   NodeStates(Header header, Decoder decoder, List<TraceEvent> run) {
     this.names = header.nodes().stream().map(Header.Node::name).toArray(String[]::new);
     this.decoder = decoder;
+    this.faults = ActiveFaults.none(header.peers());
     this.disks = new DiskRecords(run);
     this.chosen = new ChosenRecords(run);
   }
@@ -47,11 +48,9 @@ final class NodeStates {
     if (TraceEvent.PLAYED.equals(event.at())) {
       scripted.add(event.peer());
     }
-    if (event instanceof Kill) {
-      down.add(event.peer());
-    } else if (event instanceof Restart restart) {
+    faults = faults.after(event);
+    if (event instanceof Restart restart) {
       restarts.add(restart);
-      down.remove(restart.peer());
     }
   }
 
@@ -64,7 +63,7 @@ final class NodeStates {
   }
 
   boolean isDown(int node) {
-    return down.contains(node);
+    return faults.isDown(node);
   }
 
   /** Whether the node restarted strictly between the events with these ids. */

@@ -6,8 +6,8 @@
  * messages reach the engine as generic values, so that no other package needs the lab's classes.
  *
  * <p>Imports {@code check}, {@code check.restart}, {@code config}, {@code history}, {@code intake},
- * {@code rules}, {@code solution}, {@code solution.bytecode}, {@code trace}, {@code trace.files},
- * {@code wire}.
+ * {@code rules}, {@code solution}, {@code solution.bytecode}, {@code topology}, {@code trace},
+ * {@code trace.files}, {@code wire}.
  *
  * <pre>{@code
  * InstalledLab counter = Labs.find("counter", root);

@@ -1,7 +1,7 @@
 package paxoslab.sim;
 
 import java.util.Arrays;
-import paxoslab.trace.VirtualTime;
+import paxoslab.topology.FaultNote;
 
 /**
  * Pauses nodes, as a long garbage collection or a suspended machine does. The clock keeps running,
@@ -38,12 +38,12 @@ final class NodePauses {
     resumeTimes[node] = end;
     String key = "resume/" + node + '/' + pauseCounts[node]++ + '/';
     Arrays.setAll(lag[node], from -> from == node ? 0 : drawLag(key + from));
-    world.noteTimingFault(node, "is paused for " + VirtualTime.format(micros));
+    world.noteTimingFault(node, FaultNote.pauseText(micros));
     world.at(
         end,
         () -> {
           if (resumeTimes[node] == end) {
-            world.noteTimingFault(node, "resumes");
+            world.noteTimingFault(node, FaultNote.RESUMES);
           }
         });
   }

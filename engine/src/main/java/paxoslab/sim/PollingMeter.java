@@ -1,5 +1,6 @@
 package paxoslab.sim;
 
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,9 @@ public final class PollingMeter {
   /** By the timer of a short sleep: the consecutive idle wake-ups of its task. */
   private final Map<Timer, Integer> streaks = new HashMap<>();
 
+  /** The events of the wake-ups that don't count against the limits. */
+  private final BitSet exemptEvents = new BitSet();
+
   private int longestStreak;
   private int exemptWakeUps;
   private int freeWakeUps;
@@ -61,6 +65,11 @@ public final class PollingMeter {
   /** The idle wake-ups so far that don't count against the limits on events. */
   public int exemptWakeUps() {
     return exemptWakeUps + freeWakeUps;
+  }
+
+  /** True for the timer event of such a wake-up. */
+  public boolean isExempt(int event) {
+    return exemptEvents.get(event);
   }
 
   /** Those of them that happened in a test's long waits, in loops that poll slowly. */
@@ -99,8 +108,10 @@ public final class PollingMeter {
     slowWakeUps += isSlow ? 1 : 0;
     if (inLongWait && isSlow && freeWakeUps < MAX_FREE_WAKE_UPS) {
       freeWakeUps++;
+      exemptEvents.set(event);
     } else if (sleep.micros() >= MIN_EXEMPT_SLEEP_MICROS && exemptWakeUps < MAX_EXEMPT_WAKE_UPS) {
       exemptWakeUps++;
+      exemptEvents.set(event);
     }
     if (fastLoop == null && !isSlow) {
       int wakeUps = streak == null ? 1 : streak + 1;

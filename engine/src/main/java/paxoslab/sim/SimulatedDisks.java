@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.sim.Traffic.PendingStimulus;
+import paxoslab.topology.FaultNote;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
-import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Value;
 
 /**
@@ -124,8 +124,7 @@ final class SimulatedDisks {
     busyUntil[node] = Math.max(busyUntil[node], world.now() + syncMicros);
     long microsUntilDone = busyUntil[node] - world.now();
     if (syncMicros > SYNC_MICROS) {
-      world.noteTimingFault(
-          node, "has a slow disk: its sync takes " + VirtualTime.format(microsUntilDone));
+      world.noteTimingFault(node, FaultNote.slowSyncText(microsUntilDone));
     }
     world.traffic.schedule(
         microsUntilDone, new Agenda.DiskSynced(node, sync.timer(), upTo, eventId));

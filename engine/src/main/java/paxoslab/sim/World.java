@@ -16,6 +16,7 @@ import paxoslab.host.Host;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stage;
 import paxoslab.host.Stimulus;
+import paxoslab.topology.FaultNote;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Decoder;
 import paxoslab.wire.Value;
@@ -297,13 +298,13 @@ public final class World implements AutoCloseable {
   /** Holds back the messages in one direction of a link, until {@link #unclog} or a heal. */
   public void clog(int from, int to) {
     network.clog(from, to, true);
-    note(TraceEvent.Note.ofLink(from, to, /* clogged= */ true));
+    note(new FaultNote.Link(from, to, /* isClogged= */ true).text());
   }
 
   /** Releases the messages that {@link #clog} held back. */
   public void unclog(int from, int to) {
     network.clog(from, to, false);
-    note(TraceEvent.Note.ofLink(from, to, /* clogged= */ false));
+    note(new FaultNote.Link(from, to, /* isClogged= */ false).text());
     traffic.release();
   }
 

@@ -5,7 +5,7 @@
  * effects into trace events. All random choices come from one {@link paxoslab.sim.Choices}, keyed
  * by their subject.
  *
- * <p>Imports {@code host}, {@code rules}, {@code trace}, {@code wire}.
+ * <p>Imports {@code host}, {@code rules}, {@code topology}, {@code trace}, {@code wire}.
  *
  * <pre>{@code
  * world.partition("0 2 | 1 3 | 4");

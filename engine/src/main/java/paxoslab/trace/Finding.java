@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
+import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
@@ -140,6 +141,16 @@ public record Finding(
     return isOf(LabRules.PROGRESS, StoreRules.KV_PROGRESS, Rules.MIN_PROGRESS)
         ? Kind.PROGRESS
         : Kind.OTHER;
+  }
+
+  /** True if a task waits forever. No event shows that, so it is reported at the run's last one. */
+  public boolean isStuckTask() {
+    return law == null && isOf(HostRules.STUCK, HostRules.HANDLER_DEADLOCK);
+  }
+
+  /** True if the run failed because something never happened. */
+  public boolean isStall() {
+    return facts.waited() > 0 || isStuckTask();
   }
 
   private boolean isOf(RuleEntry... rules) {

@@ -2,9 +2,6 @@ package paxoslab.trace;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.api.Request;
@@ -310,15 +307,6 @@ public sealed interface TraceEvent {
    * @param timing true if that fault can make a correct node miss a deadline, or act too early
    */
   record Note(int id, long t, int peer, String text, boolean timing) implements TraceEvent {
-    /** The stored form of a clogged link. It is part of the trace format, and numbers the nodes. */
-    private static final Pattern LINK =
-        Pattern.compile("the link from p(\\d{1,9}) to p(\\d{1,9}) is (clogged|open again)");
-
-    /** Returns the text that records that a link is clogged, or open again. */
-    public static String ofLink(int from, int to, boolean clogged) {
-      return "the link from p" + from + " to p" + to + (clogged ? " is clogged" : " is open again");
-    }
-
     /** A note about the whole run. */
     public Note(int id, long t, String text) {
       this(id, t, NONE, text, false);
@@ -331,20 +319,7 @@ public sealed interface TraceEvent {
           : List.of();
     }
 
-    /** The text for readers, with the nodes' names. */
-    public String shown(IntFunction<String> names) {
-      Matcher link = LINK.matcher(text);
-      if (!link.matches()) {
-        return shown();
-      }
-      return "the link from %s to %s is %s"
-          .formatted(
-              names.apply(Integer.parseInt(link.group(1))),
-              names.apply(Integer.parseInt(link.group(2))),
-              link.group(3));
-    }
-
-    /** The same with the nodes' numbers, as the captions that saved scripts select have them. */
+    /** The text for readers. It numbers the nodes, as the captions that saved scripts select do. */
     public String shown() {
       // Until then the student's code has run there.
       String since = t == 0 ? "" : " from %s on".formatted(VirtualTime.format(t));

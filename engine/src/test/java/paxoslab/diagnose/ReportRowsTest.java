@@ -162,7 +162,7 @@ class ReportRowsTest {
   }
 
   @Test
-  void wholeStoryHasEachTimeoutOfAClient() {
+  void wholeStoryHasEachLostRequestAndEachTimeoutOfAClient() {
     int ofPeer = run.sendPrepare(0, 1, 3);
     int ofClient = run.lose(ofPeer).timeout(ofPeer).sendPrepare(2, 1, 5);
     int timeout = run.lose(ofClient).timeout(ofClient).last();
@@ -173,8 +173,9 @@ class ReportRowsTest {
     Finding finding = Finding.of(Rules.LESSON, "Broken.").at(run.last(), 2);
 
     assertThat(Explanation.of(finding, trace, HEADING).withWholeStory().story())
-        .singleElement()
-        .matches(row -> row.id() == timeout && isLoss(row));
+        .allMatch(ReportRowsTest::isLoss)
+        .extracting(Step::id)
+        .containsExactly(0, timeout);
   }
 
   @Test

@@ -31,6 +31,9 @@ import org.junit.jupiter.api.Test;
 import paxoslab.cli.common.Build;
 import paxoslab.config.ProjectRoot;
 import paxoslab.os.HeldFiles;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Deaf;
+import paxoslab.trace.TraceEvent.Heal;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Which package may import which, and what only some classes may do. */
@@ -131,6 +134,17 @@ class ArchitectureTest {
           "trace.RecordType",
           "trace.TraceEvent",
           "wire.Messages");
+
+  /** The classes that describe, draw or repeat a single heal or deafness, and keep no state. */
+  private static final Set<String> REACT_TO_ONE_FAULT_EVENT =
+      Set.of(
+          "check.ballots.LivelockDetector",
+          "diagnose.EventText",
+          "visualizer.branch.OutcomeEventSelector",
+          "visualizer.cluster.ClusterHeadlines",
+          "visualizer.cluster.live.Reenactment",
+          "visualizer.drawing.EventMarks",
+          "visualizer.playback.selection.ViolationDiagramEvents");
 
   /** The simulator and the checks, whose results must depend only on the seed. */
   private static final String[] DETERMINISTIC = {
@@ -300,6 +314,33 @@ class ArchitectureTest {
                         "%s is full: split it by subject, and don't move a class to where there is room",
                         one.name())
                     .hasSizeLessThanOrEqualTo(MOST_CLASSES));
+  }
+
+  /** Whoever tracks the network's state must handle heals, so only these may see one. */
+  @Test
+  void onlyTopologyDerivesTheFaultsInForce() {
+    Set<String> users = new TreeSet<>();
+    for (JavaClass type : main) {
+      boolean seesFaultsEnd =
+          type.getDirectDependenciesFromSelf().stream()
+              .map(use -> use.getTargetClass().getName())
+              .anyMatch(List.of(Heal.class.getName(), Deaf.class.getName())::contains);
+      String topLevel = SourcePackage.topLevel(outerClass(type));
+      if (seesFaultsEnd && !List.of("net", "sim", "topology", "trace").contains(topLevel)) {
+        users.add(outerClass(type));
+      }
+    }
+    assertThat(users).hasSameElementsAs(REACT_TO_ONE_FAULT_EVENT);
+  }
+
+  @Test
+  void onlyTopologyReadsTheTextOfAFault() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("paxoslab.topology", "paxoslab.trace")
+        .should()
+        .callMethod(TraceEvent.Note.class, "text")
+        .check(main);
   }
 
   @Test

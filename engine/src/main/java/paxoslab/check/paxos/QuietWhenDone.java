@@ -1,6 +1,5 @@
 package paxoslab.check.paxos;
 
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,14 +8,11 @@ import paxoslab.api.SeqReply;
 import paxoslab.check.ballots.Handling;
 import paxoslab.check.ballots.InstanceRecord;
 import paxoslab.rules.Rules;
+import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Deaf;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Drop;
-import paxoslab.trace.TraceEvent.Heal;
-import paxoslab.trace.TraceEvent.Kill;
-import paxoslab.trace.TraceEvent.Partition;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timeout;
@@ -47,17 +43,17 @@ final class QuietWhenDone extends Monitor {
   /** The highest done that was acknowledged. */
   private final Map<Link, Integer> acknowledged = new HashMap<>();
 
-  private final BitSet dead = new BitSet();
-  private boolean apart;
+  private ActiveFaults faults;
   private long since;
   private int sinceEvent = TraceEvent.NONE;
 
   QuietWhenDone(Run run) {
     super(Rules.QUIET_WHEN_DONE, run);
+    faults = ActiveFaults.none(book.peers());
   }
 
   void sent(Send send) {
-    if (apart
+    if (faults.hasNetworkFault()
         || send.t() - since <= PATIENCE
         || silenced(send.from())
         || isNews(send)
@@ -82,7 +78,7 @@ final class QuietWhenDone extends Monitor {
     for (InstanceRecord instance : book.instances()) {
       for (int peer = 0; peer < book.peers(); peer++) {
         if (!instance.started.isEmpty()
-            && !dead.get(peer)
+            && !faults.isDown(peer)
             && book.done(peer) < instance.seq
             && instance.chosen[peer] == null) {
           return true;
@@ -122,18 +118,9 @@ final class QuietWhenDone extends Monitor {
   }
 
   void happened(TraceEvent event) {
-    if (event instanceof Partition || event instanceof Deaf) {
-      apart = true;
-    } else if (event instanceof Heal) {
-      apart = false;
-      disturb(event);
-    } else if (event instanceof Kill kill) {
-      dead.set(kill.peer());
-      disturb(event);
-    } else if (event instanceof TraceEvent.Restart restart) {
-      dead.clear(restart.peer());
-      disturb(event);
-    } else if (event instanceof Drop || event instanceof Timeout) {
+    ActiveFaults before = faults;
+    faults = before.after(event);
+    if (faults != before || event instanceof Drop || event instanceof Timeout) {
       disturb(event);
     }
   }

@@ -16,6 +16,7 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.Names;
 import paxoslab.rules.Cause;
+import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
@@ -59,9 +60,7 @@ public final class DuelDetector {
       List<TraceEvent> events, int seq, long now, IntFunction<String> names) {
     DuelDetector duel = new DuelDetector(events, seq);
     for (TraceEvent event : events) {
-      if (event instanceof TraceEvent.Heal
-          || event instanceof TraceEvent.Partition
-          || event instanceof TraceEvent.Kill) {
+      if (ActiveFaults.isNetworkEvent(event) || event instanceof TraceEvent.Kill) {
         // Rounds before a network change or a crash say nothing about the current duel.
         duel.lostBallots.clear();
         duel.preemptors.clear();

@@ -16,8 +16,9 @@ import paxoslab.api.ChooseArgs;
 import paxoslab.api.Fate;
 import paxoslab.api.PrepareArgs;
 import paxoslab.diagnose.Names;
-import paxoslab.diagnose.Reachability;
 import paxoslab.diagnose.paxos.BallotAttempt.Exchange;
+import paxoslab.topology.ActiveFaults;
+import paxoslab.topology.FaultHistory;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
@@ -58,8 +59,8 @@ public final class InstanceLog {
 
   final RunIndex run;
 
-  /** The crashes and the partition in force after the last event. */
-  final Reachability network;
+  /** The faults in force after the last event. */
+  final ActiveFaults faults;
 
   /** The peers that have reported the instance as chosen or forgotten. */
   private final Set<Integer> settled = new HashSet<>();
@@ -92,13 +93,12 @@ public final class InstanceLog {
     this.peers = peers;
     this.nowMicros = nowMicros;
     this.names = names;
-    this.network = new Reachability(peers);
+    this.faults = new FaultHistory(events, peers).atEnd();
     this.run = new RunIndex(events);
     events.forEach(this::recordEvent);
   }
 
   private void recordEvent(TraceEvent event) {
-    network.apply(event);
     boolean isScriptedByTest = TraceEvent.PLAYED.equals(event.at());
     if (isScriptedByTest) {
       scripted.add(event.peer());
@@ -183,17 +183,14 @@ public final class InstanceLog {
   /** Live peers that don't know the decision. */
   List<Integer> peersWithoutDecision() {
     return IntStream.range(0, peers)
-        .filter(
-            peer -> !network.isDead(peer) && !settled.contains(peer) && !scripted.contains(peer))
+        .filter(peer -> !faults.isDown(peer) && !settled.contains(peer) && !scripted.contains(peer))
         .boxed()
         .toList();
   }
 
   /** True if the peer runs the student's code, is alive, and can reach a majority. */
   boolean canMakeProgress(int peer) {
-    return !network.isDead(peer)
-        && !scripted.contains(peer)
-        && network.countReachable(peer) >= majority();
+    return !scripted.contains(peer) && faults.reachesMajority(peer);
   }
 
   /** The promises and acceptances that an acceptor gave before this rejection. */

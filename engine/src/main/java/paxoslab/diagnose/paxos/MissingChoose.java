@@ -31,10 +31,12 @@ public final class MissingChoose {
         .map(peer -> choosesTo(peer).isEmpty() ? diagnoseNeverSent(peer) : diagnoseLost(peer));
   }
 
-  /** The first CHOSEN status of each peer that no partition separates from this one. */
+  /** The first CHOSEN status of each peer whose requests can reach this one. */
   private Stream<Result> informedPeers(int peer) {
     return log.chosen.values().stream()
-        .filter(known -> log.network.areConnected(known.peer(), peer));
+        .filter(
+            known ->
+                log.faults.networkObstacle(known.peer(), peer, /* isRequest= */ true).isEmpty());
   }
 
   private List<Send> choosesTo(int peer) {

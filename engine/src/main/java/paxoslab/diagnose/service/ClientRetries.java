@@ -12,6 +12,7 @@ import paxoslab.diagnose.Names;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
 import paxoslab.rules.Cause;
+import paxoslab.topology.InjectedFault;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
@@ -118,17 +119,21 @@ final class ClientRetries {
       return Optional.empty();
     }
     Send last = latest.get(latest.size() - 1).request();
-    TraceEvent fault = nodes.network.separatingFault(client, last.to());
+    Optional<InjectedFault> fault = nodes.faults.obstacleToCall(client, last.to());
     String reason = "Of its last %d requests, none succeeded".formatted(latest.size());
-    if (fault != null) {
+    if (fault.isPresent()) {
       reason = "It can't reach " + nodes.name(last.to());
     } else if (!nodes.hasMajority(last.to())) {
-      fault = nodes.network.partition();
+      fault = nodes.isolationOf(last.to());
       reason = nodes.name(last.to()) + " is cut off from a majority";
     }
     String headline = "%s keeps asking only %s".formatted(nodes.name(client), names(asked));
     return Optional.of(
-        blame(Cause.REQUESTS_LOST, headline + ". " + reason, last, Stream.ofNullable(fault))
+        blame(
+                Cause.REQUESTS_LOST,
+                headline + ". " + reason,
+                last,
+                fault.stream().map(InjectedFault::start))
             .withHeadline(headline));
   }
 

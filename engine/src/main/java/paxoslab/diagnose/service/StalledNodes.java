@@ -9,11 +9,12 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import paxoslab.diagnose.CallOutcome;
-import paxoslab.diagnose.Reachability;
 import paxoslab.diagnose.StalledTask;
 import paxoslab.diagnose.StalledTaskRanker;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.TaskSnapshot;
+import paxoslab.topology.ActiveFaults;
+import paxoslab.topology.InjectedFault;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -25,7 +26,7 @@ import paxoslab.wire.Messages;
 public final class StalledNodes {
   final Header header;
   final TraceIndex index;
-  final Reachability network;
+  final ActiveFaults faults;
   private final IntPredicate isScripted;
   private final IntFunction<List<TaskSnapshot>> snapshots;
 
@@ -41,7 +42,7 @@ public final class StalledNodes {
     this.isScripted = isScripted;
     this.snapshots = snapshots;
     index = new TraceIndex(new Trace(header, List.of(), events, List.of()));
-    network = Reachability.after(events, header.peers());
+    faults = index.faults().atEnd();
   }
 
   String name(int node) {
@@ -54,11 +55,11 @@ public final class StalledNodes {
   }
 
   boolean runsStudentsCode(int node) {
-    return !network.isDead(node) && !isScripted.test(node);
+    return !faults.isDown(node) && !isScripted.test(node);
   }
 
   boolean reaches(int caller, int server) {
-    return network.separatingFault(caller, server) == null;
+    return faults.canCall(caller, server);
   }
 
   List<Integer> groupOf(int server) {
@@ -69,11 +70,20 @@ public final class StalledNodes {
         .orElse(IntStream.range(0, header.peers()).boxed().toList());
   }
 
-  /** True unless a partition cuts the server off from a majority of its group. */
-  boolean hasMajority(int server) {
+  /** The network's fault that cuts a server off from a majority of its group, if one does. */
+  Optional<InjectedFault> isolationOf(int server) {
     List<Integer> group = groupOf(server);
-    long reached = group.stream().filter(peer -> reaches(server, peer)).count();
-    return network.partition() == null || 2 * reached > group.size();
+    return faults.reachesMajority(server, group)
+        ? Optional.empty()
+        : group.stream()
+            .flatMap(member -> faults.obstacleToCall(server, member).stream())
+            .filter(InjectedFault.OfNetwork.class::isInstance)
+            .findFirst();
+  }
+
+  /** True unless the network isolates the server. Some protocols outlive a crashed majority. */
+  boolean hasMajority(int server) {
+    return isolationOf(server).isEmpty();
   }
 
   Optional<Deliver> arrival(CallOutcome call) {

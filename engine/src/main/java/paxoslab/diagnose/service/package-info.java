@@ -1,8 +1,8 @@
 /**
  * Finds out why a client's operation on a replicated service doesn't complete.
  *
- * <p>Imports {@code check.store}, {@code diagnose}, {@code host}, {@code rules}, {@code trace},
- * {@code wire}.
+ * <p>Imports {@code check.store}, {@code diagnose}, {@code host}, {@code rules}, {@code topology},
+ * {@code trace}, {@code wire}.
  *
  * <pre>{@code
  * Optional<Diagnosis> why =

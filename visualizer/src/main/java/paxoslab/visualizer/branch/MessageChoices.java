@@ -12,12 +12,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import paxoslab.sim.Choices;
 import paxoslab.sim.DroppableMessages;
+import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.WhatIfChange.Kind;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Outcome;
-import paxoslab.visualizer.playback.Cut;
-import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.ReplyCounts;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
@@ -94,8 +93,7 @@ final class MessageChoices {
     private final long now;
     private final boolean isManual;
 
-    /** The partitions and cut links that are in effect. */
-    private final List<Cut> cuts;
+    private final ActiveFaults faults;
 
     /** The messages whose fate can still change, in send order. */
     private final List<Arrow> openMessages;
@@ -104,7 +102,7 @@ final class MessageChoices {
       this.lastEvent = lastEvent;
       this.now = now;
       this.isManual = kind == RunKind.MANUAL;
-      this.cuts = Cut.after(lastEvent, timeline);
+      this.faults = timeline.faultsAfter(lastEvent);
       this.openMessages =
           timeline.arrows().stream()
               .filter(
@@ -154,12 +152,10 @@ final class MessageChoices {
 
     /** A sentence on why a message can't arrive now; empty if it can. */
     private Optional<String> obstacleToArrival(Arrow arrow) {
-      if (!isAlive(arrow.to())) {
+      if (faults.isDown(arrow.to())) {
         return Optional.of(timeline.laneName(arrow.to()) + " has stopped.");
       }
-      boolean isIgnored = arrow.kind() == Arrow.Kind.REQUEST && isDeaf(arrow.to());
-      boolean isLinkCut = cuts.stream().anyMatch(cut -> cut.parts(arrow.from(), arrow.to()));
-      if (isIgnored || isLinkCut) {
+      if (faults.drops(arrow.from(), arrow.to(), arrow.kind() == Arrow.Kind.REQUEST)) {
         return Optional.of(
             MessagePhrases.describe(arrow, timeline) + " can't arrive now: the link is cut.");
       }
@@ -168,21 +164,7 @@ final class MessageChoices {
 
     /** In a recorded run, a partition may heal before a delayed message arrives. */
     private boolean mayArriveAfterHeal(Arrow arrow) {
-      return !isManual && !isSentAndLostInThisStep(arrow) && isAlive(arrow.to());
-    }
-
-    private boolean isAlive(int peer) {
-      TraceEvent lastCrashOrRestart =
-          timeline.last(lastEvent, peer, Origins::isCrashOrRestart).orElse(null);
-      return !(lastCrashOrRestart instanceof TraceEvent.Kill);
-    }
-
-    /** True if the test has made the peer deaf, so that no request reaches it. */
-    private boolean isDeaf(int peer) {
-      Predicate<TraceEvent> changesDeafness =
-          e -> e instanceof TraceEvent.Deaf || e instanceof TraceEvent.Restart;
-      TraceEvent lastChange = timeline.last(lastEvent, peer, changesDeafness).orElse(null);
-      return lastChange instanceof TraceEvent.Deaf change && change.deaf();
+      return !isManual && !isSentAndLostInThisStep(arrow) && !faults.isDown(arrow.to());
     }
 
     /**

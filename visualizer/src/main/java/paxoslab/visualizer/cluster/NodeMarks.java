@@ -108,7 +108,7 @@ record NodeMarks(
         theme.second());
     // A client that a partition doesn't affect is still drawn on one of its sides, so label it.
     if (Cut.after(now.index(), run).stream()
-        .anyMatch(cut -> !cut.groups().isEmpty() && cut.reachesAll(lane, run))) {
+        .anyMatch(cut -> !cut.groups().isEmpty() && cut.reachesAll(lane))) {
       drawCaption(
           lane, "reaches all", new Point(centre.x(), box.bottom() + 10), Pen.SMALL, theme.second());
     }

@@ -74,6 +74,10 @@ final class PartitionMarks {
           .filter(lane -> !assigned.contains(lane) && !nodes.get(lane).down())
           .forEach(lane -> sides.add(List.of(lane)));
     }
+    // Of two equal sides, the one that the captions call cut off gets the tint.
+    for (Cut cut : cuts) {
+      sides.sort(Comparator.comparing(side -> cut.cutOff(run).contains(side.get(0))));
+    }
     sides.sort(
         Comparator.comparing(side -> -side.stream().filter(lane -> !run.isClient(lane)).count()));
   }

@@ -90,7 +90,7 @@ final class ColumnHeaders extends DiagramPainter {
       return null;
     }
     Roles.Role role = Roles.of(timeline).at(plan.present(), lane);
-    if (protocol.isDown(plan.present(), lane)) {
+    if (timeline.faultsAfter(plan.present()).isDown(lane)) {
       return "crashed";
     } else if (timeline.isScripted(plan.present(), lane)) {
       return "scripted";

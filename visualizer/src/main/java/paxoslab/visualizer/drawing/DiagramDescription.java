@@ -9,7 +9,6 @@ import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.Captions;
-import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ShardHistory;
@@ -67,7 +66,7 @@ record DiagramDescription(Plan plan) {
     List<String> sentences = new ArrayList<>();
     for (int lane : run.peerLanes()) {
       List<String> facts = new ArrayList<>();
-      if (Protocol.of(run).isDown(plan.present(), lane)) {
+      if (run.faultsAfter(plan.present()).isDown(lane)) {
         facts.add("crashed");
       } else if (Roles.of(run).at(plan.present(), lane).leads()) {
         facts.add("leads");

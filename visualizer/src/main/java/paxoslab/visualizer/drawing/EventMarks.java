@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
 import paxoslab.rules.HostRules;
+import paxoslab.topology.FaultNote;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
@@ -333,7 +334,7 @@ final class EventMarks extends DiagramPainter {
       return claim.text();
     } else if (e instanceof TraceEvent.Note n) {
       // A lecture has words of its own.
-      return plan.isSlide() && !plan.isCurrent(i) ? "" : n.shown(timeline::laneName);
+      return plan.isSlide() && !plan.isCurrent(i) ? "" : FaultNote.shown(n, timeline::laneName);
     } else if (e instanceof TraceEvent.Heal
         && (plan.isReplay() || content instanceof Content.Excerpt)) {
       return "network heals";

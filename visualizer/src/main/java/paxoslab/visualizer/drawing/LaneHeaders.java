@@ -411,7 +411,9 @@ final class LaneHeaders extends DiagramPainter {
         nextBaseline += sketch.px(LINE_HEIGHT); // The tag "disk" would overwrite the subtitle.
       }
       drawStorage(lane);
-    } else if (hasRoomForDetails() && !protocol.isDown(latestIndex(), lane) && plan.isDiagnosis()) {
+    } else if (hasRoomForDetails()
+        && !timeline.faultsAfter(latestIndex()).isDown(lane)
+        && plan.isDiagnosis()) {
       // The reader may be looking for a bug, so show the writes that no message has revealed yet.
       // The log's boxes show a handler's write as soon as its message arrives.
       ReconstructedDisks disks = ReconstructedDisks.of(timeline);
@@ -433,7 +435,9 @@ final class LaneHeaders extends DiagramPainter {
   private boolean isDown(int lane) {
     int index = latestIndex();
     return timeline.size() > 0
-        && (plan.isReplay() ? protocol.isDown(index, lane) : timeline.killedAt(lane) <= index);
+        && (plan.isReplay()
+            ? timeline.faultsAfter(index).isDown(lane)
+            : timeline.killedAt(lane) <= index);
   }
 
   /**
@@ -470,7 +474,7 @@ final class LaneHeaders extends DiagramPainter {
       sketch.words(left, nextBaseline, "scripted", font, theme.second());
     } else if (crashed
         && content instanceof Content.Replay page
-        && protocol.isDown(page.firstEvent() - 1, lane)) {
+        && timeline.faultsAfter(page.firstEvent() - 1).isDown(lane)) {
       // The crash is on an earlier page, and a subtitle has no room, so the lane itself says it.
       double textWidth = sketch.width("crashed ", font);
       Box tag =

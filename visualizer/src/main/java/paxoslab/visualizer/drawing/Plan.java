@@ -398,8 +398,11 @@ record Plan(
       return reveal.instance();
     }
     int broken = focus.map(finding -> timeline.indexOf(finding.at())).orElse(-1);
-    int about =
-        chosenMessage() < 0 && MissedDeadline.endsAt(present, timeline) ? broken : chosenMessage();
+    boolean isAtStall = chosenMessage() < 0 && MissedDeadline.endsAt(present, timeline);
+    if (isAtStall && Acceptors.stalledInstance(timeline) >= 0) {
+      return Acceptors.stalledInstance(timeline);
+    }
+    int about = isAtStall ? broken : chosenMessage();
     if (about >= 0 && Acceptors.of(timeline).instance(about) >= 0) {
       return Acceptors.of(timeline).instance(about);
     }

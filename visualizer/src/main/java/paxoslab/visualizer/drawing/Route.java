@@ -233,7 +233,7 @@ public record Route(Arrow arrow, List<Point> points) {
     int at = arrow.isLost() ? Math.max(arrow.start(), arrow.end()) : arrow.start();
     Predicate<Cut> stands = cut -> cut.start() <= at && at < cut.end();
     return timeline.cuts().stream()
-        .filter(stands.and(cut -> cut.groups().size() > 1 && !cut.spares(arrow, timeline)))
+        .filter(stands.and(cut -> cut.groups().size() > 1 && !cut.spares(arrow)))
         .findFirst();
   }
 

@@ -87,10 +87,10 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
     if (!plan.isReplay() || !Protocol.of(timeline).hasIndependentInstances()) {
       return ForgettingTracker.of(timeline).describeStatus(index, lane);
     }
-    if (Protocol.of(timeline).isDown(index, lane)) {
+    if (timeline.faultsAfter(index).isDown(lane)) {
       return "";
     }
-    return Protocol.of(timeline).isDeaf(index, lane)
+    return timeline.faultsAfter(index).isDeaf(lane)
         ? "receives no requests"
         : ForgettingTracker.of(timeline).describeInstance(index, lane, instance);
   }

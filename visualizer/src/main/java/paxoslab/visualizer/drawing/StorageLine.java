@@ -67,7 +67,7 @@ record StorageLine(@Nullable String tag, String text, boolean bold, boolean mute
       }
       // The events that undo a write follow the crash.
       if (unsynced != null
-          && !protocol.isDown(index, lane)
+          && !timeline.faultsAfter(index).isDown(lane)
           && isListed(plan, table, unsynced.value())) {
         lines.add(
             new StorageLine(

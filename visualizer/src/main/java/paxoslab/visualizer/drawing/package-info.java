@@ -4,7 +4,7 @@
  * <p>One model for every picture: the window paints it on its canvas, the export into an image, and
  * tests look at the marks. Needs no screen.
  *
- * <p>Imports {@code diagnose}, {@code lab}, {@code rules}, {@code trace}, {@code
+ * <p>Imports {@code diagnose}, {@code lab}, {@code rules}, {@code topology}, {@code trace}, {@code
  * visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code visualizer.drawing.panes},
  * {@code visualizer.overview}, {@code visualizer.playback}, {@code visualizer.playback.file},
  * {@code visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code

@@ -1,9 +1,7 @@
 package paxoslab.visualizer.overview;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.StringJoiner;
@@ -11,81 +9,45 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import paxoslab.topology.InjectedFault;
 import paxoslab.trace.NetworkCut;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.overview.RowItem.Kind;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Finds the periods in which the network is cut, or a node is crashed, paused or deaf. */
+/** Turns a run's faults into the bars of the overview. */
 final class FaultPeriods {
-  // The trace format records a pause as two notes with these texts.
-  private static final String PAUSE_NOTE = "is paused";
-  private static final String RESUME_NOTE = "resumes";
-
-  private record NodeFault(Kind kind, int lane) {}
-
   /** A fault holds from its start up to, but not including, its end. */
   private record Period(Kind kind, int lane, int start, int end, String label, String brief) {}
 
   private final Timeline run;
   private final List<Period> periods = new ArrayList<>();
 
-  /** The first event of each fault that holds at the current event of the scan. */
-  private final Map<NodeFault, Integer> openFaults = new LinkedHashMap<>();
-
   FaultPeriods(Timeline run) {
     this.run = run;
-    for (int index = 0; index < run.size(); index++) {
-      observe(index);
-    }
-    List.copyOf(openFaults.keySet()).forEach(fault -> end(fault.kind, fault.lane, run.size()));
+    addNodeFaults(Kind.CRASHED, InjectedFault.Crash.class);
+    addNodeFaults(Kind.PAUSED, InjectedFault.Pause.class);
+    addNodeFaults(Kind.DEAF, InjectedFault.Deafness.class);
     for (Cut cut : run.cuts()) {
-      periods.add(
-          new Period(
-              Kind.PARTITION,
-              -1,
-              cut.start(),
-              cut.end(),
-              describe(cut, lane -> true),
-              describeBriefly(cut)));
+      add(Kind.PARTITION, cut.fault(), describe(cut, lane -> true), describeBriefly(cut));
+    }
+    for (InjectedFault.Clog clog : run.faults().all(InjectedFault.Clog.class)) {
+      String link = run.laneName(clog.from()) + "→" + run.laneName(clog.to());
+      add(Kind.CLOGGED, clog, link, link);
     }
   }
 
-  private void observe(int index) {
-    TraceEvent event = run.event(index);
-    int lane = event.peer();
-    if (event instanceof TraceEvent.Kill) {
-      end(Kind.PAUSED, lane, index);
-      begin(Kind.CRASHED, lane, index);
-    } else if (event instanceof TraceEvent.Restart) {
-      end(Kind.CRASHED, lane, index);
-    } else if (event instanceof TraceEvent.Deaf change && change.deaf()) {
-      begin(Kind.DEAF, lane, index);
-    } else if (event instanceof TraceEvent.Deaf) {
-      end(Kind.DEAF, lane, index);
-    } else if (event instanceof TraceEvent.Heal) {
-      IntStream.range(0, run.laneNames().size()).forEach(node -> end(Kind.DEAF, node, index));
-    } else if (event instanceof TraceEvent.Note note && lane >= 0) {
-      if (note.text().startsWith(PAUSE_NOTE)) {
-        begin(Kind.PAUSED, lane, index);
-      } else if (note.text().equals(RESUME_NOTE)) {
-        end(Kind.PAUSED, lane, index);
-      }
+  private void addNodeFaults(Kind kind, Class<? extends InjectedFault> type) {
+    for (InjectedFault fault : run.faults().all(type)) {
+      String name = run.laneName(fault.start().peer());
+      add(kind, fault, name, name);
     }
   }
 
-  private void begin(Kind kind, int lane, int index) {
-    openFaults.putIfAbsent(new NodeFault(kind, lane), index);
-  }
-
-  private void end(Kind kind, int lane, int index) {
-    Integer start = openFaults.remove(new NodeFault(kind, lane));
-    if (start != null) {
-      periods.add(new Period(kind, lane, start, index, run.laneName(lane), run.laneName(lane)));
-    }
+  private void add(Kind kind, InjectedFault fault, String label, String brief) {
+    periods.add(
+        new Period(kind, fault.start().peer(), run.startOf(fault), run.endOf(fault), label, brief));
   }
 
   private String describe(Cut cut, Predicate<Integer> isListed) {

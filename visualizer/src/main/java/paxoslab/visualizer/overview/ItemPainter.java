@@ -45,7 +45,7 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
                   centre.plus(0, -sketch.px(7)), sketch.px(4), sketch.px(1.5), theme.second()));
       case LEADER -> sketch.box(bar, 3, theme.words(palette.termInk(item.epoch())));
       case FOLLOWER -> sketch.box(bar, 3, theme.faint(palette.termInk(item.epoch()), 0.22));
-      case OPERATION, PARTITION -> sketch.box(bar, 3, theme.lane());
+      case OPERATION, PARTITION, CLOGGED -> sketch.box(bar, 3, theme.lane());
       case UNFINISHED -> outline(bar, theme.now(), 4);
       case CRASHED -> outline(bar, theme.ground(), 0);
       case PAUSED -> outline(bar, theme.ground(), 1.5);

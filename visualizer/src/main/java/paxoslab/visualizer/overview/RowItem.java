@@ -14,6 +14,7 @@ record RowItem(Kind kind, int start, int end, int epoch, List<String> labels) {
   /** The kinds, in the order in which they are painted. */
   enum Kind {
     PARTITION("partition"),
+    CLOGGED("clogged"),
     FOLLOWER("not leading"),
     LEADER("leading"),
     DEAF("deaf"),
@@ -38,7 +39,11 @@ record RowItem(Kind kind, int start, int end, int epoch, List<String> labels) {
     }
 
     boolean isFault() {
-      return this == PARTITION || this == DEAF || this == PAUSED || this == CRASHED;
+      return this == PARTITION
+          || this == CLOGGED
+          || this == DEAF
+          || this == PAUSED
+          || this == CRASHED;
     }
 
     /** True if a crowded axis keeps no room for it. */

@@ -39,8 +39,8 @@ public final class RunOverview {
     // A node's own row shows its crashes and pauses.
     faults =
         hasInstances
-            ? periods.rows(Kind.PARTITION, Kind.CRASHED, Kind.PAUSED, Kind.DEAF)
-            : periods.rows(Kind.PARTITION);
+            ? periods.rows(Kind.PARTITION, Kind.CLOGGED, Kind.CRASHED, Kind.PAUSED, Kind.DEAF)
+            : periods.rows(Kind.PARTITION, Kind.CLOGGED);
     for (OverviewRow row : rows) {
       row.items().forEach(item -> counts.merge(item.kind(), 1, Integer::sum));
     }

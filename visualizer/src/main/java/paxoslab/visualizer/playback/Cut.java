@@ -1,6 +1,5 @@
 package paxoslab.visualizer.playback;
 
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -9,9 +8,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import paxoslab.diagnose.Names;
+import paxoslab.topology.InjectedFault.CutLinks;
 import paxoslab.trace.NetworkCut;
-import paxoslab.trace.TraceEvent.Heal;
-import paxoslab.trace.TraceEvent.Partition;
 
 /**
  * A partition and how long it lasts.
@@ -20,22 +18,13 @@ import paxoslab.trace.TraceEvent.Partition;
  * @param end index of the event that heals it or cuts it again, or the number of events if none
  *     does
  */
-public record Cut(int start, int end, NetworkCut links) {
-  /** All partitions of a run, except those that put everybody on one side. */
-  static List<Cut> all(Timeline run) {
-    // A one-way cut adds to the others; a partition replaces them.
-    BitSet ends =
-        run.where(
-            e ->
-                e instanceof Partition p
-                    ? !(p.cut() instanceof NetworkCut.OneWay)
-                    : e instanceof Heal);
-    ends.set(run.size());
-    return run.where(Partition.class::isInstance).stream()
-        .mapToObj(i -> new Cut(i, ends.nextSetBit(i + 1), ((Partition) run.event(i)).cut()))
-        .filter(
-            cut -> cut.groups().isEmpty() || IntStream.of(cut.sides(run)).distinct().count() > 1)
-        .toList();
+public record Cut(int start, int end, CutLinks fault) {
+  public static Cut of(CutLinks fault, Timeline run) {
+    return new Cut(run.startOf(fault), run.endOf(fault), fault);
+  }
+
+  public NetworkCut links() {
+    return fault.links();
   }
 
   /** Those that hold right after an event. */
@@ -45,14 +34,12 @@ public record Cut(int start, int end, NetworkCut links) {
 
   /** True if it lets nothing pass from one peer to the other. */
   public boolean parts(int from, int to) {
-    return isOneWay()
-        ? links.equals(new NetworkCut.OneWay(from, to))
-        : groups().stream().noneMatch(group -> group.contains(from) && group.contains(to));
+    return fault.blocks(from, to, /* isRequest= */ true);
   }
 
   /** The groups of lanes; empty for a one-way cut, or text that cannot be understood. */
   public List<List<Integer>> groups() {
-    return links.groups();
+    return links().groups();
   }
 
   /**
@@ -75,7 +62,7 @@ public record Cut(int start, int end, NetworkCut links) {
 
   /** True if messages pass in the other direction, as in {@code 0 > 1}. */
   public boolean isOneWay() {
-    return links instanceof NetworkCut.OneWay;
+    return fault.isOneWay();
   }
 
   /**
@@ -83,7 +70,7 @@ public record Cut(int start, int end, NetworkCut links) {
    * aren't drawn are left out, unless they alone are cut off.
    */
   public String words(Timeline timeline, Predicate<Integer> drawn) {
-    if (links instanceof NetworkCut.OneWay link) {
+    if (links() instanceof NetworkCut.OneWay link) {
       return timeline.run().name(link.from()) + " can't reach " + timeline.run().name(link.to());
     }
     List<String> names = named(timeline, drawn).stream().map(timeline::laneName).toList();
@@ -97,9 +84,9 @@ public record Cut(int start, int end, NetworkCut links) {
 
   /** The groups, and one more for each peer that they don't name. */
   public NetworkCut withLonePeers(Timeline timeline) {
-    return links instanceof NetworkCut.Sides sides
+    return links() instanceof NetworkCut.Sides sides
         ? sides.withIsolatedServers(timeline.peerLanes())
-        : links;
+        : links();
   }
 
   /** A client that a partition doesn't name still reaches all servers. */
@@ -107,7 +94,7 @@ public record Cut(int start, int end, NetworkCut links) {
     List<Integer> off = cutOff(timeline);
     boolean reached =
         timeline.arrows().crossing(start, end).stream()
-            .filter(arrow -> arrow.isHeard() && spares(arrow, timeline))
+            .filter(arrow -> arrow.isHeard() && spares(arrow))
             .anyMatch(arrow -> off.contains(arrow.from()) || off.contains(arrow.to()));
     boolean parted =
         groups().stream()
@@ -117,18 +104,18 @@ public record Cut(int start, int end, NetworkCut links) {
   }
 
   /** True for a message from or to a client that reaches all servers. */
-  public boolean spares(Arrow arrow, Timeline timeline) {
-    return reachesAll(arrow.from(), timeline) || reachesAll(arrow.to(), timeline);
+  public boolean spares(Arrow arrow) {
+    return reachesAll(arrow.from()) || reachesAll(arrow.to());
   }
 
   /** True for a client that the partition doesn't name. */
-  public boolean reachesAll(int lane, Timeline timeline) {
-    return timeline.isClient(lane) && groups().stream().noneMatch(side -> side.contains(lane));
+  public boolean reachesAll(int lane) {
+    return fault.spares(lane);
   }
 
   /** The lanes that {@link #words} calls cut off; for a one-way cut, its two ends. */
   public List<Integer> named(Timeline timeline, Predicate<Integer> drawn) {
-    if (links instanceof NetworkCut.OneWay link) {
+    if (links() instanceof NetworkCut.OneWay link) {
       return List.of(link.from(), link.to());
     }
     List<Integer> all = cutOff(timeline);
@@ -148,7 +135,7 @@ public record Cut(int start, int end, NetworkCut links) {
     return lanes.size() != 2
         ? List.of()
         : lanes.values().stream()
-            .filter(side -> side.stream().noneMatch(lane -> reachesAll(lane, timeline)))
+            .filter(side -> side.stream().noneMatch(lane -> reachesAll(lane)))
             .min(size)
             .orElse(List.of());
   }

@@ -12,11 +12,12 @@ public final class MissedDeadline {
 
   private MissedDeadline() {}
 
-  /** True if the violation is a missed deadline that is shown at the end of the run. */
+  /**
+   * True if the violation is a missed deadline or a stuck task that is shown at the end of the run.
+   */
   static boolean isReasonOf(Finding finding) {
     // If the violation has a step-by-step proof, it is shown at the proof's last step instead.
-    return finding.facts().waited() > 0
-        && (finding.kind() != Finding.Kind.OTHER || finding.steps().isEmpty());
+    return finding.isStall() && (finding.kind() != Finding.Kind.OTHER || finding.steps().isEmpty());
   }
 
   /** True for the last event of a run that misses a deadline. That event itself is irrelevant. */

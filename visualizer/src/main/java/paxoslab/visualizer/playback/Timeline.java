@@ -16,6 +16,9 @@ import paxoslab.api.PrepareReply;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Labs;
+import paxoslab.topology.ActiveFaults;
+import paxoslab.topology.FaultHistory;
+import paxoslab.topology.InjectedFault;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -41,7 +44,6 @@ public final class Timeline {
   private final List<Header.Group> groups;
   private final Arrows arrows;
   private final List<Cut> cuts;
-  private final Map<Integer, Integer> kills = new HashMap<>();
   private final Map<Object, Object> cache = new ConcurrentHashMap<>();
   private final boolean unfolded;
   private final @Nullable Notes notes;
@@ -71,14 +73,10 @@ public final class Timeline {
       lanes[i] = laneOf(event);
       beginsStep.set(i, i == 0 || !continuesStep(i, event));
       columns[i] = i == 0 ? 0 : columns[i - 1] + (beginsStep.get(i) ? 1 : 0);
-      if (event instanceof TraceEvent.Kill) {
-        kills.putIfAbsent(lanes[i], i);
-      } else if (event instanceof TraceEvent.Restart) {
-        kills.remove(lanes[i]);
-      }
     }
     this.arrows = new Arrows(this);
-    this.cuts = Cut.all(this);
+    this.cuts =
+        faults().all(InjectedFault.CutLinks.class).stream().map(cut -> Cut.of(cut, this)).toList();
   }
 
   public Trace trace() {
@@ -294,9 +292,29 @@ public final class Timeline {
     return cuts;
   }
 
+  public FaultHistory faults() {
+    return lookUp.faults();
+  }
+
+  /** The faults in force right after an event; none for an index below 0. */
+  public ActiveFaults faultsAfter(int index) {
+    int last = Math.min(index, size() - 1);
+    return faults().after(last < 0 ? TraceEvent.NONE : event(last).id());
+  }
+
+  /** The index of the event that begins a fault. */
+  public int startOf(InjectedFault fault) {
+    return indexOf(fault.start().id());
+  }
+
+  /** The index of the event that ends a fault, or the number of events if none does. */
+  public int endOf(InjectedFault fault) {
+    return faults().end(fault).map(end -> indexOf(end.id())).orElse(size());
+  }
+
   /** The index of the event that killed the peer for good, or the number of events if it lives. */
   public int killedAt(int lane) {
-    return kills.getOrDefault(lane, size());
+    return faults().atEnd().crashOf(lane).map(this::startOf).orElse(size());
   }
 
   /** The last event of some kinds on a lane up to an index; empty if there is none. */

@@ -4,7 +4,7 @@
  * building on the earlier ones: {@code state}, {@code source}, {@code narration}, {@code
  * selection}. None of them needs a screen.
  *
- * <p>Imports {@code diagnose}, {@code lab}, {@code rules}, {@code trace}, {@code
+ * <p>Imports {@code diagnose}, {@code lab}, {@code rules}, {@code topology}, {@code trace}, {@code
  * visualizer.playback.file}, {@code wire}.
  *
  * <pre>{@code

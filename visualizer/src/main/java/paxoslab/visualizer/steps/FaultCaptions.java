@@ -9,10 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.diagnose.Names;
+import paxoslab.topology.FaultNote;
+import paxoslab.topology.InjectedFault;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.wire.Brief;
 
@@ -21,28 +23,40 @@ record FaultCaptions(Timeline run) {
   private static final int MAX_NAMED_FILES = 3;
   private static final int MAX_FILE_NAME_LENGTH = 24;
 
-  /** The crashes, deaf peers and partitions right after an event. */
+  /** The faults right after an event. One that began at an earlier time says since when. */
   List<String> inForce(int index) {
     List<String> faults = new ArrayList<>();
-    for (int lane : run.peerLanes()) {
-      if (Protocol.of(run).isDown(index, lane)) {
-        faults.add(run.laneName(lane) + " is down");
-      } else if (Protocol.of(run).isDeaf(index, lane)) {
-        faults.add(run.laneName(lane) + " receives no requests");
-      }
+    for (InjectedFault fault : run.faultsAfter(index).all()) {
+      long since = fault.start().t();
+      String time = since == 0 ? "the start" : VirtualTime.formatPrecise(since);
+      faults.add(describe(fault) + (since < run.time(index) ? " (since " + time + ")" : ""));
     }
-    Cut.after(index, run).forEach(cut -> faults.add(describe(cut)));
     return faults;
+  }
+
+  private String describe(InjectedFault fault) {
+    String node = run.laneName(fault.start().peer());
+    if (fault instanceof InjectedFault.CutLinks links) {
+      return describe(Cut.of(links, run));
+    } else if (fault instanceof InjectedFault.Clog) {
+      return FaultNote.shown((TraceEvent.Note) fault.start(), run::laneName);
+    } else if (fault instanceof InjectedFault.Deafness) {
+      return node + " receives no requests";
+    }
+    return node + (fault instanceof InjectedFault.Pause ? " is paused" : " is down");
   }
 
   String describeNetworkEvent(int index) {
     if (run.event(index) instanceof TraceEvent.Note note) {
-      return note.shown(run::laneName);
+      return FaultNote.shown(note, run::laneName);
     }
     List<Cut> before = Cut.after(index - 1, run);
     Cut cut = run.cuts().stream().filter(any -> any.start() == index).findFirst().orElse(null);
     List<Integer> wereCutOff = before.size() == 1 ? outsideMajority(before.get(0)) : List.of();
-    if (cut == null && before.isEmpty()) {
+    if (cut == null && run.faultsAfter(index).hasNetworkFault()) {
+      boolean endsCuts = !before.isEmpty() && Cut.after(index, run).isEmpty();
+      return endsCuts ? "The partition ends" : "The network stays as it is";
+    } else if (cut == null && before.isEmpty()) {
       return "All links work";
     } else if (cut == null) {
       return "The network heals"
@@ -107,7 +121,7 @@ record FaultCaptions(Timeline run) {
     for (List<Integer> side : cut.groups()) {
       if (2 * side.stream().filter(run.peerLanes()::contains).count() > run.peerLanes().size()) {
         return IntStream.range(0, run.laneNames().size())
-            .filter(lane -> !side.contains(lane) && !cut.reachesAll(lane, run))
+            .filter(lane -> !side.contains(lane) && !cut.reachesAll(lane))
             .boxed()
             .toList();
       }

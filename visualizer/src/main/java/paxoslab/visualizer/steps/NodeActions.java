@@ -3,6 +3,7 @@ package paxoslab.visualizer.steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
@@ -39,10 +40,7 @@ final class NodeActions {
   }
 
   static boolean isFault(TraceEvent event) {
-    return Origins.isCrashOrRestart(event)
-        || event instanceof TraceEvent.Partition
-        || event instanceof TraceEvent.Heal
-        || event instanceof TraceEvent.Deaf;
+    return Origins.isCrashOrRestart(event) || ActiveFaults.isNetworkEvent(event);
   }
 
   private boolean isChange(int index) {

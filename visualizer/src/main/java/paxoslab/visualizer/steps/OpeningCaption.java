@@ -11,7 +11,6 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Roles;
@@ -66,7 +65,7 @@ record OpeningCaption(Timeline run) {
     for (int lane : run.peerLanes()) {
       Roles.Role role = Roles.of(run).at(index, lane);
       AcceptorState acceptor = Acceptors.of(run).at(index, instance, lane);
-      if (Protocol.of(run).isDown(index, lane)) {
+      if (run.faultsAfter(index).isDown(lane)) {
         continue;
       }
       if (role.leads()) {

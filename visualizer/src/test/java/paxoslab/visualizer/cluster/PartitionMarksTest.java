@@ -73,6 +73,22 @@ class PartitionMarksTest {
   }
 
   @Test
+  void ofTwoEqualSidesTheOneThatIsCalledCutOffIsTinted() {
+    TraceBuilder trace = new TraceBuilder("T", "test", 2);
+    trace.partition("0 | 1");
+    Timeline run = new Timeline(trace.build());
+    var nodes = run.peerLanes().stream().map(lane -> Protocol.of(run).node(0, lane)).toList();
+    Pen pen = new Pen(Theme.LIGHT, (text, font) -> 0, SCALE);
+    PartitionMarks marks =
+        new PartitionMarks(run, 0, nodes, new Ring(run, new Box(0, 0, 700, 460)), pen);
+
+    int cutOff = run.cuts().get(0).cutOff(run).get(0);
+    int untinted = Theme.LIGHT.faint(Theme.LIGHT.second(), 0);
+    assertThat(marks.tint(cutOff)).isNotEqualTo(untinted);
+    assertThat(marks.tint(1 - cutOff)).isEqualTo(untinted);
+  }
+
+  @Test
   void neighboursAreCutOffByOneLine() {
     assertThat(draw("0 1 2 | 3 4").drawing().marks(Mark.Area.class)).hasSize(1);
   }

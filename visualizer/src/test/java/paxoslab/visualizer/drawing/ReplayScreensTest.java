@@ -37,7 +37,6 @@ import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Roles;
@@ -309,7 +308,7 @@ class ReplayScreensTest {
         steps.stream()
             .filter(
                 step ->
-                    run.event(step.shown()).peer() == 1 && Protocol.of(run).isDown(step.shown(), 1))
+                    run.event(step.shown()).peer() == 1 && run.faultsAfter(step.shown()).isDown(1))
             .findFirst()
             .orElseThrow();
 
@@ -357,9 +356,8 @@ class ReplayScreensTest {
                     run.peerLanes().stream()
                         .anyMatch(
                             lane ->
-                                Protocol.of(run)
-                                    .isDown(
-                                        ((Content.Replay) any.diagram()).firstEvent() - 1, lane)))
+                                run.faultsAfter(((Content.Replay) any.diagram()).firstEvent() - 1)
+                                    .isDown(lane)))
             .findFirst()
             .orElseThrow();
 

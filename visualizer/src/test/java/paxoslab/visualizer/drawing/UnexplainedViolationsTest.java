@@ -72,7 +72,7 @@ class UnexplainedViolationsTest {
     int asked = b.deliver(b.send(0, 1, new PrepareArgs(1, 78), b.start(0, 1, "y")));
     int last = b.reply(asked, new PrepareReply(true, 78, -1, null));
     String late = "instance 1 is still undecided after 5 s of virtual time: p0 gives up";
-    b.finding("decides-after-heal", last, 1, late, List.of(first));
+    b.finding("decides-after-heal", last, 1, late, List.of(first, last));
 
     assertThat(wordsAtTheEnd(b, first)).contains("#1", "78");
   }

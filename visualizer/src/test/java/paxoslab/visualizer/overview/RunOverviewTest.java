@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
+import paxoslab.topology.FaultNote;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -248,6 +249,18 @@ class RunOverviewTest {
                 "%s %s %d-%d"
                     .formatted(item.kind(), item.labels().get(0), item.start(), item.end()))
         .containsExactly("CRASHED p1 3-5", "PAUSED p1 1-2", "PAUSED p1, p2 2-3", "PAUSED p2 3-4");
+  }
+
+  @Test
+  void aCloggedLinkHasABarUntilTheHeal() {
+    TraceBuilder trace = new TraceBuilder("T", "test", 3);
+    int clog = trace.note(new FaultNote.Link(0, 2, /* isClogged= */ true).text());
+    int heal = trace.after(1_000).heal();
+    trace.start(0, 0, "x");
+
+    assertThat(RunOverview.of(new Timeline(trace.build())).faults)
+        .flatExtracting(OverviewRow::items)
+        .containsExactly(RowItem.period(Kind.CLOGGED, clog, heal, "p0→p2", "p0→p2"));
   }
 
   @Test

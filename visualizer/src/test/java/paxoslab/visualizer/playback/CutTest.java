@@ -35,7 +35,7 @@ class CutTest {
   void aPartitionSeparatesPeersThatShareNoGroup() {
     assertThat(isCut(0, 2, "0 2 | 1")).isFalse();
     assertThat(isCut(0, 1, "0 2 | 1")).isTrue();
-    assertThat(isCut(3, 4, "0 2 | 1")).as("who is not named is alone").isTrue();
+    assertThat(isCut(1, 2, "0")).as("who is not named is alone").isTrue();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.playback;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.util.List;
@@ -108,10 +109,11 @@ class TimelineTest {
 
     Timeline timeline = new Timeline(builder.build());
     assertThat(timeline.cuts())
+        .extracting(Cut::start, Cut::end, Cut::links)
         .containsExactly(
-            new Cut(first, heal, NetworkCut.parse("0 | 1 2")),
-            new Cut(second, heal, NetworkCut.parse("0 > 1")),
-            new Cut(last, timeline.size(), NetworkCut.parse("0 1 | 2")));
+            tuple(first, heal, NetworkCut.parse("0 | 1 2")),
+            tuple(second, heal, NetworkCut.parse("0 > 1")),
+            tuple(last, timeline.size(), NetworkCut.parse("0 1 | 2")));
     assertThat(timeline.cuts().get(0).groups()).containsExactly(List.of(0), List.of(1, 2));
     assertThat(timeline.cuts().get(1).groups()).isEmpty();
     assertThat(timeline.cuts())
@@ -130,8 +132,7 @@ class TimelineTest {
 
   @Test
   void groupWithoutPeersIsNoGroup() {
-    assertThat(new Cut(0, 1, NetworkCut.parse("| 0 2 | 1")).groups())
-        .containsExactly(List.of(0, 2), List.of(1));
+    assertThat(NetworkCut.parse("| 0 2 | 1").groups()).containsExactly(List.of(0, 2), List.of(1));
   }
 
   @Test

@@ -107,7 +107,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
 
   /** True if the test waited in vain for something. */
   private boolean missedDeadline() {
-    return finding.facts().waited() > 0;
+    return finding.isStall();
   }
 
   /** Adds the violation's reason, at the detecting event if it is already true there. */

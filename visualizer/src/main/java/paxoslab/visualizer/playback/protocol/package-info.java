@@ -2,7 +2,7 @@
  * Everything that the views need to know about one protocol: its state, its labels, and which of
  * its events matter. A lab needs no code here, because {@code LabProtocol} reads its declaration.
  *
- * <p>Imports {@code rules}, {@code trace}, {@code visualizer.playback}, {@code
+ * <p>Imports {@code rules}, {@code topology}, {@code trace}, {@code visualizer.playback}, {@code
  * visualizer.playback.narration}, {@code visualizer.playback.state}, {@code wire}.
  *
  * <pre>{@code

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventMessages;
@@ -87,9 +88,7 @@ record EffectiveEvents(Timeline timeline) {
         || (event instanceof TraceEvent.Result result
             && (result.isStores() || result.isChosen() || ForgettingTracker.isMinAboveZero(result)))
         || Origins.isCrashOrRestart(event)
-        || event instanceof TraceEvent.Deaf
-        || event instanceof TraceEvent.Partition
-        || event instanceof TraceEvent.Heal
+        || ActiveFaults.isNetworkEvent(event)
         || event instanceof TraceEvent.Note;
   }
 }

@@ -118,7 +118,8 @@ final class ViolationDiagramEvents {
   private void removeOtherInstances(BitSet events) {
     Acceptors acceptors = Acceptors.of(run);
     // A missed deadline is attached to the run's last step, whose instance is arbitrary.
-    boolean endsAtDeadline = MissedDeadline.endsAt(end, run) && isAboutForgetting();
+    boolean endsAtDeadline =
+        MissedDeadline.endsAt(end, run) && (isAboutForgetting() || violation.isStuckTask());
     Set<Integer> instances =
         evidence.stream()
             .filter(index -> !endsAtDeadline || index < run.firstOfStep(end))

@@ -2,7 +2,7 @@
  * Decides which events a diagram draws, and which a search highlights. Diagrams get their events
  * from {@link paxoslab.visualizer.playback.selection.EventSelection}.
  *
- * <p>Imports {@code rules}, {@code trace}, {@code visualizer.playback}, {@code
+ * <p>Imports {@code rules}, {@code topology}, {@code trace}, {@code visualizer.playback}, {@code
  * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
  * visualizer.playback.state}, {@code wire}.
  *

@@ -18,6 +18,7 @@ import paxoslab.check.ballots.MajorityTracker;
 import paxoslab.diagnose.Names;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
+import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Messages;
@@ -142,6 +143,18 @@ public final class Acceptors {
     boolean query = event instanceof TraceEvent.Call call && !call.op().equals("start");
     boolean ofNone = aside || query || timeline.matter().requestMessage(index) instanceof SeqArgs;
     return ofNone ? TraceEvent.NONE : timeline.matter().instance(index);
+  }
+
+  /** The instance of a stall's latest evidence; -1 if the run is no stall, or that has none. */
+  public static int stalledInstance(Timeline run) {
+    return run.trace().failure().filter(Finding::isStall).stream()
+        .flatMap(stall -> stall.evidence().stream().sorted())
+        .map(run::indexOf)
+        .filter(index -> index >= 0)
+        .map(of(run)::instance)
+        .filter(instance -> instance >= 0)
+        .reduce((earlier, later) -> later)
+        .orElse(-1);
   }
 
   /**
