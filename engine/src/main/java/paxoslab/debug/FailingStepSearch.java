@@ -89,8 +89,7 @@ final class FailingStepSearch {
 
   /** True if the event only happens to be the last one before a deadline or a limit. */
   private boolean isTimeUp(int event) {
-    boolean missedDeadline = failure.facts().waited() > 0;
-    return (missedDeadline || LIMIT_RULES.contains(failure.rule()))
+    return (failure.isStall() || LIMIT_RULES.contains(failure.rule()))
         && event == failure.at()
         && !blamesParticularEvent()
         && !failure.evidence().contains(event);

@@ -130,12 +130,16 @@ final class PathSummarizer {
   }
 
   private RunSummary summarizePathToGoal(String title, List<ProofPoint> sharedProof) {
-    boolean hidesBug = otherPath.run().trace().failure().isPresent();
+    Finding otherViolation = otherPath.run().trace().failure().orElse(null);
+    boolean hidesBug = otherViolation != null;
+    boolean isUnchecked =
+        otherViolation != null && WhatIfComparison.isUncheckedInBranch(otherViolation);
+    String noViolation = isUnchecked && path.isChangedRun() ? "No verdict" : HIDDEN_BUG_VERDICT;
     if (hidesBug && path.isChangedRun() && !run.isPaxosAlone()) {
       // Except in plain Paxos (without a store), the path would lead through unrelated elections.
       Map<Integer, String> noCaptions = Map.of();
       return RunSummary.of(
-          title, HIDDEN_BUG_VERDICT, Ending.HIDDEN_BUG, noCaptions, Set.of(), RunSummary.NO_EVENT);
+          title, noViolation, Ending.HIDDEN_BUG, noCaptions, Set.of(), RunSummary.NO_EVENT);
     }
     Map<Integer, String> captions = new HashMap<>();
     addGoal(captions);
@@ -153,7 +157,7 @@ final class PathSummarizer {
         .or(() -> path.requestAfterTimeout().filter(this::isVoteRequest))
         .ifPresent(retry -> addRetry(captions, retry));
     addFateOfTarget(captions);
-    String verdict = hidesBug ? HIDDEN_BUG_VERDICT : describeGoal();
+    String verdict = hidesBug ? noViolation : describeGoal();
     if (twoValuesChosen) {
       verdict = TWO_VALUES_VERDICT;
     }

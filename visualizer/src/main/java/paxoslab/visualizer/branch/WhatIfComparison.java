@@ -3,6 +3,12 @@ package paxoslab.visualizer.branch;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import paxoslab.rules.HostRules;
+import paxoslab.rules.LabRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
@@ -23,6 +29,21 @@ import paxoslab.visualizer.playback.state.Acceptors;
  * heading.
  */
 final class WhatIfComparison {
+  /** The rules that a step of the test or a second run checks, and no invariant. */
+  private static final Set<String> CHECKED_BY_TEST =
+      Stream.of(
+              Rules.LESSON,
+              Rules.VALUES_RELEASED,
+              LabRules.MEMORY_RELEASED,
+              LabRules.SAVE_RESTORE,
+              HostRules.TASK_LEAK,
+              HostRules.RUN_LIMITS,
+              HostRules.DETERMINISTIC,
+              HostRules.SOLO_REPLAY,
+              HostRules.PEER_PROCESS)
+          .map(RuleEntry::id)
+          .collect(Collectors.toUnmodifiableSet());
+
   /** At most this many milestones are searched for one that depends on the changed message. */
   private static final int MAX_SEARCHED_MILESTONES = 8;
 
@@ -95,12 +116,11 @@ final class WhatIfComparison {
     return !LectureStops.of(run).notes().isEmpty();
   }
 
-  /**
-   * True for a missed bound or test expectation. Neither is checked in a run that the user has
-   * changed.
-   */
-  private static boolean isUncheckedInBranch(Finding violation) {
-    return violation.severity() == Severity.BOUND || violation.rule().equals(Rules.LESSON.id());
+  /** True for a violation whose check may not run in a run that the user has changed. */
+  static boolean isUncheckedInBranch(Finding violation) {
+    return violation.severity() == Severity.BOUND
+        || violation.isStall()
+        || (violation.law() == null && CHECKED_BY_TEST.contains(violation.rule()));
   }
 
   /**

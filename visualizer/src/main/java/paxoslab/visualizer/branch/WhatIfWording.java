@@ -130,7 +130,8 @@ final class WhatIfWording {
    * in a branch.
    */
   Texts forUncheckedExpectation(Finding parentViolation) {
-    String detail = "The test doesn't time a changed run. " + codeIsStillWrong(parentViolation);
+    String detail =
+        "The test doesn't repeat that check in a changed run. " + codeIsStillWrong(parentViolation);
     for (TimelineOperation operation : Operations.of(branch).all()) {
       if (operation.isPending()) {
         String result = branch.laneName(operation.client()) + "'s operation is still not done";

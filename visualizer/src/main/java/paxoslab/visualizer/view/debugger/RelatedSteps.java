@@ -71,7 +71,7 @@ record RelatedSteps(Timeline run, DebugSession session) {
         .filter(
             failure ->
                 failure.kind() == Finding.Kind.PROGRESS
-                    || failure.facts().waited() > 0
+                    || failure.isStall()
                     || failure.severity() == Severity.BOUND)
         .isPresent();
   }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
@@ -17,6 +18,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.source.EventLines;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.view.widgets.MoveDirection;
 
@@ -45,10 +47,14 @@ final class QuestionPicker {
   private final Branch branch;
   private final Timeline run;
 
+  /** The Paxos instance in which the run stalls, or -1. */
+  private final int stalledInstance;
+
   QuestionPicker(WhatIfSession session) {
     this.session = session;
     this.branch = session.shownBranch();
     this.run = branch.timeline();
+    this.stalledInstance = Acceptors.stalledInstance(run);
   }
 
   // ---- picking a message ----
@@ -96,14 +102,33 @@ final class QuestionPicker {
   }
 
   /**
-   * Prefers a message that matters, then the next to arrive, then one that the run's outcome
-   * depends on, and then the newest.
+   * Prefers a message of a stalled instance, then one that matters, then the next to arrive, then
+   * one that the run's outcome depends on, and then the newest.
    */
   private Comparator<InFlightMessage> recordedRunPreference() {
-    return Comparator.comparing(this::matters)
+    return Comparator.comparing(this::isOfStalledInstance)
+        .thenComparing(this::matters)
         .thenComparing(InFlightMessage::comesNext)
         .thenComparing(branch::outcomeDependsOn)
         .thenComparingInt(message -> run.column(sendIndex(message)));
+  }
+
+  private boolean isOfStalledInstance(InFlightMessage message) {
+    return stalledInstance >= 0
+        && Acceptors.of(run).instance(sendIndex(message)) == stalledInstance;
+  }
+
+  /** Says so if a choice point asks about another instance, although the stalled one had begun. */
+  Optional<String> stallNotice(int choicePoint, int playhead) {
+    List<InFlightMessage> offered = branch.optionsAt(choicePoint).waiting();
+    boolean hadBegun =
+        IntStream.rangeClosed(0, Math.min(playhead, run.size() - 1))
+            .anyMatch(index -> Acceptors.of(run).instance(index) == stalledInstance);
+    return stalledInstance < 0 || !hadBegun || offered.stream().anyMatch(this::isOfStalledInstance)
+        ? Optional.empty()
+        : Optional.of(
+            "Instance %d is stuck, but has no recent message whose fate can be changed."
+                .formatted(stalledInstance));
   }
 
   /** The number of the step that sent this request, or the request that this reply answers. */
@@ -172,6 +197,13 @@ final class QuestionPicker {
     // If a request has just arrived, go back to where it was still in flight.
     int wantedIndex = isArrivalFromOtherNode(index) ? index - 1 : index;
     int start = Math.max(0, Math.min(wantedIndex, tooLateIndex - 1));
+    Optional<Integer> ofStall =
+        stalledInstance < 0
+            ? Optional.empty()
+            : findChoicePoint(start, BACKWARDS, this::isOfStalledInstance);
+    if (ofStall.isPresent()) {
+      return ofStall.get();
+    }
     // Try a message between servers (on a slide only), then any that matters, and then any at all.
     int nearest =
         findChoicePoint(start, BACKWARDS, message -> atLectureStop && isBetweenLogServers(message))

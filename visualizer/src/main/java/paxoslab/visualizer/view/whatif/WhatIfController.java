@@ -162,6 +162,7 @@ public final class WhatIfController {
           session,
           session.shownBranch(),
           session.isManual() ? returnIndex : choicePointNearPlayhead(session));
+      noteUnchangeableStall();
     } else if (window.showsRun() && runner.currentJob.isDone()) {
       openRecordedRun();
     }
@@ -224,6 +225,15 @@ public final class WhatIfController {
         original,
         original.isManual() ? original.lastStep() : choicePointNearPlayhead(newSession));
     window.clearNotice();
+    noteUnchangeableStall();
+  }
+
+  private void noteUnchangeableStall() {
+    if (!isManual()) {
+      new QuestionPicker(session())
+          .stallNotice(window.run().index(), returnIndex)
+          .ifPresent(window::showNotice);
+    }
   }
 
   private int choicePointNearPlayhead(WhatIfSession target) {
