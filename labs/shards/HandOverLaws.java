@@ -16,6 +16,7 @@ import paxoslab.lab.Moment;
 import shards.api.AppendArgs;
 import shards.api.Config;
 import shards.api.FetchArgs;
+import shards.api.FetchReply;
 import shards.api.GetArgs;
 import shards.api.GiveArgs;
 import shards.api.Operation;
@@ -159,10 +160,15 @@ final class HandOverLaws {
         .answers(
             FetchArgs.class,
             (now, fetch, reply) -> {
-              for (Shard shard : reply.shards()) {
+              for (Shard shard : handedOver(reply)) {
                 checkHandOver(now, fetch.config(), fetch.to(), shard, sought);
               }
             });
+  }
+
+  /** A rejection hands nothing over, whatever else it contains. */
+  static List<Shard> handedOver(FetchReply reply) {
+    return reply.ok() ? reply.shards() : List.of();
   }
 
   private void recordConfig(Moment now, Config config) {
@@ -331,7 +337,7 @@ final class HandOverLaws {
         .answers(
             FetchArgs.class,
             (now, fetch, reply) -> {
-              for (Shard shard : reply.shards()) {
+              for (Shard shard : handedOver(reply)) {
                 recordHandOver(now, fetch.config(), fetch.to(), now.node(), shard.number());
               }
             })

@@ -80,7 +80,8 @@ final class ShardStatus {
         .answers(
             FetchArgs.class,
             (now, fetch, reply) ->
-                status.recordHandOver(now, fetch.config(), reply.shards(), Direction.PULLED))
+                status.recordHandOver(
+                    now, fetch.config(), HandOverLaws.handedOver(reply), Direction.PULLED))
         .answers(GiveArgs.class, status::recordAcknowledgement)
         .answers(GetArgs.class, status::recordRejection)
         .answers(PutArgs.class, status::recordRejection)

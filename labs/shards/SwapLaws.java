@@ -71,7 +71,8 @@ final class SwapLaws {
         .answers(
             FetchArgs.class,
             (now, fetch, reply) ->
-                reply.shards().forEach(shard -> recordHandOver(now, fetch.config(), shard)))
+                HandOverLaws.handedOver(reply)
+                    .forEach(shard -> recordHandOver(now, fetch.config(), shard)))
         .answers(GetArgs.class, this::explainRead);
   }
 

@@ -183,7 +183,8 @@ final class TakeOverLaws {
             FetchArgs.class,
             (now, fetch, reply) -> {
               fetchedShards.addAll(fetch.shards());
-              reply.shards().forEach(shard -> checkKeysPassedOn(now, fetch.config(), shard));
+              HandOverLaws.handedOver(reply)
+                  .forEach(shard -> checkKeysPassedOn(now, fetch.config(), shard));
             })
         .answers(GetArgs.class, this::explainValueNotInstalled)
         .answers(GetArgs.class, this::explainReadBeforeHandOver);
@@ -319,7 +320,7 @@ final class TakeOverLaws {
         last.moment()
             .explains(
                 now,
-                "g%d returned the value in a repeated hand-over of shard %d: %s wrote to %s, g%1$d acknowledged the shard again, and %s's get(%4$s) returned \"%s\"."
+                "g%d replied as if it had installed shard %d again: %s wrote to %s, g%1$d acknowledged the shard again, and %s's get(%4$s) returned \"%s\"."
                     .formatted(
                         last.give().to(),
                         last.shard().number(),

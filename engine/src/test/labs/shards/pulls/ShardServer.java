@@ -209,7 +209,11 @@ public class ShardServer implements ShardService {
 
   @Override
   public FetchReply fetch(FetchArgs a) {
-    if (m.config.number() < a.config()) return new FetchReply(false, List.of());
+    if (m.config.number() < a.config()) {
+      // The caller ignores the content of a rejection.
+      return new FetchReply(
+          false, a.shards().stream().map(s -> new Shard(s, List.of(), List.of(), List.of())).toList());
+    }
     return new FetchReply(
         true,
         m.old.stream()
