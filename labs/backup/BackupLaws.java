@@ -69,7 +69,7 @@ final class BackupLaws {
             (now, copy, reply) -> {
               if (reply.ok()) {
                 String sentence =
-                    "{p} acknowledged %s's state transfer of view {new}, but had been told of view {old}.";
+                    "{p} acknowledged %s's state transfer of view {new}, but had already seen view {old}.";
                 now.cause("{p} acknowledges {other}'s state of view %d", copy.view())
                     .label("accepts view %d", copy.view())
                     .at(".view()")

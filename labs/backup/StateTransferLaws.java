@@ -127,7 +127,7 @@ final class StateTransferLaws {
         report(
             newest,
             stale,
-            "returned %d, less than its newest state allows".formatted(balance),
+            "returned %d, less than its newest acknowledged state allows".formatted(balance),
             now.step("{p} returns %d", balance));
       }
     }

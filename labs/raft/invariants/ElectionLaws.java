@@ -176,9 +176,7 @@ final class ElectionLaws {
                       vote.candidateId(),
                       claim,
                       RaftPhrases.describeKnownLog(voterLog)),
-              voterLog
-                  .since()
-                  .step("{p} %s", RaftPhrases.describeKnownLog(voterLog))
+              RaftPhrases.knownLogStep(voterLog)
                   .label(RaftPhrases.knownLogLabel(voterLog, voterLog.last())),
               now.sent()
                   .step("{p}'s RequestVote says that its log %s", claim)

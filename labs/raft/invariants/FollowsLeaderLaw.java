@@ -82,7 +82,7 @@ final class FollowsLeaderLaw {
       boolean hasSnapshot = SnapshotLaws.snapshotOnDisk(now).lastIncludedIndex() > 0;
       reportRejection(
           hasSnapshot ? now.bug("snapshot-covers") : now,
-          List.of(knownLog.since().step("{p} %s", RaftPhrases.describeKnownLog(knownLog))));
+          List.of(RaftPhrases.knownLogStep(knownLog)));
     } else {
       pendingRejections.put(now.node(), now);
       firstRejections.putIfAbsent(now.node(), now);

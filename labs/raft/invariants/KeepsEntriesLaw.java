@@ -133,14 +133,14 @@ final class KeepsEntriesLaw {
           .breaks(
               "%s's RequestVote says that its log %s, although it had %s: terms never decrease along a log."
                   .formatted(now.node(), claim, RaftPhrases.describeKnownLog(knownLog)),
-              knownLogStep(knownLog));
+              RaftPhrases.knownLogStep(knownLog));
     } else if (entries.isOnDisk(now, knownLog.last()) && !now.crashedSince(knownLog.since())) {
       // The server still has the entry, and only describes its log wrongly.
       now.step("{p}'s RequestVote says that its log %s", claim)
           .breaks(
               "%s's RequestVote says that its log %s, although it has %s on its disk."
                   .formatted(now.node(), claim, knownLog.last()),
-              knownLogStep(knownLog));
+              RaftPhrases.knownLogStep(knownLog));
     } else {
       reportMissingEntry(
           now, knownLog, knownLog.last(), "said in RequestVote that its log " + claim);
@@ -177,7 +177,8 @@ final class KeepsEntriesLaw {
         .breaks(
             "%s's disk has an entry that conflicts with its leader's: %s instead of %s, although %1$s had %s."
                 .formatted(now.node(), onDisk, fromLeader, RaftPhrases.describeKnownLog(knownLog)),
-            knownLogStep(knownLog).label(RaftPhrases.knownLogLabel(knownLog, "entry " + index)));
+            RaftPhrases.knownLogStep(knownLog)
+                .label(RaftPhrases.knownLogLabel(knownLog, "entry " + index)));
   }
 
   /** Reports a server that seems to have truncated its log when a short request arrived. */
@@ -266,13 +267,9 @@ final class KeepsEntriesLaw {
   }
 
   /** The event that proves the known log, with a caption for the report. */
-  private static Moment knownLogStep(Held knownLog) {
-    return knownLog.since().step("{p} %s", RaftPhrases.describeKnownLog(knownLog));
-  }
-
   /**
-   * As {@link #knownLogStep}, but labelled with one entry, and pointing to the student's line that
-   * adds it to a list.
+   * As {@link RaftPhrases#knownLogStep}, but labelled with one entry, and pointing to the student's
+   * line that adds it to a list.
    */
   private static Moment hadEntryStep(Held knownLog, String entryName) {
     boolean countedOwnCopyAsLeader = knownLog.isCounted();

@@ -41,7 +41,23 @@ final class LogMatchingLaw {
         .shows("term", "clientId", "opId")
         .asks(
             "Which server may create entries of this term, and may it create two at the same index?")
-        .sendsNew(EntriesArgs.class, LogMatchingLaw::checkEntries);
+        .sendsNew(EntriesArgs.class, LogMatchingLaw::checkEntries)
+        .sends(EntriesArgs.class, LogMatchingLaw::checkPrevious);
+  }
+
+  /** Other invariants infer the leader's log from these fields, and would blame the wrong code. */
+  private static void checkPrevious(Moment now, EntriesArgs args) {
+    if (args.prevLogIndex() > 0 && (args.prevLogTerm() < 1 || args.prevLogTerm() > args.term())) {
+      now.cause("{p} names a previous entry that can't exist")
+          .label("impossible previous entry")
+          .shows("prevLogIndex", "prevLogTerm")
+          .bug("impossible-previous")
+          .asks("Do prevLogIndex and prevLogTerm describe the same entry of {p}'s log?")
+          .isImpossible(
+              ("%s's AppendEntries names a previous entry that can't exist: prevLogIndex is %d and"
+                      + " prevLogTerm %d, but an entry's term is from 1 to the leader's %d.")
+                  .formatted(now.node(), args.prevLogIndex(), args.prevLogTerm(), args.term()));
+    }
   }
 
   private static void checkEntries(Moment now, EntriesArgs args) {

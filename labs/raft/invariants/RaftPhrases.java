@@ -1,6 +1,7 @@
 package raft.invariants;
 
 import java.util.Optional;
+import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs.Held;
 import paxoslab.lab.ServerLogs.Place;
 import raft.api.Entry;
@@ -52,13 +53,21 @@ final class RaftPhrases {
     if (knownLog.last().index() == 0) {
       return knownLog.isAcknowledged() ? "acknowledged a heartbeat" : "sent a heartbeat";
     }
-    return (knownLog.isAcknowledged() ? "acknowledged the log up to " : "led with a log up to ")
-        + knownLog.last();
+    String action = knownLog.isAcknowledged() ? "acknowledged the" : "sent messages that imply a";
+    return action + " log up to " + knownLog.last();
+  }
+
+  /** That message as a step of a proof, with the fields from which the log is inferred. */
+  static Moment knownLogStep(Held knownLog) {
+    return knownLog
+        .since()
+        .step("{p} %s", describeKnownLog(knownLog))
+        .shows("prevLogIndex", "prevLogTerm");
   }
 
   /** Returns a short diagram label for that message, such as {@code confirms entry 3}. */
   static String knownLogLabel(Held knownLog, Object entry) {
-    return (knownLog.isAcknowledged() ? "confirms " : "leads with ") + entry;
+    return (knownLog.isAcknowledged() ? "confirms " : "implies ") + entry;
   }
 
   /** A label for the end of a log, as a vote request describes it. */

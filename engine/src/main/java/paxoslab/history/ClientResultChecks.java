@@ -305,20 +305,23 @@ public abstract class ClientResultChecks {
     return marked;
   }
 
-  /**
-   * The last reply that the client received, or null. If some requests have an {@code opId}, only
-   * replies to those count.
-   */
+  /** The last of an operation's {@link #replies}, or null. */
   protected static @Nullable Reply lastReply(ClientOperation operation) {
+    return replies(operation).reduce((earlier, later) -> later).orElse(null);
+  }
+
+  /**
+   * The replies that the client received. If some requests have an {@code opId}, only replies to
+   * those count.
+   */
+  protected static Stream<Reply> replies(ClientOperation operation) {
     Set<Integer> rpcsWithId =
         operation.sends().stream()
             .filter(send -> ClientOperation.idFields(send, "opId").findAny().isPresent())
             .map(Send::rpc)
             .collect(toSet());
     return operation.receivedReplies().stream()
-        .filter(reply -> rpcsWithId.isEmpty() || rpcsWithId.contains(reply.rpc()))
-        .reduce((earlier, later) -> later)
-        .orElse(null);
+        .filter(reply -> rpcsWithId.isEmpty() || rpcsWithId.contains(reply.rpc()));
   }
 
   /**

@@ -319,8 +319,7 @@ public final class ServiceChecks extends ClientResultChecks {
   }
 
   private static boolean wasAcknowledged(ClientOperation operation) {
-    Reply reply = lastReply(operation);
-    return reply != null && !ClientOperation.isRejection(reply);
+    return replies(operation).anyMatch(reply -> !ClientOperation.isRejection(reply));
   }
 
   /** Rewrites a violation to blame the client that completed an unacknowledged operation. */

@@ -423,4 +423,13 @@ public final class Moment {
     context.checks.addCandidateCause(
         reply.law, this, context.other, reply, sentence, List.of(more));
   }
+
+  /**
+   * Marks a message whose fields can't be true, so that nothing may be inferred from them. If a
+   * later violation of any law cites this moment, the report names this one instead. So it changes
+   * no points.
+   */
+  public void isImpossible(String sentence) {
+    context.checks.addImpossibleMessage(law, this, sentence);
+  }
 }

@@ -87,6 +87,11 @@ final class CauseRanking {
               diagnosedBy(
                   violates(StoreRules.KV_PROGRESS),
                   run -> RepeatedProposals.detect(run.events, run.header()))),
+          // An operation has stalled, and the events only piled up meanwhile.
+          onlyIfFlooded(
+              diagnosedBy(
+                  violates(StoreRules.KV_PROGRESS, LabRules.PROGRESS),
+                  StoppedRun::diagnoseStallBehindFlood)),
           // A node's timers fire endlessly.
           onlyIfFlooded(
               candidate(
@@ -114,7 +119,7 @@ final class CauseRanking {
           diagnosedBy(violates(Rules.MIN_PROGRESS), StoppedRun::diagnoseMissingDone),
           // A client's operation is held up, by the client or by a server.
           diagnosedBy(
-              violates(StoreRules.KV_PROGRESS, LabRules.PROGRESS),
+              violates(StoreRules.KV_PROGRESS, LabRules.PROGRESS, HostRules.RUN_LIMITS),
               StoppedRun::diagnoseStalledOperation),
           // ---- Nothing is proved, so fall back on the best available clue.
 
@@ -230,7 +235,7 @@ final class CauseRanking {
               run -> new WrongConditionSearch(run).lineOfSecondStart()),
           // The proposer misread the promise whose value it had to adopt.
           relatedLine(
-              "inverting this condition gives the right value",
+              "inverting this condition once gives the right value",
               violates(Rules.VALUE_ADOPTED),
               run -> new WrongConditionSearch(run).lineOfWrongAdoption()),
           // A rejection or a timeout was counted as a vote.
@@ -273,7 +278,7 @@ final class CauseRanking {
    * is one.
    */
   static Finding eventLimitViolation(RunState run, BusiestNode busiest) {
-    BusiestNode overWholeRun = busiest.recountIn(run.events());
+    BusiestNode overWholeRun = busiest.recountIn(run.countedEventsFrom(0));
     String text =
         overWholeRun.text(run.name(busiest.node), run.world().length(), run.world().now());
     String where = busiest.latestActionLine(run.hosts().get(busiest.node).waiting());
@@ -287,7 +292,7 @@ final class CauseRanking {
                 finding,
                 run,
                 /* instance= */ TraceEvent.NONE,
-                /* node= */ TraceEvent.NONE,
+                run.longestWaitingClient(),
                 /* floodedSince= */ TraceEvent.NONE));
 
     return explained.equals(finding) ? run.withLoop(finding, busiest) : explained;

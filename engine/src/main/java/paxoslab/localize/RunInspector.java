@@ -68,7 +68,7 @@ public final class RunInspector {
 
   /** The violation of a run that has too many events. */
   public Finding eventLimitViolation() {
-    return CauseRanking.eventLimitViolation(state, BusiestNode.find(state.events()));
+    return CauseRanking.eventLimitViolation(state, BusiestNode.find(state.countedEventsFrom(0)));
   }
 
   /** The violation of a run in which too many tasks wait, blaming the node that caused them. */

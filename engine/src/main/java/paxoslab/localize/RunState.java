@@ -1,7 +1,9 @@
 package paxoslab.localize;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.host.Host;
@@ -24,6 +26,25 @@ record RunState(
 
   Optional<StalledOperation> operationOf(int node) {
     return StalledOperation.find(events, node, header, world.now());
+  }
+
+  /** The events from one on, without the idle polling that no limit counts. */
+  List<TraceEvent> countedEventsFrom(int first) {
+    return events.subList(first, events.size()).stream()
+        .filter(event -> !world.polling.isExempt(event.id()))
+        .toList();
+  }
+
+  /** The client whose operation has been pending for the longest time, if that is long; or NONE. */
+  int longestWaitingClient() {
+    return IntStream.range(world.peers(), world.nodes())
+        .mapToObj(this::operationOf)
+        .flatMap(Optional::stream)
+        .map(StalledOperation::call)
+        .filter(call -> VirtualTime.isLongAgo(call.t(), world.now()))
+        .min(Comparator.comparingLong(TraceEvent::t))
+        .map(TraceEvent::peer)
+        .orElse(TraceEvent.NONE);
   }
 
   /** Creates a violation for a node, at the latest event. */

@@ -24,7 +24,6 @@ import paxoslab.diagnose.service.UndecidedInstance;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
 import paxoslab.rules.Cause;
-import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
@@ -137,8 +136,7 @@ final class StallReport {
   }
 
   private static boolean isStuck(Finding finding) {
-    return finding.evidence().isEmpty()
-        && List.of(HostRules.STUCK.id(), HostRules.HANDLER_DEADLOCK.id()).contains(finding.rule());
+    return finding.evidence().isEmpty() && finding.isStuckTask();
   }
 
   /** Returns the violation with the information on the tasks added. */
@@ -171,7 +169,8 @@ final class StallReport {
 
   /** True if an invariant, a crash or a wrong message explains the stall, with its own evidence. */
   private boolean isAlreadyExplained() {
-    String cause = finding.cause();
+    // A client that ignores an acknowledgement is best shown where it waits for the next one.
+    String cause = isClient(node) && hasCause(Cause.DONE_IGNORED) ? null : finding.cause();
     return finding.law() != null
         || CrashExplainer.hasPersistenceCause(finding)
         || (cause != null && (MESSAGE_CAUSES.contains(cause) || Rules.find(cause).isPresent()));

@@ -95,7 +95,7 @@ final class StoppedRun {
 
   /** The node that floods the run with timer events instead of messages. */
   Optional<BusiestNode> findTimerFlood() {
-    return Optional.of(BusiestNode.find(events.subList(floodedSince, events.size())))
+    return Optional.of(BusiestNode.find(state.countedEventsFrom(floodedSince)))
         .filter(busiest -> !busiest.mostlySends());
   }
 
@@ -111,6 +111,16 @@ final class StoppedRun {
             state.world()::isPlayed,
             owner -> state.hosts().get(owner).snapshots());
     return state.operationOf(node).flatMap(operation -> WaitChain.follow(operation, nodes));
+  }
+
+  /**
+   * As {@link #diagnoseStalledOperation}, unless a flood of requests may have ended the wait before
+   * the operation had a chance. Timers delay nothing in virtual time, and a client that ignores an
+   * acknowledgement has had its chance.
+   */
+  Optional<Diagnosis> diagnoseStallBehindFlood() {
+    return diagnoseStalledOperation()
+        .filter(stall -> stall.cause() == Cause.DONE_IGNORED || findTimerFlood().isPresent());
   }
 
   // ---- causes that the checks reported earlier

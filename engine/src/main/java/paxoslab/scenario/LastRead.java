@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import paxoslab.sim.World;
+import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
@@ -62,8 +63,25 @@ public final class LastRead {
     return (scriptedRequest == TraceEvent.NONE ? findReadEvent() : findExchangeOutcome(world.now()))
         .map(event -> index.reply(event).map(TraceEvent.class::cast).orElse(event))
         .filter(event -> !world.isPlayed(event.peer()))
-        .map(event -> failed.at(event.id(), event.peer()).shownBy(List.of(event.id()), event.at()))
+        .map(
+            event ->
+                failed
+                    .at(placeOf(failed, event), event.peer())
+                    .shownBy(List.of(event.id()), event.at()))
         .orElse(failed);
+  }
+
+  /**
+   * The event at which a failed expectation is reported. A wrong message or write is reported where
+   * it happened, unless the network has changed since. A peer's state is wrong when the test asks.
+   */
+  private int placeOf(Finding failed, TraceEvent read) {
+    List<TraceEvent> since = events.subList(read.id(), events.size());
+    boolean isState = read instanceof TraceEvent.Result result && !result.isStores();
+    boolean isOutdated =
+        since.stream().anyMatch(ActiveFaults::isNetworkEvent)
+            || (isState && since.get(since.size() - 1).t() > read.t());
+    return isOutdated ? failed.at() : read.id();
   }
 
   private Optional<TraceEvent> findReadEvent() {

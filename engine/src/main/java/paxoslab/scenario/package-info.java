@@ -6,7 +6,8 @@
  *
  * <p>Imports {@code check}, {@code check.ballots}, {@code check.paxos}, {@code check.restart},
  * {@code config}, {@code diagnose}, {@code diagnose.paxos}, {@code diagnose.service}, {@code host},
- * {@code lab}, {@code localize}, {@code rules}, {@code sim}, {@code trace}, {@code wire}.
+ * {@code lab}, {@code localize}, {@code rules}, {@code sim}, {@code topology}, {@code trace},
+ * {@code wire}.
  *
  * <pre>{@code
  * player.step("heal", world::heal);

@@ -100,11 +100,11 @@ final class AnswerCases {
         broken(
             Rules.RESENDS_DECIDED_FOREVER,
             "the decision for 63 s",
-            r -> resends(decided(r).kill(2), 7, 9)),
+            r -> resends(decided(r).kill(2), 8, 9)),
         nearly(
             Rules.RESENDS_DECIDED_FOREVER,
             "the decision for 54 s",
-            r -> resends(decided(r).kill(2), 6, 9)),
+            r -> resends(decided(r).kill(2), 7, 9)),
         odd(
             Rules.RESENDS_DECIDED_FOREVER,
             "the decision once a minute, when it is asked for again",

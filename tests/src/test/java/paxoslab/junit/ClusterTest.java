@@ -187,7 +187,7 @@ class ClusterTest {
     Finding failure = result.firstFailure().orElseThrow().failure().orElseThrow();
     assertThat(failure.rule()).isEqualTo("decides-after-heal");
     assertThat(failure.text())
-        .startsWith("p0 has stopped proposing in instance 0. It last sent prepare");
+        .startsWith("p0 has not proposed in instance 0 for a second or more. It last sent prepare");
     assertThat(failure.cause()).isEqualTo(Cause.GAVE_UP.id());
   }
 
@@ -345,7 +345,7 @@ class ClusterTest {
                 "slot(args.seq()).chosen = args.v(); Object v = args.v(); env.spawn(() -> {"
                     + " env.sleep(Duration.ofHours(1)); v.hashCode(); });"));
     assertThat(failure.rule()).isEqualTo("values-released");
-    assertThat(failure.text()).contains("a waiting task");
+    assertThat(failure.text()).contains("still waits");
     assertThat(failure.where()).startsWith("PaxosPeer.java:");
   }
 

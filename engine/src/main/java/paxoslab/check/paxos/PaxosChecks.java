@@ -254,6 +254,7 @@ public final class PaxosChecks {
     }
     stable.told(delivery);
     quietWhenDone.received(handling, delivery);
+    resendsDecided.received(handling);
   }
 
   /** Handles an application's call of {@code start} or {@code done}. */

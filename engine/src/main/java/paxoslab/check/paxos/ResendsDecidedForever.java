@@ -3,6 +3,8 @@ package paxoslab.check.paxos;
 import java.util.HashMap;
 import java.util.Map;
 import paxoslab.api.ChooseArgs;
+import paxoslab.api.ChooseReply;
+import paxoslab.check.ballots.Handling;
 import paxoslab.rules.Rules;
 import paxoslab.trace.TraceEvent.Send;
 
@@ -41,6 +43,13 @@ final class ResendsDecidedForever extends Monitor {
                   choose.seq(),
                   (send.t() - first.t()) / 1_000_000);
       report(choose.seq(), send, text, first.id());
+    }
+  }
+
+  /** A peer that acknowledges the decision isn't the reason for resending it. */
+  void received(Handling answer) {
+    if (answer.reply().msg() instanceof ChooseReply reply && reply.ok()) {
+      streaks.remove(new Link(answer.seq(), answer.send.from(), answer.peer()));
     }
   }
 }

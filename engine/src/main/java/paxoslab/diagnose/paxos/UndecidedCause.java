@@ -94,7 +94,7 @@ public record UndecidedCause(InstanceLog log) {
   }
 
   private Diagnosis diagnoseGaveUp(BallotAttempt last) {
-    String text = "%1$s has stopped proposing in instance %3$d. It last sent %2$s";
+    String text = "%1$s has not proposed in instance %3$d for a second or more. It last sent %2$s";
     text = text.formatted(log.name(last.proposer), describeLastRequest(last), log.seq);
     Phase phase = last.latestPhase();
     return log.hasMajority(phase)

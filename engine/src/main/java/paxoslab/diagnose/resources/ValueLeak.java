@@ -56,7 +56,10 @@ public final class ValueLeak {
     Effect.Holder holder = held.holder();
     String value = seq == TraceEvent.NONE ? quotedText() : "the value of instance " + seq;
     String headline = node.name + " still holds " + value;
-    account.say("%s in %s", headline, describeHolder());
+    account.say("%s%s", headline, inHolder());
+    if (holder == null) {
+      account.say("A search of its fields didn't find it; tasks and callbacks can't be searched");
+    }
     TraceEvent late = node.input(held.lateInput()).orElse(null);
     showArrival();
     showRead();
@@ -83,19 +86,20 @@ public final class ValueLeak {
     return '"' + Brief.fit(Brief.escaped(held.text()), MAX_QUOTE_LENGTH) + '"';
   }
 
-  private String describeHolder() {
+  /** Such as {@code " in Peer.log"}; empty if the holder is unknown. */
+  private String inHolder() {
     Effect.Holder holder = held.holder();
     if (holder == null) {
-      return "a waiting task, a callback or a timer";
+      return "";
     }
-    return holder.field().isEmpty() ? "the replicated log" : holder.field();
+    return " in " + (holder.field().isEmpty() ? "the replicated log" : holder.field());
   }
 
   /** Adds the line that changes the field. It is known from the code, so it has no event. */
   private static Finding withField(Finding leak, Effect.Holder holder) {
     String reason =
         holder.removes()
-            ? "removes from %s, but left this value"
+            ? "may remove from %s, but left this value"
             : "stores into %s, which still has the value";
     Finding noted = leak.withNote(holder.line(), reason.formatted(holder.field()));
     return holder.path().equals(holder.field())
@@ -109,7 +113,7 @@ public final class ValueLeak {
       String late = held.lateInput() == held.input() ? " late," : "";
       account.say("The value came%s with %s", late, node.describe(arrival));
       String text = "%s brings the value to %s".formatted(node.describe(arrival), node.name);
-      text += late.isEmpty() ? "" : ", which keeps it in " + describeHolder();
+      text += late.isEmpty() ? "" : ", which keeps it" + inHolder();
       account.show(arrival, text, "brought the value", null);
     }
   }
@@ -149,7 +153,7 @@ public final class ValueLeak {
       account.say("%s completed after that", Account.count(later, "more operation"));
     }
     // A value that comes or returns late isn't there yet.
-    String remains = held.lateInput() >= 0 ? "" : ", but the value stays in " + describeHolder();
+    String remains = held.lateInput() >= 0 ? "" : ", but the value stays" + inHolder();
     account.show(end, clause + remains, label, null);
   }
 

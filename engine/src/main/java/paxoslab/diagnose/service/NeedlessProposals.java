@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.diagnose.Diagnosis;
@@ -65,13 +66,14 @@ public final class NeedlessProposals {
               + (run.anyClientCalled
                   ? "after the last client operation had completed"
                   : "although no client had called an operation");
-      return Optional.of(diagnosis(run.idleProposals, header, text));
+      return Optional.of(diagnosis(run.idleProposals, header, text, NeedlessProposals::idleStep));
     } else if (run.duplicateProposals.size() > 1
         && 2 * run.duplicateProposals.size() >= run.proposalCount) {
       String text =
           "%s proposed a value again in a new instance %d time%s, before any server knew the"
               + " decision of the previous attempt";
-      return Optional.of(diagnosis(run.duplicateProposals, header, text));
+      return Optional.of(
+          diagnosis(run.duplicateProposals, header, text, NeedlessProposals::repeatedStep));
     }
     return Optional.empty();
   }
@@ -100,7 +102,8 @@ public final class NeedlessProposals {
     }
   }
 
-  private static Diagnosis diagnosis(List<Call> needless, Header header, String template) {
+  private static Diagnosis diagnosis(
+      List<Call> needless, Header header, String template, Function<Call, Step> step) {
     Call last = needless.get(needless.size() - 1);
     List<Call> byBlamedServer =
         needless.stream().filter(call -> call.peer() == last.peer()).toList();
@@ -113,10 +116,15 @@ public final class NeedlessProposals {
             last.peer(),
             last.at(),
             Stream.of(byBlamedServer.get(0), last))
-        .withSteps(step(byBlamedServer.get(0)), step(last));
+        .withSteps(step.apply(byBlamedServer.get(0)), step.apply(last));
   }
 
-  private static Step step(Call start) {
+  private static Step repeatedStep(Call start) {
+    return new Step(
+        start.id(), "The value is proposed again in instance " + start.seq(), "proposed it again");
+  }
+
+  private static Step idleStep(Call start) {
     return new Step(
         start.id(),
         "No client needs this proposal in instance " + start.seq(),

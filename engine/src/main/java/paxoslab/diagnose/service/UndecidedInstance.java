@@ -68,7 +68,8 @@ public record UndecidedInstance(int seq, String text, List<TraceEvent> evidence)
       text += ". That is a hole, because it knows instance " + later.getKey();
     }
     if (otherPeerThatKnows.containsKey(seq)) {
-      text += ". %s knows the missing decision".formatted(run.name(otherPeerThatKnows.get(seq)));
+      text +=
+          ". %s had learned the missing decision".formatted(run.name(otherPeerThatKnows.get(seq)));
     }
     boolean callsPaxos = !starts.isEmpty() || !dones.isEmpty();
     boolean isAwaited =

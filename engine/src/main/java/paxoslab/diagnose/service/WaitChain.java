@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import paxoslab.diagnose.CallOutcome;
 import paxoslab.diagnose.CallOutcome.Kind;
 import paxoslab.diagnose.Diagnosis;
+import paxoslab.diagnose.Names;
 import paxoslab.diagnose.StalledTask;
 import paxoslab.diagnose.WaitText;
 import paxoslab.host.TaskSnapshot;
@@ -63,7 +64,9 @@ public final class WaitChain {
         failed.stream().filter(call -> call.reply() == null).count() >= MIN_FAILED_CALLS;
     Optional<Diagnosis> lapse =
         client.findLapse().filter(found -> !hangs || found.cause() != Cause.CLIENT_IDLE);
-    return lapse.isPresent() || failed.isEmpty() ? lapse : Optional.of(chain.beginAt(failed));
+    return lapse.isPresent() || failed.isEmpty()
+        ? lapse
+        : Optional.of(chain.beginAt(failed, client.latest));
   }
 
   /**
@@ -109,7 +112,7 @@ public final class WaitChain {
         - nodes.arrival(call).orElseThrow().t();
   }
 
-  private Diagnosis beginAt(List<CallOutcome> failed) {
+  private Diagnosis beginAt(List<CallOutcome> failed, List<CallOutcome> requests) {
     CallOutcome call = last(failed);
     int server = call.request().to();
     String request = nodes.name(operation.call().peer()) + "'s " + operation.call().op();
@@ -127,6 +130,9 @@ public final class WaitChain {
               + (call.reply() == null ? "" : " in time");
     }
     sentences.add(headline);
+    if (rejects && handlingMicros(call) == 0) {
+      mentionOtherRejections(server, requests);
+    }
     evidence.add(operation.call());
     followRequest(call);
     return Diagnosis.of(
@@ -137,6 +143,23 @@ public final class WaitChain {
             evidence.stream())
         .withHeadline(headline)
         .withNotes(notes);
+  }
+
+  /** Nothing shows which of several servers that reject at once should have served the client. */
+  private void mentionOtherRejections(int server, List<CallOutcome> requests) {
+    List<String> others =
+        requests.stream()
+            .filter(call -> call.kind() == Kind.REJECTED && call.request().to() != server)
+            .filter(call -> failedAtReceiver(call) && handlingMicros(call) == 0)
+            .map(call -> nodes.name(call.request().to()))
+            .distinct()
+            .sorted()
+            .toList();
+    if (!others.isEmpty()) {
+      sentences.add(
+          "So %s %s, and the bug may show at any of them"
+              .formatted(others.size() == 1 ? "does" : "do", Names.joinWithAnd(others)));
+    }
   }
 
   /** Continues at the handler of a failed request. */
@@ -165,8 +188,27 @@ public final class WaitChain {
     }
     List<StalledTask> tasks =
         nodes.withCalls(server, nodes.tasks(server), send -> send.at() != null);
-    if (!followInstance(server) && !followFailingCalls(tasks, MIN_FAILED_CALLS) && reply != null) {
+    if (followInstance(server) || followFailingCalls(tasks, MIN_FAILED_CALLS)) {
+      return;
+    } else if (reply != null) {
       showIdleServer(server, tasks);
+    } else if (handler != null && handler.state() == State.FUTURE) {
+      showLongestWait(server, handler);
+    }
+  }
+
+  /** The chain ends at a future, which one of the server's other tasks may have to complete. */
+  private void showLongestWait(int server, TaskSnapshot handler) {
+    TaskSnapshot longest =
+        nodes.tasks(server).stream()
+            .filter(task -> task.state() != State.ENDED)
+            .filter(task -> !task.stack().get(0).equals(handler.stack().get(0)))
+            .min(Comparator.comparingLong(TaskSnapshot::firstWait))
+            .orElse(null);
+    if (longest != null) {
+      WaitText wait = new WaitText(nodes.name(server), longest);
+      sentences.add("Of its other tasks, this has waited longest: " + wait.sentenceWithTime());
+      notes.add(Math.min(1, notes.size()), wait.notes().get(0));
     }
   }
 
@@ -191,7 +233,13 @@ public final class WaitChain {
     }
     for (StalledTask task : tasks) {
       TaskSnapshot snapshot = task.task();
-      if (snapshot != null && snapshot.handles() == null) {
+      // A task that ended after successful calls has done its work, such as an announcement.
+      boolean isDone =
+          snapshot != null
+              && snapshot.state() == State.ENDED
+              && !task.calls().isEmpty()
+              && task.hasOnlySucceeded();
+      if (snapshot != null && snapshot.handles() == null && !isDone) {
         notes.add(Math.min(1, notes.size()), task.notes(nodes.name(server)).get(0));
         return;
       }
@@ -281,7 +329,7 @@ public final class WaitChain {
     }
     sentences.add("%s didn't reply in time to %s's last %s".formatted(receiver, caller, requests));
     if (visitedServers.contains(request.to())) {
-      sentences.add("So the waits form a cycle");
+      sentences.add("These waits may form a cycle");
       addEvidence(call);
     } else if (nodes.runsStudentsCode(request.to())) {
       followRequest(call);

@@ -50,7 +50,15 @@ record ReferencePath(
 
   /** The shortest path to a wanted object. A root that is a class stands for its static fields. */
   static Optional<ReferencePath> find(List<Object> roots, Predicate<Object> wanted) {
-    return new Search().find(roots, wanted);
+    return new Search(/* looksBehindViews= */ false).find(roots, wanted);
+  }
+
+  /**
+   * As {@link #find}, but it also searches the whole collection behind a view such as {@code
+   * tailMap}. That needs {@code --add-opens}, so no verdict may depend on it.
+   */
+  static Optional<ReferencePath> findBehindViews(List<Object> roots, Predicate<Object> wanted) {
+    return new Search(/* looksBehindViews= */ true).find(roots, wanted);
   }
 
   /**
@@ -110,9 +118,12 @@ record ReferencePath(
   }
 
   private static boolean isContainer(Field field) {
+    return isCollection(field) || field.getType().isArray();
+  }
+
+  private static boolean isCollection(Field field) {
     return Map.class.isAssignableFrom(field.getType())
-        || Iterable.class.isAssignableFrom(field.getType())
-        || field.getType().isArray();
+        || Iterable.class.isAssignableFrom(field.getType());
   }
 
   Object root() {
@@ -127,6 +138,12 @@ record ReferencePath(
   private static final class Search {
     private final ArrayDeque<ReferencePath> queue = new ArrayDeque<>();
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private final boolean looksBehindViews;
+
+    Search(boolean looksBehindViews) {
+      this.looksBehindViews = looksBehindViews;
+    }
 
     Optional<ReferencePath> find(List<Object> roots, Predicate<Object> wanted) {
       for (Object root : roots) {
@@ -157,6 +174,20 @@ record ReferencePath(
         boolean isJdkContainer = belongsToJdk(object.getClass()) && visitContents(step);
         if (!isJdkContainer) {
           visitFields(step);
+        } else if (looksBehindViews) {
+          visitBackingCollections(step);
+        }
+      }
+    }
+
+    private void visitBackingCollections(ReferencePath step) {
+      for (Class<?> type = step.object.getClass(); type != null; type = type.getSuperclass()) {
+        for (Field field : type.getDeclaredFields()) {
+          // A map caches its own views in fields that aren't final.
+          int modifiers = field.getModifiers();
+          if (Modifier.isFinal(modifiers) && !Modifier.isStatic(modifiers) && isCollection(field)) {
+            visit(read(field, step.object), step, "the collection behind that view");
+          }
         }
       }
     }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 
 /**
@@ -65,17 +66,25 @@ final class RetainedStringAudit {
     ReferencePath path =
         ReferencePath.find(node.withStaticRoots(roots), this::isFollowed).orElse(null);
     if (path != null) {
-      Effect.Holder holder =
-          path.holder(node.code, lineFinder, /* preferAdding= */ false, /* inPeer= */ false);
-      return Optional.of(
-          new Effect.Holds(-1, path.object().toString(), inputOf(path.object()), -1, 0, holder));
+      Object text = path.object();
+      return Optional.of(new Effect.Holds(-1, text.toString(), inputOf(text), -1, 0, holder(path)));
     } else if (!inTasks) {
       return Optional.empty();
     } else if (firstUncollected().isPresent()) {
       node.stage.collectGarbage();
     }
     return firstUncollected()
-        .map(held -> new Effect.Holds(-1, held.text(), held.input(), -1, 0, null));
+        .map(held -> new Effect.Holds(-1, held.text(), held.input(), -1, 0, holder(held, roots)));
+  }
+
+  private Effect.@Nullable Holder holder(Received held, List<Object> roots) {
+    return ReferencePath.findBehindViews(node.withStaticRoots(roots), held.value()::refersTo)
+        .map(this::holder)
+        .orElse(null);
+  }
+
+  private Effect.Holder holder(ReferencePath path) {
+    return path.holder(node.code, lineFinder, /* preferAdding= */ false, /* inPeer= */ false);
   }
 
   /** The input that brought this very string, or else the first with an equal one, or else -1. */

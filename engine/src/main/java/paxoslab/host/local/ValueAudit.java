@@ -117,7 +117,7 @@ final class ValueAudit {
   }
 
   private Optional<ReferencePath> findInFields(List<Object> objects, Predicate<Object> wanted) {
-    return ReferencePath.find(node.withStaticRoots(objects), wanted);
+    return ReferencePath.findBehindViews(node.withStaticRoots(objects), wanted);
   }
 
   private void followTexts(@Nullable Object value) {

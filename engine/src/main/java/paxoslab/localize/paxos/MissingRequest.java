@@ -53,15 +53,15 @@ public final class MissingRequest {
         .mapToObj(this::lineThatStops)
         .flatMap(Optional::stream)
         .findFirst()
-        .or(this::lineAfterPause);
+        .or(() -> lineAfterPause(lastSendingTurn));
   }
 
   /**
    * Handles a peer that has no retry loop. Returns the line at which a task woke from a sleep that
    * followed a timeout, and then neither sent a request nor slept again.
    */
-  private Optional<String> lineAfterPause() {
-    return IntStream.range(0, peer.turnCount())
+  private Optional<String> lineAfterPause(int lastSendingTurn) {
+    return IntStream.range(lastSendingTurn + 1, peer.turnCount())
         .filter(
             turn ->
                 index

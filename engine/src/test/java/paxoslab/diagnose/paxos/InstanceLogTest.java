@@ -43,7 +43,7 @@ class InstanceLogTest {
 
     expect(
         Cause.GAVE_UP,
-        "p0 has stopped proposing in instance 0. It last sent prepare 3 at 0 s (p0 promised, p2 rejected, no reply from p1)");
+        "p0 has not proposed in instance 0 for a second or more. It last sent prepare 3 at 0 s (p0 promised, p2 rejected, no reply from p1)");
     assertThat(diagnosis().orElseThrow().where()).isEqualTo("PaxosPeer.java:30");
   }
 
@@ -109,7 +109,6 @@ class InstanceLogTest {
     start(2);
     promise(2, 2, 5);
     add(new TraceEvent.Partition(id(), now, "0 1"));
-    add(new TraceEvent.Partition(id(), now, "0 > 1"));
     after(5_000);
 
     expectGaveUp("p0 sent prepare 3 at 0 s (p1 promised)");
@@ -437,7 +436,8 @@ class InstanceLogTest {
   private void expectGaveUp(String round) {
     expect(
         Cause.GAVE_UP,
-        round.replace(" sent ", " has stopped proposing in instance 0. It last sent "));
+        round.replace(
+            " sent ", " has not proposed in instance 0 for a second or more. It last sent "));
   }
 
   private void expect(Cause cause, String text) {
