@@ -287,7 +287,7 @@ public record LessonMethod(
   }
 
   /**
-   * A whole suite: the lessons of some classes of one package, with its rubric.
+   * A whole suite: the tests of some classes of one package, with its rubric.
    *
    * @throws IllegalArgumentException if the rubric is wrong, or names a lesson that isn't there
    */
