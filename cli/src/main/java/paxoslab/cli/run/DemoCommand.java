@@ -1,7 +1,6 @@
 package paxoslab.cli.run;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.UserError;
 import paxoslab.diagnose.Hints;
+import paxoslab.faults.DemoBug;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.graded.GradedSuite;
@@ -47,9 +47,6 @@ import picocli.CommandLine.Option;
       "Writes two traces and the buggy peer to target/lab/demo."
     })
 public final class DemoCommand extends LabCommand {
-  /** A file beside the catalogue with the name of the fault to show; students must not get it. */
-  private static final String CHOICE = "demo.txt";
-
   private Path directory = Path.of("");
 
   @Option(
@@ -81,15 +78,15 @@ public final class DemoCommand extends LabCommand {
   private LessonResult showMistake() throws IOException {
     Path root = root();
     FaultTrial trial = FaultTrial.of(FaultsCommand.sources(root), GradedSuite.lessons());
-    Path catalogue = FaultsCommand.catalogue(root);
-    String name = Files.readString(catalogue.resolve(CHOICE)).strip();
-    FaultFile fault = FaultFile.read(catalogue.resolve(name + ".fault"));
+    DemoBug demo = DemoBug.read(FaultsCommand.catalogue(root));
+    FaultFile fault = demo.fault();
     heading("2", "A peer with a bug: " + lowerCase(fault.title()) + ".");
     print(change(fault));
     CodeLines code = new CodeLines(fault.apply(trial.sources()));
-    Path folder = FaultsCommand.write(directory.resolve("broken"), code.files());
+    Path folder = FaultsCommand.write(directory.resolve(DemoBug.FOLDER), code.files());
     String broken = rerunCommands("").name(folder);
-    LessonResult failed = firstFailure(SolutionFinder.find(broken, root));
+    LessonResult failed =
+        firstFailure(SolutionFinder.find(broken, root), demo.order(GradedSuite.lessons()));
     TraceWriter.write(wrong(), failed.told().orElseThrow());
     Report why =
         new Report(
@@ -122,8 +119,8 @@ public final class DemoCommand extends LabCommand {
     }
   }
 
-  private LessonResult firstFailure(Solution broken) {
-    for (LessonMethod lesson : GradedSuite.lessons()) {
+  private LessonResult firstFailure(Solution broken, List<LessonMethod> tests) {
+    for (LessonMethod lesson : tests) {
       LessonResult result = grade(broken, List.of(lesson)).results().get(0);
       if (!result.passed()) {
         return result;
@@ -151,7 +148,7 @@ public final class DemoCommand extends LabCommand {
 
   private int show(int at) {
     if (!noWindow && surroundings().hasScreen() && rootCommand().hasCommand("view")) {
-      print("\nThe visualizer shows the second run, at the event that violates the promise.\n");
+      print("\nThe visualizer shows the second run, at the violation.\n");
       return rootCommand().run("view", wrong().toString(), "--at", String.valueOf(at));
     } else if (!rootCommand().hasCommand("export")) {
       print("\nThere is no visualizer in this build, so there are no diagrams.\n");
