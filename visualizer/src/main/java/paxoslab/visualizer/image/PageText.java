@@ -157,9 +157,17 @@ final class PageText {
     StringBuilder html = new StringBuilder("<ol class=\"code\" tabindex=\"0\">");
     for (Snippet.Row row : snippet.rows()) {
       html.append(row.gap() ? "<li><b>…</b></li>" : "");
-      String style = row.marked() ? markedClass : "";
+      String style =
+          switch (row.kind()) {
+            case PLAIN -> "";
+            case MARKED -> markedClass;
+            case ADDED -> "added";
+            case REMOVED -> "removed";
+            case FILE_NAME -> "file";
+          };
+      String margin = row.label() + element("i", row.sign());
       String format = "<li class=\"%s\"><b>%s</b><code style=\"--in:%dch\">%s</code></li>";
-      html.append(format.formatted(style, row.label(), row.indent(), escape(row.text())));
+      html.append(format.formatted(style, margin, row.indent(), escape(row.text())));
     }
     return html + "</ol>";
   }

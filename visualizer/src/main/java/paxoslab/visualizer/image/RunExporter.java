@@ -146,7 +146,9 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     try (GifWriter gif = new GifWriter(out, samples)) {
       for (int i = 0; i < steps.size(); i++) {
         boolean lingers =
-            i == steps.size() - 1 || (i > 0 && steps.get(i).text().violation() != null);
+            i == steps.size() - 1
+                || steps.get(i).code() != null
+                || (i > 0 && steps.get(i).text().violation() != null);
         gif.addFrame(
             image(steps.get(i), diagram, texts), options.frameMillis() * (lingers ? 3 : 1));
         percent.accept(100 * (i + 1) / steps.size());

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.steps;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
@@ -7,6 +8,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.Blame;
+import paxoslab.visualizer.playback.source.BugDiff;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.source.Snippet;
 
@@ -15,12 +17,9 @@ final class CodeSteps {
   private CodeSteps() {}
 
   static List<Step> after(Step verdict, Finding violation, Timeline run, RunSources code) {
-    if (!code.bugLines().isEmpty()) {
-      return code.bugLines().entrySet().stream()
-          .map(
-              file ->
-                  step(verdict, "What the seeded bug changes in " + file.getKey(), file.getValue()))
-          .toList();
+    BugDiff bug = code.seededBug();
+    if (bug != null) {
+      return explain(bug, verdict);
     }
     Blame blame = Blame.of(violation, run, code).orElse(null);
     if (blame == null || code.equals(RunSources.NONE)) {
@@ -40,6 +39,24 @@ final class CodeSteps {
     String caption =
         blame.tag() + " " + blame.firstLine() + ". Only the recorded line is shown" + reason;
     return List.of(step(verdict, caption, new Snippet(List.of(recorded))));
+  }
+
+  private static List<Step> explain(BugDiff bug, Step verdict) {
+    int pages = bug.pages().size();
+    if (pages == 0) {
+      String caption = "The bug: " + bug.description() + " (record the run again to see its code)";
+      return List.of(step(verdict, caption, /* lines= */ null));
+    }
+    List<Step> steps = new ArrayList<>();
+    for (Snippet page : bug.pages()) {
+      String position = pages == 1 ? "" : " (part " + (steps.size() + 1) + " of " + pages + ")";
+      // The headline isn't that of a violation, because red in a diff means a removed line.
+      Slide text = Slide.of("The bug: " + bug.description() + position);
+      steps.add(
+          new Step(
+              verdict.index(), verdict.index(), verdict.events(), text, verdict.diagram(), page));
+    }
+    return steps;
   }
 
   private static String obstacle(RunSources code, Blame blame) {

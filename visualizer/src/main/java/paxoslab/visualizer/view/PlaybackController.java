@@ -145,7 +145,7 @@ final class PlaybackController implements Playback {
   boolean isAtViolationStep() {
     return !movesByEvents.getAsBoolean()
         && !cursor().steps().isLecture()
-        && cursor().current().text().violation() != null;
+        && (cursor().current().text().violation() != null || cursor().current().code() != null);
   }
 
   /** Advances by one step, and stops at a question and at the end. */

@@ -31,7 +31,7 @@ import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.steps.Steps;
 
-/** Whatever shows a run of {@code --fault} to a class quotes only the lines of the bug. */
+/** A run of {@code --fault} ends on the bug's diff, of which exports quote only the added lines. */
 class SeededBugExportTest {
   private static final String NAME = "acceptor-accept-ignores-promise";
   private static final String FILE = "Acceptor.java";
@@ -84,9 +84,11 @@ class SeededBugExportTest {
   }
 
   @Test
-  void stepsQuoteOnlyTheRemovedAndTheAddedLine() throws IOException {
+  void stepsQuoteTheRemovedAndTheAddedLineWithContext() throws IOException {
     assertThat(quotedInSteps(runOf(bug.apply(reference))))
-        .containsExactly(bug.edits().get(0).find().strip(), bugLine);
+        .startsWith(FILE)
+        .containsSequence(bug.edits().get(0).find().strip(), bugLine)
+        .anyMatch(line -> line.contains("new AcceptReply(false"));
   }
 
   @Test
@@ -135,7 +137,7 @@ class SeededBugExportTest {
         RunSources.find(runOf("deleted/faults/" + NAME).trace().header(), moved.toString());
 
     assertThat(code.isStudents()).isFalse();
-    assertThat(code.bugLines()).containsOnlyKeys(FILE);
+    assertThat(code.seededBug().pages()).hasSize(1);
   }
 
   @Test
@@ -149,5 +151,14 @@ class SeededBugExportTest {
     assertThat(found.get(found.size() - 1).code().rows())
         .anyMatch(row -> row.marked() && row.text().contains("new AcceptReply(true"));
     assertThat(lost.get(lost.size() - 1).text().sentence()).contains(FILE, "--solution");
+  }
+
+  @Test
+  void theLastStepDescribesTheBugEvenIfItsCodeIsGone() throws IOException {
+    for (Timeline run : List.of(runOf(bug.apply(reference)), runOf("deleted/faults/" + NAME))) {
+      Steps steps = Steps.of(run, LectureStops.NONE, RunSources.find(run.trace().header()));
+
+      assertThat(steps.get(steps.size() - 1).text().sentence()).contains(bug.title());
+    }
   }
 }

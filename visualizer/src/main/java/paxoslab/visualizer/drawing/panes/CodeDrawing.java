@@ -10,11 +10,11 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.source.Snippet;
 
-/** Draws the student's lines that a violation points to. */
+/** Draws the student's lines that a violation points to, or the diff of a seeded bug. */
 public final class CodeDrawing {
   private static final double MARGIN = 24;
   private static final double MAX_FONT_SIZE = 17;
-  private static final double LINE_SPACING = 1.6;
+  private static final double LINE_SPACING = 1.45;
   private static final double MIN_FONT_SIZE = 4;
   private static final double SHRINK_FACTOR = 0.95;
   private static final double CHAR_WIDTH_EM = 0.6;
@@ -74,20 +74,32 @@ public final class CodeDrawing {
         baseline += lineHeight();
       }
       List<String> lines = wrap(row);
-      if (row.marked()) {
+      boolean isHighlighted = row.marked() || !row.sign().isEmpty();
+      if (isHighlighted) {
         sketch.box(
             new Box(
                 left / 2,
-                baseline - 1.15 * font.size(),
+                baseline - 1.08 * font.size(),
                 sketch.frame().width() - left,
                 lines.size() * lineHeight()),
             0,
-            theme.faint(theme.violation(), 0.22));
+            theme.faint(
+                row.kind() == Snippet.Kind.ADDED ? theme.decided() : theme.violation(), 0.22));
       }
-      sketch.words(left, baseline, row.label(), font, theme.muted());
+      if (!row.label().isEmpty()) {
+        sketch.words(left, baseline, row.label(), font, theme.muted());
+      }
+      if (!row.sign().isEmpty()) {
+        sketch.words(columnLeft(1), baseline, row.sign(), font, theme.text());
+      }
       double x = textLeft(row);
       for (String line : lines) {
-        sketch.words(x, baseline, line, font, row.isRemoved() ? theme.second() : theme.text());
+        sketch.words(
+            x,
+            baseline,
+            line,
+            font,
+            row.kind() == Snippet.Kind.PLAIN ? theme.second() : theme.text());
         x = continuationLeft(row);
         baseline += lineHeight();
       }
@@ -102,11 +114,16 @@ public final class CodeDrawing {
   }
 
   private double textLeft(Snippet.Row row) {
+    return row.kind() == Snippet.Kind.FILE_NAME ? sketch.px(MARGIN) : columnLeft(2 + row.indent());
+  }
+
+  /** The x coordinate of a character column, counted from the end of the line numbers. */
+  private double columnLeft(int column) {
     int labelLength =
         code.rows().stream()
             .mapToInt(any -> any.label().length())
             .reduce(MIN_LABEL_CHARS, Math::max);
-    return sketch.px(MARGIN) + (labelLength + 2 + row.indent()) * CHAR_WIDTH_EM * font.size();
+    return sketch.px(MARGIN) + (labelLength + column) * CHAR_WIDTH_EM * font.size();
   }
 
   private double continuationLeft(Snippet.Row row) {

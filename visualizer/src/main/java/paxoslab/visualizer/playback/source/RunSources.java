@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.ProjectRoot;
-import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
@@ -25,20 +24,20 @@ import paxoslab.wire.Place;
  * @param changed true if the sources have changed since the run
  * @param isReference true for the reference solution, which students must not see, even if it has a
  *     seeded (deliberate) bug
- * @param bugLines by file name, the lines that a seeded bug adds and removes
+ * @param seededBug null if the run has none, or this tree doesn't know it
  * @param missing true if the run names sources that can't be found
  */
 public record RunSources(
     Map<String, List<String>> files,
     boolean changed,
     boolean isReference,
-    Map<String, Snippet> bugLines,
+    @Nullable BugDiff seededBug,
     boolean missing) {
   public static final RunSources NONE = new RunSources(Map.of(), false, false);
 
   /** Sources without a seeded bug. */
   public RunSources(Map<String, List<String>> files, boolean changed, boolean isReference) {
-    this(files, changed, isReference, Map.of(), /* missing= */ false);
+    this(files, changed, isReference, /* seededBug= */ null, /* missing= */ false);
   }
 
   /** Looks for the sources that a run names. */
@@ -79,22 +78,22 @@ public record RunSources(
                   .sources(solutionName.servers(), solutionName.base() == null, root);
     } catch (SolutionException e) {
       // A run can be viewed without its sources.
-      return new RunSources(Map.of(), false, bug.isPresent(), Map.of(), /* missing= */ true);
+      BugDiff described =
+          bug.map(name -> SeededBugLines.find(name, Map.of(), header, root)).orElse(null);
+      return new RunSources(Map.of(), false, bug.isPresent(), described, /* missing= */ true);
     }
     Map<String, List<String>> files = new TreeMap<>();
     sources.files().forEach((name, text) -> files.put(name, text.lines().toList()));
     String recordedDigest = header.solutionSha256();
     boolean changed = recordedDigest != null && !sources.wereIn(recordedDigest);
-    if (bug.isPresent()) {
-      InstalledLab lab = header.lab().isEmpty() ? null : Assignment.of(header, root).lab();
-      return new RunSources(
-          files,
-          changed,
-          true,
-          changed ? Map.of() : SeededBugLines.find(bug.get(), sources, lab, root),
-          /* missing= */ false);
-    }
-    return new RunSources(files, changed, !sources.packageName().startsWith("paxoslab.student"));
+    Map<String, String> runFiles = changed ? Map.of() : sources.files();
+    // The demo's peer plays a student's solution, so its code is shown like one.
+    BugDiff seededBug =
+        bug.isPresent()
+            ? SeededBugLines.find(bug.get(), runFiles, header, root)
+            : SeededBugLines.findInDemo(solution, runFiles, root);
+    boolean isReference = bug.isPresent() || !sources.packageName().startsWith("paxoslab.student");
+    return new RunSources(files, changed, isReference, seededBug, /* missing= */ false);
   }
 
   public Optional<String> text(Place line) {
@@ -113,8 +112,7 @@ public record RunSources(
     if (!isReference) {
       return this;
     }
-    Map<String, Snippet> addedLines = new TreeMap<>(bugLines);
-    addedLines.replaceAll((file, lines) -> lines.withoutRemovedText());
-    return new RunSources(Map.of(), changed, true, addedLines, missing);
+    BugDiff hidden = seededBug == null ? null : seededBug.withoutReference();
+    return new RunSources(Map.of(), changed, true, hidden, missing);
   }
 }

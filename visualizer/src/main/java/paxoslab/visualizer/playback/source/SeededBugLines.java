@@ -1,5 +1,6 @@
 package paxoslab.visualizer.playback.source;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,14 +10,15 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.run.FaultsCommand;
+import paxoslab.faults.DemoBug;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultFileException;
 import paxoslab.faults.FaultTrial;
 import paxoslab.lab.InstalledLab;
 import paxoslab.solution.SolutionException;
-import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
+import paxoslab.trace.Header;
 
 /**
  * Finds the source lines of a seeded bug, which is a deliberate bug that the option {@code --fault}
@@ -35,90 +37,56 @@ final class SeededBugLines {
   }
 
   /**
-   * The lines that a bug adds and removes, by file name. A file is left out if the run used a
-   * different version of it, because the difference could reveal lines of an earlier reference
-   * solution.
+   * The description and the diff of a run's seeded bug; null if this tree lacks the bug.
    *
-   * @param lab null for Paxos
+   * @param runFiles the sources that ran, by file name; empty if they are gone
    */
-  static Map<String, Snippet> find(
-      String name, Sources runSources, @Nullable InstalledLab lab, Path root) {
-    Path catalogue = lab == null ? FaultsCommand.catalogue(root) : lab.seededBugFolder();
-    Map<String, String> reference;
-    Map<String, String> buggy;
+  static @Nullable BugDiff find(
+      String name, Map<String, String> runFiles, Header header, Path root) {
     try {
-      FaultFile bug = FaultFile.read(catalogue.resolve(name + ".fault"));
-      reference =
-          lab == null
-              ? FaultTrial.student(
-                  Assignment.of(Part.valueOf(bug.part())).sources("reference", root).files())
-              : lab.referenceInStudentPackage(root).files();
-      buggy = bug.apply(reference);
+      InstalledLab lab = header.lab().isEmpty() ? null : Assignment.of(header, root).lab();
+      Path catalogue = lab == null ? FaultsCommand.catalogue(root) : lab.seededBugFolder();
+      return diff(FaultFile.read(catalogue.resolve(name + ".fault")), runFiles, lab, root);
     } catch (FaultFileException | SolutionException e) {
       // A run can be viewed after its bug was removed, and in a tree without the reference.
-      return Map.of();
+      return null;
     }
-    Map<String, Snippet> lines = new TreeMap<>();
-    buggy.forEach(
-        (file, text) -> {
-          String correct = reference.getOrDefault(file, "");
-          if (!text.equals(correct) && text.equals(runSources.files().get(file))) {
-            lines.put(file, difference(correct.lines().toList(), text.lines().toList()));
-          }
-        });
-    lines.values().removeIf(snippet -> snippet.rows().isEmpty());
-    return lines;
   }
 
-  /** The lines outside a longest common subsequence, ignoring indentation. */
-  private static Snippet difference(List<String> before, List<String> after) {
-    int[][] common = new int[before.size() + 1][after.size() + 1];
-    for (int i = before.size() - 1; i >= 0; i--) {
-      for (int j = after.size() - 1; j >= 0; j--) {
-        boolean same = before.get(i).strip().equals(after.get(j).strip());
-        common[i][j] =
-            same ? common[i + 1][j + 1] + 1 : Math.max(common[i + 1][j], common[i][j + 1]);
-      }
+  /** The demo's bug, if a solution is the peer that the demo wrote; otherwise null. */
+  static @Nullable BugDiff findInDemo(String solution, Map<String, String> runFiles, Path root) {
+    if (!solution.endsWith(DemoBug.FOLDER)) {
+      return null;
     }
-    List<Snippet.Row> rows = new ArrayList<>();
-    List<Snippet.Row> unchanged = new ArrayList<>();
-    int i = 0;
-    int j = 0;
-    while (i < before.size() || j < after.size()) {
-      if (i < before.size()
-          && j < after.size()
-          && before.get(i).strip().equals(after.get(j).strip())) {
-        i++;
-        j++;
-        String same = after.get(j - 1);
-        unchanged.add(
-            new Snippet.Row(
-                j, Snippet.indent(same), same.strip(), /* marked= */ false, /* gap= */ false));
+    try {
+      FaultFile bug = DemoBug.read(FaultsCommand.catalogue(root)).fault();
+      BugDiff diff = diff(bug, runFiles, /* lab= */ null, root);
+      return diff.pages().isEmpty() ? null : diff;
+    } catch (IOException | FaultFileException | SolutionException e) {
+      // A student's tree has no demo, but may have a folder of that name.
+      return null;
+    }
+  }
+
+  /** The diff is empty if the run used another version of a file that the bug changes. */
+  private static BugDiff diff(
+      FaultFile bug, Map<String, String> runFiles, @Nullable InstalledLab lab, Path root) {
+    Map<String, String> reference =
+        lab == null
+            ? FaultTrial.student(
+                Assignment.of(Part.valueOf(bug.part())).sources("reference", root).files())
+            : lab.referenceInStudentPackage(root).files();
+    List<LineDiff> changes = new ArrayList<>();
+    for (Map.Entry<String, String> buggy : new TreeMap<>(bug.apply(reference)).entrySet()) {
+      String correct = reference.getOrDefault(buggy.getKey(), "");
+      if (buggy.getValue().equals(correct)) {
         continue;
       }
-      boolean isAdded = i == before.size() || common[i + 1][j] < common[i][j];
-      String line = isAdded ? after.get(j++) : before.get(i++);
-      if (!line.isBlank()) {
-        // One line between two changes is often their point, as inside a new condition.
-        boolean gap = !rows.isEmpty() && unchanged.size() > 1;
-        if (!rows.isEmpty() && !gap) {
-          unchanged.stream().filter(row -> !row.text().isEmpty()).forEach(rows::add);
-        }
-        rows.add(
-            new Snippet.Row(
-                isAdded ? j : Snippet.Row.REMOVED,
-                Snippet.indent(line),
-                line.strip(),
-                isAdded,
-                gap));
-        unchanged.clear();
+      if (!buggy.getValue().equals(runFiles.get(buggy.getKey()))) {
+        return new BugDiff(bug.title(), List.of());
       }
+      changes.add(LineDiff.between(buggy.getKey(), correct, buggy.getValue()));
     }
-    int minIndent = rows.stream().mapToInt(Snippet.Row::indent).min().orElse(0);
-    rows.replaceAll(
-        row ->
-            new Snippet.Row(
-                row.number(), row.indent() - minIndent, row.text(), row.marked(), row.gap()));
-    return new Snippet(rows);
+    return BugDiff.of(bug.title(), changes);
   }
 }

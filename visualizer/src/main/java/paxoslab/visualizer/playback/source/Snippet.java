@@ -47,22 +47,45 @@ public record Snippet(List<Row> rows) {
    *
    * @param number its first line, or the line within it that the step refers to
    * @param indent its indentation in spaces, relative to the least indented row
-   * @param marked true for the step's statement, and for a preceding one that computes its return
-   *     value
    * @param gap true if statements before it are omitted
    */
-  public record Row(int number, int indent, String text, boolean marked, boolean gap) {
-    /** The number of a line that a seeded bug removes. */
-    static final int REMOVED = 0;
+  public record Row(int number, int indent, String text, Kind kind, boolean gap) {
+    /** The number of a row that isn't a line of the code that ran. */
+    static final int NO_NUMBER = 0;
 
-    public boolean isRemoved() {
-      return number == REMOVED;
+    /** A row outside a diff. */
+    public Row(int number, int indent, String text, boolean marked, boolean gap) {
+      this(number, indent, text, marked ? Kind.MARKED : Kind.PLAIN, gap);
+    }
+
+    public boolean marked() {
+      return kind == Kind.MARKED;
     }
 
     /** The text in the margin. */
     public String label() {
-      return isRemoved() ? "removed" : String.valueOf(number);
+      return number == NO_NUMBER ? "" : String.valueOf(number);
     }
+
+    /** The sign of a changed line in a diff; otherwise empty. */
+    public String sign() {
+      return switch (kind) {
+        case ADDED -> "+";
+        case REMOVED -> "-";
+        default -> "";
+      };
+    }
+  }
+
+  /** The role of a row. */
+  public enum Kind {
+    PLAIN,
+    /** The step's statement, or a preceding one that computes its return value. */
+    MARKED,
+    ADDED,
+    REMOVED,
+    /** The heading above a file's lines in a diff. */
+    FILE_NAME
   }
 
   /** A statement whose lines, {@code first} to {@code last}, are joined into one text. */
@@ -236,26 +259,5 @@ public record Snippet(List<Row> rows) {
               /* gap= */ false));
     }
     return new Snippet(rows);
-  }
-
-  /** A copy that shows where the reference's lines are or were, but not what they say. */
-  Snippet withoutRemovedText() {
-    List<Row> kept = new ArrayList<>();
-    for (Row row : rows) {
-      if (row.marked()) {
-        kept.add(row);
-      } else if (!row.isRemoved()) {
-        kept.add(new Row(row.number(), row.indent(), "…", /* marked= */ false, row.gap()));
-      } else if (kept.isEmpty() || row.gap() || !kept.get(kept.size() - 1).isRemoved()) {
-        kept.add(
-            new Row(
-                Row.REMOVED,
-                row.indent(),
-                "(hidden code of the reference)",
-                /* marked= */ false,
-                row.gap()));
-      }
-    }
-    return new Snippet(kept);
   }
 }
