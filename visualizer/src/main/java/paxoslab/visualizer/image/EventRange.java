@@ -19,6 +19,8 @@ import paxoslab.visualizer.playback.Timeline;
 public record EventRange(int from, int until) {
   public static final EventRange ALL = new EventRange(TraceEvent.NONE, TraceEvent.NONE);
 
+  static final String RANGE_ADVICE = "Use --from and --until for others.";
+
   /** When an excerpt is truncated, the fraction of it that follows the focus event. */
   private static final double FRACTION_AFTER_FOCUS = 0.1;
 
@@ -29,10 +31,9 @@ public record EventRange(int from, int until) {
    * @param maxEvents the maximum number of events
    * @param focusId the id of the focus event; {@link TraceEvent#NONE} for the range's first
    *     violation or, without one, its start (its end if that was given)
-   * @param exportName the export's name for the truncation notice, such as {@code a page}
    * @throws IllegalArgumentException if the range is empty
    */
-  Excerpt excerpt(Timeline timeline, int maxEvents, int focusId, String exportName) {
+  Excerpt excerpt(Timeline timeline, int maxEvents, int focusId) {
     int first = from == TraceEvent.NONE ? 0 : timeline.run().positionAtOrBefore(from - 1) + 1;
     int end =
         until == TraceEvent.NONE ? timeline.size() : timeline.run().positionAtOrBefore(until) + 1;
@@ -53,14 +54,12 @@ public record EventRange(int from, int until) {
     int begin =
         Math.max(first, Math.min(spare >= 0 ? centredStart : startKeepingEnd, end - maxEvents));
     String ids = timeline.event(begin).id() + " to " + timeline.event(begin + maxEvents - 1).id();
-    String format =
-        "events %s of %,d are shown, %s: %s takes %,d; --from and --until choose others";
-    String note =
-        String.format(Locale.ROOT, format, ids, timeline.size(), focus.why, exportName, maxEvents);
-    return new Excerpt(begin, begin + maxEvents, focus.last, Optional.of(note));
+    String description =
+        String.format(Locale.ROOT, "events %s of %,d%s", ids, timeline.size(), focus.why);
+    return new Excerpt(begin, begin + maxEvents, focus.last, Optional.of(description));
   }
 
-  /** The index range that an excerpt should show, and the reason for choosing it. */
+  /** The index range that an excerpt should show, and any remark on it for the notice. */
   private record Focus(int first, int last, String why) {}
 
   private Focus chooseFocus(Timeline timeline, int first, int end, int focusId) {
@@ -76,16 +75,16 @@ public record EventRange(int from, int until) {
             .findFirst();
     if (finding.isPresent()) {
       int last = violationIndex(timeline, finding.get());
-      String why = "around the violation at event " + timeline.event(last).id();
+      String why = ", around the violation at event " + timeline.event(last).id();
       IntStream proof = finding.get().evidence().stream().mapToInt(timeline::indexOf);
       return new Focus(proof.filter(i -> i >= 0).reduce(last, Math::min), last, why);
     }
     int focusIndex = focusId == TraceEvent.NONE ? -1 : timeline.indexAtOrBefore(focusId);
     if (focusIndex >= first && focusIndex < end) {
-      return new Focus(focusIndex, focusIndex, "around event " + focusId);
+      return new Focus(focusIndex, focusIndex, ", around event " + focusId);
     }
     boolean atEnd = until != TraceEvent.NONE;
-    return atEnd ? new Focus(end - 1, end - 1, "the last") : new Focus(first, first, "the first");
+    return atEnd ? new Focus(end - 1, end - 1, "") : new Focus(first, first, "");
   }
 
   /**
@@ -108,13 +107,17 @@ public record EventRange(int from, int until) {
    * @param first the first index, inclusive
    * @param end the last index, exclusive
    * @param focus the index of the event that the excerpt is built around
-   * @param truncationNotice a notice on which events are shown and why; empty if nothing was
-   *     truncated
+   * @param truncatedTo names the events that fit; empty if all of the range fit
    */
-  record Excerpt(int first, int end, int focus, Optional<String> truncationNotice) {
+  record Excerpt(int first, int end, int focus, Optional<String> truncatedTo) {
+    /** Tells the user who exports which events fit, after a start such as "the page has". */
+    Optional<String> truncationNotice(String start) {
+      return truncatedTo.map(events -> start + " only " + events + ". " + RANGE_ADVICE);
+    }
+
     /** Tells the file's readers which events it has, if some didn't fit. */
     Optional<String> omission(Timeline run) {
-      return truncationNotice.map(
+      return truncatedTo.map(
           any ->
               "Single events outside %d to %d are left out."
                   .formatted(run.event(first).id(), run.event(end - 1).id()));

@@ -23,7 +23,7 @@ import paxoslab.visualizer.steps.Steps;
 record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> omission) {
   /** The omission, with advice for the user who exports. */
   Optional<String> truncationNotice() {
-    return omission.map(text -> text + "; --from and --until choose others");
+    return omission.map(text -> text + ". " + EventRange.RANGE_ADVICE);
   }
 
   /**
@@ -35,7 +35,7 @@ record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> omissi
   static ExportedSteps select(
       Timeline run, RunSources code, SnapshotOptions options, int maxSteps, String exportName) {
     Steps steps = Steps.of(run, LectureStops.of(run), code);
-    Excerpt range = options.range().excerpt(run, run.size(), options.at(), exportName);
+    Excerpt range = options.range().excerpt(run, run.size(), options.at());
     // The default steps may skip events, but a user who gives a range wants everything in it.
     // A lecture keeps its slides, unless the range contains none.
     if (range.end() - range.first() < run.size()
@@ -46,8 +46,7 @@ record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> omissi
     if (numbers.size() <= maxSteps) {
       return new ExportedSteps(steps, numbers, Optional.empty());
     }
-    int focus =
-        steps.firstStepFrom(options.range().excerpt(run, 1, options.at(), exportName).focus());
+    int focus = steps.firstStepFrom(options.range().excerpt(run, 1, options.at()).focus());
     int stepsBeforeFocus = (int) numbers.stream().filter(number -> number < focus).count();
     int first = Math.max(0, Math.min(stepsBeforeFocus - maxSteps / 2, numbers.size() - maxSteps));
     List<Integer> kept = new ArrayList<>(numbers.subList(first, first + maxSteps));
@@ -65,7 +64,7 @@ record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> omissi
     String notice =
         String.format(
             Locale.ROOT,
-            "%s are left out, because %s takes %,d steps",
+            "%s are left out, because %s holds at most %,d steps",
             omitted,
             exportName,
             maxSteps);

@@ -75,7 +75,7 @@ record HtmlExporter(
         run,
         code,
         ExportedSteps.select(run, code, options, MAX_STEPS_OR_EVENTS, "a page"),
-        options.range().excerpt(run, MAX_STEPS_OR_EVENTS, options.at(), "a page"),
+        options.range().excerpt(run, MAX_STEPS_OR_EVENTS, options.at()),
         options);
   }
 
@@ -83,7 +83,7 @@ record HtmlExporter(
   Optional<String> truncationNotice() {
     return exportedSteps
         .truncationNotice()
-        .or(() -> events.truncationNotice().map(notice -> notice + "; no step is missing"));
+        .or(() -> events.truncationNotice("the page has all steps, but"));
   }
 
   /** The page's HTML. {@code percent} receives the progress. */

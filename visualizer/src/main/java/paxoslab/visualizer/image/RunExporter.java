@@ -88,7 +88,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       case MMD -> {
         Excerpt shown = forMermaid(timeline.size());
         WholeFile.write(file, new MermaidExporter(timeline).text(shown));
-        return shown.truncationNotice();
+        return shown.truncationNotice("the diagram has room for");
       }
       case SHIVIZ -> WholeFile.write(file, this::shiviz);
     }
@@ -125,9 +125,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     } else if (steps.isEmpty()) {
       steps =
           List.of(
-              shown
-                  .steps()
-                  .atEvent(options.range().excerpt(timeline, 1, options.at(), "a GIF").first()));
+              shown.steps().atEvent(options.range().excerpt(timeline, 1, options.at()).first()));
     }
     if (shown.omission().isPresent()) {
       Step last = steps.get(steps.size() - 1);
@@ -170,7 +168,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
 
   /** At most so many events, and as many as Mermaid takes. */
   private Excerpt forMermaid(int most) {
-    Excerpt shown = options.range().excerpt(timeline, most, options.at(), "Mermaid");
+    Excerpt shown = options.range().excerpt(timeline, most, options.at());
     int length = new MermaidExporter(timeline).text(shown).length();
     long fewer = (long) (shown.end() - shown.first()) * MERMAID_TEXT / length * 95 / 100;
     return length <= MERMAID_TEXT || most == 1 ? shown : forMermaid((int) Math.max(1, fewer));

@@ -60,7 +60,7 @@ class MermaidExporterTest {
         new RunExporter(new Timeline(LongSample.of(6_000)), SnapshotOptions.DEFAULT)
             .write(RunSources.NONE, ExportKind.MMD, file, percent -> {});
     assertThat(Files.readString(file)).hasSizeBetween(30_000, 50_000);
-    assertThat(told).get().asString().contains("are shown", "Mermaid takes");
+    assertThat(told).get().asString().contains("only events", "--from");
   }
 
   @Test

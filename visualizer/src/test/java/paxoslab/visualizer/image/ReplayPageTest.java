@@ -374,11 +374,7 @@ class ReplayPageTest {
     ExportedSteps kept = ExportedSteps.select(many, RunSources.NONE, options, 4, "a page");
     HtmlExporter page =
         new HtmlExporter(
-            many,
-            RunSources.NONE,
-            kept,
-            EventRange.ALL.excerpt(many, 1, options.at(), "a page"),
-            options);
+            many, RunSources.NONE, kept, EventRange.ALL.excerpt(many, 1, options.at()), options);
 
     assertThat(kept.numbers()).map(kept.steps()::instance).containsExactly(-1, 14, 15, 16);
     assertThat(page.page(LectureLinks.NONE, percent -> {}))

@@ -180,14 +180,14 @@ class RunExporterTest {
   void aRangeWithoutEventsIsRefused() {
     Timeline timeline = new Timeline(Samples.brokenPromise());
     EventRange range = new EventRange(900, TraceEvent.NONE);
-    assertThatThrownBy(() -> range.excerpt(timeline, 10, TraceEvent.NONE, "a GIF"))
+    assertThatThrownBy(() -> range.excerpt(timeline, 10, TraceEvent.NONE))
         .hasMessageStartingWith("no event is from 900 until the last; events are 0 to ");
   }
 
   @Test
   void allEventsAreShownWhereThereIsRoom() {
     Timeline timeline = new Timeline(Samples.brokenPromise());
-    Excerpt all = EventRange.ALL.excerpt(timeline, timeline.size(), TraceEvent.NONE, "a GIF");
+    Excerpt all = EventRange.ALL.excerpt(timeline, timeline.size(), TraceEvent.NONE);
     assertThat(all).isEqualTo(new Excerpt(0, timeline.size(), 0, Optional.empty()));
   }
 
@@ -204,7 +204,7 @@ class RunExporterTest {
   }
 
   private static Excerpt part(Timeline run, EventRange range, int at) {
-    return range.excerpt(run, 1_000, at, "a page");
+    return range.excerpt(run, 1_000, at);
   }
 
   @Test
@@ -213,10 +213,8 @@ class RunExporterTest {
     assertThat(part.first()).isEqualTo(5_401);
     assertThat(part.end()).isEqualTo(6_401);
     assertThat(part.focus()).isEqualTo(6_000);
-    assertThat(part.truncationNotice())
-        .hasValue(
-            "events 5401 to 6400 of 10,000 are shown, around the violation at event 6000: a"
-                + " page takes 1,000; --from and --until choose others");
+    assertThat(part.truncatedTo())
+        .hasValue("events 5401 to 6400 of 10,000, around the violation at event 6000");
   }
 
   @Test
@@ -236,7 +234,7 @@ class RunExporterTest {
   void whoAsksForAnEventSeesWhatIsAroundIt() {
     Excerpt part = part(provenBy(6_000), EventRange.ALL, 2_000);
     assertThat(part.indexes()).hasSize(1_000).contains(1_501, 2_499);
-    assertThat(part.truncationNotice().orElseThrow()).contains("around event 2000:");
+    assertThat(part.truncatedTo().orElseThrow()).contains("around event 2000");
     assertThat(part(provenBy(6_000), EventRange.ALL, 9_999).end()).isEqualTo(10_000);
     assertThat(part(provenBy(6_000), EventRange.ALL, 0).first()).isZero();
   }
@@ -248,7 +246,7 @@ class RunExporterTest {
         .isEqualTo(4_001);
     Excerpt first = part(run, new EventRange(7_000, TraceEvent.NONE), TraceEvent.NONE);
     assertThat(first.first()).isEqualTo(7_000);
-    assertThat(first.truncationNotice().orElseThrow()).contains("are shown, the first:");
+    assertThat(first.truncatedTo().orElseThrow()).contains("events 7000 to 7999");
   }
 
   @Tag("ci")
