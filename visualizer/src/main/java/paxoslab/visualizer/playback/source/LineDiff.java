@@ -7,7 +7,8 @@ import paxoslab.visualizer.playback.source.Snippet.Kind;
 import paxoslab.visualizer.playback.source.Snippet.Row;
 
 /**
- * The difference between two versions of a file, ignoring indentation and blank lines.
+ * The difference between two versions of a file, in which indentation and blank lines are no
+ * change.
  *
  * @param rows the unchanged, removed and added lines, numbered as in the second version
  */
@@ -42,7 +43,21 @@ record LineDiff(String file, List<Row> rows) {
             new Row(Row.NO_NUMBER, line.indent(), line.text(), Kind.REMOVED, /* gap= */ false));
       }
     }
-    return new LineDiff(file, rows);
+    return new LineDiff(file, withBlankLines(rows));
+  }
+
+  /** Restores the second version's blank lines, so that no line number is skipped. */
+  private static List<Row> withBlankLines(List<Row> rows) {
+    List<Row> all = new ArrayList<>();
+    int number = 1;
+    for (Row row : rows) {
+      while (number < row.number()) {
+        all.add(new Row(number++, 0, "", Kind.PLAIN, /* gap= */ false));
+      }
+      all.add(row);
+      number = Math.max(number, row.number() + 1);
+    }
+    return all;
   }
 
   private static List<Row> nonBlankLines(String text) {
