@@ -10,9 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import javafx.application.Platform;
 import javafx.collections.FXCollections;
 import javafx.scene.control.IndexedCell;
@@ -91,6 +93,9 @@ final class EventList extends BorderPane {
   private boolean isFollowingPlayhead;
 
   private int playheadRow;
+
+  /** The captions of later steps would give away the answer to a lecture's question. */
+  private int lastReadableStep;
 
   /** The result of the current query; null if the query is empty, invalid or still running. */
   private @Nullable EventQuery searchResult;
@@ -315,19 +320,38 @@ final class EventList extends BorderPane {
       return;
     }
     Steps steps = cursor.steps();
+    int question = nextQuestion(cursor).orElse(steps.size());
     if (steps != listedSteps) {
       listedSteps = steps;
       setRows(
           "Steps",
           steps.size(),
-          row ->
-              new Entry(
-                  row + 1, () -> steps.get(row).text().sentence(), () -> goToStep.accept(row)));
+          row -> new Entry(row + 1, () -> stepCaption(steps, row), () -> goToStep.accept(row)));
+    }
+    if (question != lastReadableStep) {
+      lastReadableStep = question;
+      list.refresh();
     }
     select(cursor.number());
     if (!cursor.isOnStep()) {
       list.getSelectionModel().clearSelection();
     }
+  }
+
+  /** The first step of a lecture, from the current one on, that asks a question. */
+  static OptionalInt nextQuestion(StepCursor cursor) {
+    Steps steps = cursor.steps();
+    return steps.isLecture()
+        ? IntStream.range(cursor.number(), steps.size())
+            .filter(number -> steps.get(number).asks())
+            .findFirst()
+        : OptionalInt.empty();
+  }
+
+  private String stepCaption(Steps steps, int number) {
+    return number > lastReadableStep
+        ? "(hidden until step " + (lastReadableStep + 1) + " is answered)"
+        : steps.get(number).text().sentence();
   }
 
   /** Selects the current event or, if it isn't listed, the last one before it. */

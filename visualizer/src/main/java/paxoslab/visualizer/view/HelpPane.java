@@ -11,103 +11,141 @@ import paxoslab.visualizer.view.widgets.Styles;
 
 /** An overlay that lists the keyboard shortcuts. It opens on request, and a click closes it. */
 final class HelpPane extends StackPane {
-  private static final double MAX_FONT_SIZE = 15;
+  private static final double MIN_FONT_SIZE = 7;
+  private static final double MAX_FONT_SIZE = 20;
 
-  /** The number of lines in a column, including headings. */
-  private static final double LINES_PER_COLUMN = 22;
-
-  private static final double LINE_HEIGHT_EM = 1.75;
-
-  /** The width of both columns, in em. */
+  // The size of the larger list, with a margin.
+  private static final double HEIGHT_EM = 36;
   private static final double WIDTH_EM = 74;
 
-  /** The shortcuts in named groups. At least three spaces separate a key from its description. */
+  /**
+   * The six main keys, and then three columns of named groups. A line of dashes precedes each
+   * column, and at least three spaces separate a key from its description.
+   */
   private static final String DIAGRAM_KEYS =
       """
-      Move in the diagram
+      F5                present on the full screen
+      →                 next step
+      ←                 previous step
+      Home              overview, or first step
+      W                 what if a message were lost?
+      Esc               close, or stop presenting
+      ---
+      Move
       Space             play or pause
-      ← →               previous or next step; with ↑ ↓, instance
-      Shift+← →         one event; with Alt instead, the same peer's
-      Home End          first step (a whole run's overview); last step
-      V  Shift+V        next or previous violation
-      [  ]              slower or faster
-
-      Look closer
-      K                 the cluster view, live from a slide, and back
-      D                 the code: lines, variables, tasks, output
-      Tab  Enter        the next control; press it, or a row of the debugger
-      ↑ ↓  → ←          in the debugger, after Tab: a row; open or close it
-      E  A  U           more events; servers' messages; the rule
-      F  click          dim all but an event's causes and effects
-      O                 from a client's operation to its instance, or back
-      /                 search; Enter and Shift+Enter: next, previous
-      +  -  0  drag     zoom in, out or back; move along the run
+      [  ]              play slower, faster
+      PgUp PgDn         previous, next step
+      End               last step
+      ↑ ↓               previous, next instance
+      Shift+← →         previous, next event
+      Alt+← →           the same, at this peer only
+      V  Shift+V        next, previous violation
+      N  Shift+N        next, previous note
 
       In class
-      F5  P  F11        present; present or stop; full screen
-      .  B              blank the screen while presenting
-      PageUp PageDown   previous or next step, then lecture
-      Q                 quiz: what happens next?
-      N  Shift+N        next or previous note; Ctrl+N writes one
+      K                 show the servers on a ring
+      Q                 ask what happens next
+      1 to 9            choose an answer
+      B or .            blank the screen
+      P                 present within the window
+      Ctrl+N            write a note on this event
+      ---
+      Look closer
+      E                 show more or fewer events
+      A                 show messages between servers
+      U                 show the violated rule
+      D                 show the code and its variables
+      F or click        show an event's causes and effects
+      O                 go from an operation to its instance
+      /                 search; Enter finds the next match
+      +  -  0           zoom in, out, back
+      drag              move along the run
 
-      Try it
-      W                 what if a message came now, later or never?
-      L                 play by hand: start a run, or continue it
-      1 to 5  Tab       choose a message's fate; next message
-      5 6 7  Enter      by hand: a peer's ballot; deliver all its messages
-      S  J              by hand: propose any value; next timeout
-      Ctrl+Z Ctrl+S     undo, save
+      Change the run
+      L                 deliver the messages by hand
+      Tab               select the next message
+      1 to 5            choose what happens to it
+      Ctrl+Z            undo
+      Ctrl+S            save the changed run
+      ---
+      In a run by hand
+      5 6 7             start or follow a peer's ballot
+      Enter             deliver the ballot's messages
+      S                 propose any value
+      J                 skip to the next timeout
 
       Window
-      G                 the gallery, and the runs opened last
-      Ctrl+O  Ctrl+E    open a trace; export it as an image or page
-      Ctrl+C  Ctrl+R    copy text (or right-click); reload the run
+      G                 gallery and recent runs
+      Ctrl+O            open a trace
+      Ctrl+R            reload the trace
+      Ctrl+E            export an image or page
+      Ctrl+C            copy text
+      Tab               next control; Enter presses it
+      arrows            after Tab: browse the debugger
       T                 dark or light
-      ?  F1  Esc        open this list; close it, or leave what is open
+      F11               full screen
+      ? or F1           this list
       """;
 
   private static final String CLUSTER_KEYS =
       """
-      Move in the cluster
+      F5                full screen
       Space             play or pause
-      ← →               previous or next step; in a live run, message
-      PageUp PageDown   previous step or headline; play up to the next
-      Home End          the start; the latest moment
-      [  ]  V           slower or faster; to the violation
-      K                 the diagram or the slide, and back
-      D                 the code and its variables
-      W                 what if…, in a recorded run
+      →                 next step or message
+      ←                 previous step or message
+      K                 back to the diagram
+      Esc               close the cards
+      ---
+      Move
+      PgUp PgDn         previous, next headline
+      Home              the start
+      End               the latest moment
+      V                 the violation
+      [  ]              play slower, faster
 
       In the picture
-      filled server     it believes that it leads
-      shrinking arc     time until its timer or its disk sync
+      filled server     believes that it leads
+      shrinking arc     time until a timer or sync
       grey halo         the selected server
-      thin arrow        a heartbeat or a repetition, or its reply
-      cross             lost, or nobody receives it
+      thin arrow        a heartbeat or repetition
+      cross             a lost message
+      ---
+      Servers of a live run
+      R                 send a request
+      F2                type a request
+      0 to 9  ↑ ↓       select a server, or click it
+      Enter             open its card, or keep it open
+      C                 crash or restart it
+      I                 isolate or reconnect it
+      J                 make it time out
+      Shift+R           send a request to it
 
-      Commands of a live run, only in the cluster
-      R  F2             send a request; type one
-      0 to 9  ↑ ↓       select a server (or click it)
-      Enter  Esc        open its card, or keep it open; close all cards
-      C  I              crash or restart it; isolate or reconnect it
-      J  Shift+R        make it time out; send a request to it
-      Y  H              cut off a minority; heal the network
-      drag  click       partition along a line; cut or restore a link
-      M                 the next message and its fields (or click one)
-      X  Shift+X        drop it; delay it by a second
-      Z  S              undo the last command; save the run
-      L  Ctrl+R         continue a saved run by hand; recompile the code
+      Network of a live run
+      Y                 cut off a minority
+      H                 heal the network
+      drag              partition along a line
+      click             cut or restore a link
+      M                 select the next message
+      X                 drop it
+      Shift+X           delay it by a second
+      ---
+      The run
+      Z                 undo the last command
+      S                 save the live run
+      L                 continue a saved run by hand
+      W                 what if…, in a recorded run
+      D                 show the code and its variables
+      Ctrl+R            recompile the code
 
       Window
-      G                 the start screen
-      F5  F11           full screen
+      G                 gallery and recent runs
       T                 dark or light
-      ?  F1  Esc        open this list; close it
+      ? or F1           this list
       """;
 
   private String keys = DIAGRAM_KEYS;
 
-  private final HBox columns = Styles.styled(new HBox(), "over", "keys");
+  private final VBox sheet = Styles.styled(new VBox(), "over", "keys");
 
   HelpPane() {
     setVisible(false);
@@ -136,16 +174,29 @@ final class HelpPane extends StackPane {
     if (!getChildren().isEmpty()) {
       return;
     }
-    List<String> groups = List.of(keys.strip().split("\\n\\n"));
-    VBox left = new VBox();
-    VBox right = new VBox();
-    for (int i = 0; i < groups.size(); i++) {
-      (i < 2 ? left : right).getChildren().add(group(groups.get(i).lines().toList()));
+    List<String> sections = List.of(keys.split("---\n", -1));
+    HBox columns = new HBox();
+    for (String section : sections.subList(1, sections.size())) {
+      VBox column = new VBox();
+      for (String group : section.split("\n\n", -1)) {
+        column.getChildren().add(group(group.lines().toList()));
+      }
+      columns.getChildren().add(column);
     }
-    columns.getChildren().setAll(left, right);
-    columns.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
+    sheet.getChildren().setAll(mainKeys(sections.get(0).lines().toList()), columns);
+    sheet.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     fitFontSize();
-    getChildren().add(columns);
+    getChildren().add(sheet);
+  }
+
+  private static HBox mainKeys(List<String> lines) {
+    HBox row = Styles.styled(new HBox(), "main-keys", "below");
+    for (String line : lines) {
+      String[] parts = line.split(" {3,}", 2);
+      row.getChildren()
+          .add(Styles.growing(new VBox(Styles.label(parts[0], "strong"), Styles.label(parts[1]))));
+    }
+    return row;
   }
 
   private static GridPane group(List<String> lines) {
@@ -161,9 +212,8 @@ final class HelpPane extends StackPane {
   }
 
   private void fitFontSize() {
-    double largestThatFits =
-        Math.min((getHeight() - 60) / LINES_PER_COLUMN / LINE_HEIGHT_EM, getWidth() / WIDTH_EM);
-    double size = Math.max(9, Math.min(MAX_FONT_SIZE, largestThatFits));
-    columns.setStyle(String.format(Locale.ROOT, "-fx-font-size: %.1fpx;", size));
+    double largestThatFits = Math.min(getHeight() / HEIGHT_EM, getWidth() / WIDTH_EM);
+    double size = Math.max(MIN_FONT_SIZE, Math.min(MAX_FONT_SIZE, largestThatFits));
+    sheet.setStyle(String.format(Locale.ROOT, "-fx-font-size: %.1fpx;", size));
   }
 }

@@ -12,6 +12,7 @@ import javafx.scene.Scene;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
@@ -91,6 +92,8 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
 
   boolean offersWhatIf;
 
+  private boolean enlargedForPresentation;
+
   /** The file of the run; null if it was never saved. */
   @Nullable Path file;
 
@@ -119,10 +122,11 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
         new ScreenSwitcher(
             player, lecture, notice, settings, debuggers, branches, remote, this::switched);
     cluster = new ClusterScreen(this, settings);
+    screens.onPresentationEnded = this::restoreAfterPresentation;
     screens.slide.pointer.onNode = cluster.slideClusters::showCard;
     screens.slide.whatIfHint.setOnMouseClicked(e -> controls.toggleWhatIf());
     top = new TopBar(this, course);
-    bar = new PlayerBar(player, this::focus);
+    bar = new PlayerBar(player, controls::goToStart, this::focus);
 
     getStyleClass().add("lab");
     setTop(new VBox(top, news));
@@ -155,9 +159,16 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
 
   /** In a small window texts are smaller, in a large one larger. */
   private void small() {
-    Styles.setStyleClass(this, "small", getWidth() < SMALL_WIDTH || getHeight() < SMALL_HEIGHT);
-    Styles.setStyleClass(
-        this, "large", getWidth() > 1.6 * SMALL_WIDTH && getHeight() > 1.4 * SMALL_HEIGHT);
+    Styles.setStyleClass(this, "small", isSmall(this));
+    Styles.setStyleClass(this, "large", isLarge(this));
+  }
+
+  static boolean isSmall(Region window) {
+    return window.getWidth() < SMALL_WIDTH || window.getHeight() < SMALL_HEIGHT;
+  }
+
+  static boolean isLarge(Region window) {
+    return window.getWidth() > 1.6 * SMALL_WIDTH && window.getHeight() > 1.4 * SMALL_HEIGHT;
   }
 
   // ---- what is open ----
@@ -399,7 +410,23 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     }
   }
 
+  /** Fills the screen until the presentation ends. */
+  void enlargeForPresentation() {
+    if (stage().filter(stage -> !stage.isFullScreen()).isPresent()) {
+      toggleFullScreen();
+      enlargedForPresentation = true;
+    }
+  }
+
+  private void restoreAfterPresentation() {
+    if (enlargedForPresentation) {
+      enlargedForPresentation = false;
+      stage().ifPresent(stage -> stage.setFullScreen(false));
+    }
+  }
+
   void toggleFullScreen() {
+    enlargedForPresentation = false;
     stage().ifPresent(stage -> stage.setFullScreen(!stage.isFullScreen()));
   }
 

@@ -22,6 +22,7 @@ final class PlayerBar extends HBox {
   private static final double NARROW = 900;
   private static final int MAX_LISTED = 20;
 
+  private final Button first;
   private final Button play;
   private final CanvasView track = Styles.growing(new CanvasView("The steps of the run"));
   private final Label place = Styles.label("", "quiet");
@@ -37,7 +38,7 @@ final class PlayerBar extends HBox {
 
   private boolean followsInstances;
 
-  PlayerBar(PlaybackController player, Runnable focusRun) {
+  PlayerBar(PlaybackController player, Runnable goToStart, Runnable focusRun) {
     this.player = player;
     this.playback = player;
     this.focusRun = focusRun;
@@ -58,7 +59,15 @@ final class PlayerBar extends HBox {
     instance.setStyle("-fx-min-width: 10em;");
     instance.setOnShowing(e -> listInstances());
     Styles.setTooltip(instance, "Follow another instance (Up, Down)");
-    Button first = button(Icon.FIRST, "", "First step (Home)", () -> playback.seek(0));
+    Runnable rewind =
+        () -> {
+          if (startsWithOverview()) {
+            goToStart.run();
+          } else {
+            playback.seek(0);
+          }
+        };
+    first = button(Icon.FIRST, "", "The overview or the first step (Home)", rewind);
     Button back = button(Icon.BACK, "", "Previous step (Left)", () -> playback.stepOnce(false));
     Button next = button(Icon.NEXT, "", "Next step (Right)", () -> playback.stepOnce(true));
     Button last = button(Icon.LAST, "", "Last step (End)", () -> playback.seek(1));
@@ -88,6 +97,9 @@ final class PlayerBar extends HBox {
     playback = shown;
     SliderTrack slider = shown.track();
     track.setPainter(frame -> slider.draw(frame, CanvasPainter.measure()));
+    boolean hasOverview = startsWithOverview();
+    first.setText(hasOverview ? "Overview" : "");
+    Styles.setStyleClass(first, "framed", hasOverview);
     place.setText(slider.label());
     play.setText(shown.isPlaying() ? "Pause" : "Play");
     play.setGraphic(shown.isPlaying() ? pauseIcon : playIcon);
@@ -99,6 +111,10 @@ final class PlayerBar extends HBox {
     }
   }
 
+  private boolean startsWithOverview() {
+    return playback == player && player.cursor().steps().get(0).isOverview();
+  }
+
   private void showWhatFits() {
     Styles.setShown(speed, getWidth() >= NARROW);
     Styles.setShown(instance, followsInstances && getWidth() >= NARROW);
@@ -107,9 +123,6 @@ final class PlayerBar extends HBox {
   /** Lists the instances around the current one. The overview leads to all of them. */
   private void listInstances() {
     instance.getItems().clear();
-    if (player.canReturnToOverview()) {
-      addMenuItem("overview (Home)", 0);
-    }
     NavigableMap<Integer, Integer> instances = player.cursor().steps().instances();
     int earlier = instances.headMap(player.cursor().number()).size();
     int skipped = Math.min(earlier - MAX_LISTED / 2, instances.size() - MAX_LISTED);

@@ -38,6 +38,9 @@ final class ScreenSwitcher extends StackPane {
   private final Runnable onSwitched;
   final Spotlight spotlight;
 
+  /** Runs when the user leaves presentation mode, but not between two lectures. */
+  Runnable onPresentationEnded = () -> {};
+
   /**
    * True if the main screen is the slides. It stays true while another screen temporarily replaces
    * them.
@@ -77,6 +80,7 @@ final class ScreenSwitcher extends StackPane {
         e -> {
           if (isPresenting()) {
             slideControls.reveal();
+            slide.header.hints.reveal();
           }
         });
   }
@@ -135,6 +139,9 @@ final class ScreenSwitcher extends StackPane {
     presentationMode = !presentationMode;
     presentationStartedByLecture = false;
     slide.endQuiz();
+    if (!presentationMode) {
+      onPresentationEnded.run();
+    }
     if (showsWhatIf()) {
       switchTo(current());
     } else {

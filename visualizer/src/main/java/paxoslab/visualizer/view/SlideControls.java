@@ -41,7 +41,7 @@ final class SlideControls extends HBox {
             Styles.button(Icon.PLAY, "", "Play or pause (Space)", player::playOrPause),
             Styles.button(Icon.NEXT, "", "Forward (Right)", () -> step.accept(FORWARDS)),
             whatIf,
-            Styles.button(Icon.HOME, "Gallery", "The gallery (G)", gallery),
+            Styles.button(Icon.GALLERY, "Gallery", "The gallery (G)", gallery),
             Styles.button(Icon.CLOSE, "Leave", "Leave presentation mode (Esc)", leave));
     getChildren().forEach(button -> button.setFocusTraversable(false));
     hideTimer.setOnFinished(e -> setVisible(false));

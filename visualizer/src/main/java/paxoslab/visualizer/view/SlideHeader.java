@@ -2,15 +2,16 @@ package paxoslab.visualizer.view;
 
 import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
 
-import java.util.BitSet;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
-import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
@@ -22,7 +23,7 @@ import paxoslab.visualizer.view.widgets.Styles;
 
 /**
  * The top row of a {@link SlideView}. From left to right, it has the run's title, a colour legend
- * of the Paxos phases, a link to the next lecture, hints for keys, and the progress through the
+ * of the Paxos phases, hints for keys, a link to the next lecture, and the progress through the
  * run.
  */
 final class SlideHeader extends HBox {
@@ -36,8 +37,10 @@ final class SlideHeader extends HBox {
   private final HBox phaseLegend = Styles.styled(new HBox(), "phases");
   private final Hyperlink nextLectureLink = new Hyperlink();
   private final Label clusterHint = Styles.label("K: cluster", "quiet");
+  private final Label instanceHint = Styles.label("↑↓: instance", "quiet");
   private final Label overviewHint = Styles.label("Home: overview", "quiet", "what-if");
   private final Label whatIfHint;
+  final SlideHints hints;
 
   /** Shows the progress outside a lecture, such as "step 20 of 95". */
   private final Label positionLabel = Styles.label("", "place");
@@ -51,23 +54,32 @@ final class SlideHeader extends HBox {
     this.whatIfHint = whatIfHint;
     nextLectureLink.setOnAction(e -> lecture.openAdjacent(FORWARDS));
     nextLectureLink.setFocusTraversable(false);
-    whatIfHint.setMinWidth(USE_PREF_SIZE);
-    clusterHint.setMinWidth(USE_PREF_SIZE);
-    overviewHint.setMinWidth(USE_PREF_SIZE);
+    hints =
+        Styles.growing(
+            new SlideHints(
+                List.of(
+                    whatIfHint,
+                    overviewHint,
+                    instanceHint,
+                    clusterHint,
+                    Styles.label("?: keys", "quiet"))));
     overviewHint.setOnMouseClicked(e -> player.goToStart());
     positionLabel.setMinWidth(USE_PREF_SIZE);
-    getChildren()
-        .addAll(
-            title,
-            phaseLegend,
-            Styles.spacer(),
-            nextLectureLink,
-            overviewHint,
-            clusterHint,
-            whatIfHint,
-            positionLabel,
-            stopDots);
+    getChildren().addAll(title, phaseLegend, hints, nextLectureLink, positionLabel, stopDots);
     getStyleClass().add("slide-head");
+  }
+
+  /** Shortens the link to the next lecture, if necessary, instead of this lecture's title. */
+  @Override
+  protected void layoutChildren() {
+    double room = getWidth() - snappedLeftInset() - snappedRightInset();
+    for (Node child : getManagedChildren()) {
+      if (!child.equals(nextLectureLink)) {
+        room -= snapSizeX(child.prefWidth(-1)) + snapSpaceX(getSpacing());
+      }
+    }
+    nextLectureLink.setMaxWidth(Math.max(0, room));
+    super.layoutChildren();
   }
 
   private boolean isLecture() {
@@ -87,23 +99,15 @@ final class SlideHeader extends HBox {
   /** Highlights the hint for W if the current note suggests a what-if and no question is open. */
   void updateWhatIfHint(Step step) {
     Note note = lecture.currentNote();
-    Styles.setStyleClass(
-        whatIfHint, "announced", note != null && note.whatIf() != null && !step.asks());
+    boolean isSuggested = note != null && note.whatIf() != null && !step.asks();
+    Styles.setStyleClass(whatIfHint, "announced", isSuggested);
+    hints.pin(isSuggested ? whatIfHint : null);
   }
 
-  /**
-   * Lists the phases of the messages that a lecture's slide draws.
-   *
-   * @param drawnEvents the indexes of the events on the slide, or null for all events
-   */
-  void showPhaseLegend(Timeline run, @Nullable BitSet drawnEvents) {
+  /** Lists the phases of the messages on a ring. A space-time diagram draws its own legend. */
+  void showPhaseLegend(Timeline run, List<Arrow> messages) {
     Set<Phase> drawnPhases = EnumSet.noneOf(Phase.class);
-    if (isLecture()) {
-      run.arrows().stream()
-          .filter(arrow -> drawnEvents == null || drawnEvents.get(arrow.start()))
-          .map(Protocol.of(run)::phase)
-          .forEach(drawnPhases::add);
-    }
+    messages.forEach(message -> drawnPhases.add(Protocol.of(run).phase(message)));
     phaseLegend.getChildren().clear();
     for (Phase phase : drawnPhases) {
       String name = PHASE_NAMES.get(phase);
@@ -115,8 +119,7 @@ final class SlideHeader extends HBox {
       }
     }
     boolean linkNeedsRoom = lecture.isAtLastStep() && lecture.next().isPresent();
-    Styles.setShown(phaseLegend, !linkNeedsRoom);
-    Styles.setShown(clusterHint, !linkNeedsRoom);
+    Styles.setShown(phaseLegend, !linkNeedsRoom && !drawnPhases.isEmpty());
   }
 
   /**
@@ -125,12 +128,12 @@ final class SlideHeader extends HBox {
    */
   void showProgress(Timeline run, int eventIndex) {
     StepCursor cursor = player.cursor();
-    String instanceKeys = cursor.steps().instance(cursor.number()) < 0 ? "" : "↑↓ ";
+    hints.offer(instanceHint, cursor.steps().instance(cursor.number()) >= 0);
     positionLabel.setText(
         cursor.isOnStep()
-            ? instanceKeys + cursor.steps().describePosition(cursor.number())
+            ? cursor.steps().describePosition(cursor.number())
             : "event " + run.event(eventIndex).id());
-    Styles.setShown(overviewHint, player.canReturnToOverview());
+    hints.offer(overviewHint, player.canReturnToOverview());
     Styles.setShown(positionLabel, !isLecture());
 
     stopDots.getChildren().clear();

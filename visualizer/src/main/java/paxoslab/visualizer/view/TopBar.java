@@ -23,6 +23,7 @@ final class TopBar extends HBox {
   private final Label title = Styles.label("", "strong");
   private final Label subtitle = Styles.label("", "quiet");
   private final LabPane window;
+  private final Button galleryButton;
   private final Button resumeButton;
   private final Button diagramButton;
   private final Button codeButton;
@@ -62,12 +63,12 @@ final class TopBar extends HBox {
             "Take control", "Continue this run (L)", window.cluster.liveRuns::resume, "framed");
     screens.desk.debugging.addListener((property, oldValue, newValue) -> update());
     String galleryTooltip = "The gallery, and the runs opened last (G)";
-    Button home = Styles.button(Icon.HOME, "", galleryTooltip, window::toggleStart);
+    galleryButton = Styles.button(Icon.GALLERY, "Gallery", galleryTooltip, window::toggleStart);
     Button theme = Styles.button(Icon.THEME, "", "Dark or light (T)", window::otherTheme);
     MenuButton more = createMoreMenu(window, controls, screens);
     getChildren()
         .addAll(
-            home,
+            galleryButton,
             title,
             subtitle,
             Styles.spacer(),
@@ -97,7 +98,14 @@ final class TopBar extends HBox {
   /** Shows only icons if the window is too narrow for labels. */
   private void adaptToWidth(boolean wide, Button openButton) {
     ContentDisplay display = wide ? ContentDisplay.LEFT : ContentDisplay.GRAPHIC_ONLY;
-    List.of(openButton, diagramButton, clusterButton, whatIfButton, codeButton, presentButton)
+    List.of(
+            galleryButton,
+            openButton,
+            diagramButton,
+            clusterButton,
+            whatIfButton,
+            codeButton,
+            presentButton)
         .forEach(button -> button.setContentDisplay(display));
     Styles.setShown(subtitle, wide);
   }

@@ -37,6 +37,9 @@ record WindowCommands(LabPane window, RunFiles files) {
     }
     if (window.screen() instanceof StartView start
         && start.handleKey(key, window.canLeaveStart())) {
+      if (key.getCode() == KeyCode.F5) {
+        window.enlargeForPresentation();
+      }
       key.consume();
     } else if (handleBlankKey(key)
         || window.cluster.handleKey(key)
@@ -70,10 +73,7 @@ record WindowCommands(LabPane window, RunFiles files) {
     return window.screens.isBlank();
   }
 
-  /**
-   * Starts presenting the open run, unless it is already presented. In the cluster view, toggles
-   * full screen instead.
-   */
+  /** Presents the open run on the full screen. In the cluster view, toggles full screen instead. */
   void present() {
     if (window.cluster.isShown()) {
       window.toggleFullScreen();
@@ -85,6 +85,9 @@ record WindowCommands(LabPane window, RunFiles files) {
       if (window.player.isAtViolationStep()) {
         window.player.goToStart();
       }
+    }
+    if (window.screens.isPresenting()) {
+      window.enlargeForPresentation();
     }
   }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
@@ -94,6 +95,25 @@ class OverviewNavigationTest {
           assertThat(list.getSelectionModel().getSelectedIndex())
               .isPositive()
               .isEqualTo(pane.player.cursor().number());
+        });
+  }
+
+  @Test
+  void aLabelledButtonReturnsToTheOverview() throws Exception {
+    TraceBuilder trace = new TraceBuilder("T", "test", 3);
+    IntStream.range(0, 5).forEach(seq -> trace.after(1_000).start(0, seq, "x"));
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          Toolkit.show(pane, trace.build());
+          clickLastPart(pane);
+          Button back = (Button) pane.bar.lookup(".button");
+          assertThat(back.getText()).isNotEmpty();
+          back.fire();
+          assertThat(pane.player.cursor().current().isOverview()).isTrue();
+
+          Toolkit.show(pane, Samples.brokenPromise());
+          assertThat(back.getText()).isEmpty();
         });
   }
 }

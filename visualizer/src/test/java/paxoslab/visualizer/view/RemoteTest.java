@@ -3,7 +3,9 @@ package paxoslab.visualizer.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
+import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,22 @@ class RemoteTest {
           press(pane, KeyCode.PAGE_DOWN);
           assertThat(pane.file).hasFileName("05-duel.jsonl");
           assertThat(pane.index()).isEqualTo(pane.lecture.stops.notes().firstKey());
+        });
+  }
+
+  @Test
+  void theListOfStepsShowsAnAnswerOnlyAfterItsQuestion() throws Exception {
+    inLecture(
+        pane -> {
+          LectureControllerTest.toQuestion(pane);
+          int answerStep = pane.player.cursor().number() + 1;
+          String answer = pane.player.cursor().steps().get(answerStep).text().sentence();
+          press(pane, KeyCode.ESCAPE);
+          ListView<?> list = (ListView<?>) pane.lookup(".events .list-view");
+          for (int step : List.of(answerStep - 1, answerStep, 0)) {
+            pane.player.goToStep(step);
+            assertThat(list.getItems().toString().contains(answer)).isEqualTo(step == answerStep);
+          }
         });
   }
 }

@@ -23,7 +23,7 @@ import paxoslab.visualizer.view.widgets.Styles;
  */
 public final class BoxPane extends VBox {
   /** Maximum number of boxes in a row; more would be too narrow for their text. */
-  static final int MAX_BOXES_PER_ROW = 5;
+  private static final int MAX_BOXES_PER_ROW = 5;
 
   public BoxPane() {
     getStyleClass().add("boxes");
@@ -34,8 +34,12 @@ public final class BoxPane extends VBox {
 
   /** Shows the boxes in as few rows as possible, distributed evenly. */
   public void show(List<Node> boxes) {
-    int rows = Math.max(1, (boxes.size() + MAX_BOXES_PER_ROW - 1) / MAX_BOXES_PER_ROW);
-    show(boxes, (boxes.size() + rows - 1) / rows);
+    show(boxes, boxesPerRow(boxes.size()));
+  }
+
+  static int boxesPerRow(int boxes) {
+    int rows = Math.max(1, (boxes + MAX_BOXES_PER_ROW - 1) / MAX_BOXES_PER_ROW);
+    return (boxes + rows - 1) / rows;
   }
 
   /** Shows the boxes as the lines of a list. */

@@ -9,6 +9,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
+import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.widgets.Icon;
@@ -20,13 +21,13 @@ public final class HeadlinePane extends VBox {
    * The smallest font size of a slide, on a 1920 by 1080 screen. The style sheet derives the other
    * sizes from it.
    */
-  private static final double BASE_SLIDE_FONT_SIZE = 28;
+  static final double BASE_SLIDE_FONT_SIZE = 28;
 
   /** On a slide, a longer sentence gets a smaller font. */
-  private static final int LONG_SENTENCE_CHARS = 150;
+  static final int LONG_SENTENCE_CHARS = 150;
 
   /** Outside a presentation, a longer sentence would take a second line in the usual font. */
-  private static final int WIDE_SENTENCE_CHARS = 85;
+  static final int WIDE_SENTENCE_CHARS = 85;
 
   private final Text firstSpan = Styles.styled(new Text(), "words", "sentence");
   private final Text uncolouredPrefix = Styles.styled(new Text(), "words", "condition");
@@ -38,6 +39,9 @@ public final class HeadlinePane extends VBox {
 
   /** The steps and the screen's size for which the sentence's height is reserved. */
   private List<Object> reservedHeightInputs = List.of();
+
+  /** Null if the style sheet sizes the sentence. */
+  private @Nullable SentenceSizes sentenceSizes;
 
   public HeadlinePane() {
     sentence.setMinHeight(USE_PREF_SIZE);
@@ -66,6 +70,11 @@ public final class HeadlinePane extends VBox {
     warningIcon.setScaleY(warningIcon.getScaleX());
   }
 
+  /** Overrides the style sheet's font sizes for the sentences that are shown from now on. */
+  public void setSentenceSizes(SentenceSizes sizes) {
+    sentenceSizes = sizes;
+  }
+
   /** Moves the detail line above the sentence, until the next text is shown. */
   public void leadWithDetail() {
     detail.toBack();
@@ -86,6 +95,11 @@ public final class HeadlinePane extends VBox {
   public void showText(Slide slide, String detailText) {
     showSpans(slide.spans());
     int chars = slide.sentence().length();
+    if (sentenceSizes != null) {
+      String style =
+          String.format(Locale.ROOT, "-fx-font-size: %.1fpx;", sentenceSizes.forLength(chars));
+      sentence.getChildren().forEach(span -> span.setStyle(style));
+    }
     String lengthStyle = "short";
     if (chars > LONG_SENTENCE_CHARS) {
       lengthStyle = "long";

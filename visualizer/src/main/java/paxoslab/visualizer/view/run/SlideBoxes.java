@@ -43,13 +43,25 @@ public record SlideBoxes(
   private static final double CHAR_WIDTH_EM = 0.75;
   private static final int MIN_ROW_WIDTH_EM = 60;
 
+  /** A tag moves above its location if the other boxes would get less than this. */
+  private static final int MIN_BOX_WIDTH_EM = 13;
+
+  /** A full row shrinks its boxes by equal amounts, so one very wide box would crush the others. */
+  private static final int MAX_PREFERRED_ROW_WIDTH_EM = 120;
+
   /** How much a box shows of the blamed source line. */
   public enum SourceDetail {
     LOCATION,
     LOCATION_AND_CODE
   }
 
+  /** The boxes for {@link BoxPane#show}. */
   public List<Node> build() {
+    return build(BoxPane.boxesPerRow(slide.boxes().size()));
+  }
+
+  /** The boxes for a layout with so many in each row. */
+  public List<Node> build(int boxesInRow) {
     if (slide.kind() != Slide.Kind.STATEMENT) {
       return slide.boxes().stream().map(this::choiceBox).toList();
     }
@@ -58,14 +70,32 @@ public record SlideBoxes(
         violation == null ? index -> false : ProofPoint.wrongStepFilter(violation, run.timeline());
     ProofPoint cause =
         violation == null ? null : ProofPoint.cause(slide.boxes(), violation, run.timeline());
+    Blame line = null;
+    if (cause != null && violation != null && run.showsBlamedLine()) {
+      line = Blame.of(violation, run.timeline(), run.code()).orElse(null);
+    }
+    // A file name must not break, so the other boxes share the width that it leaves.
+    int share = MIN_ROW_WIDTH_EM / Math.max(1, boxesInRow);
+    if (line != null && boxesInRow > 1) {
+      share =
+          Math.min(share, (MIN_ROW_WIDTH_EM - locationWidth(line, boxesInRow)) / (boxesInRow - 1));
+    }
     List<Node> boxes = new ArrayList<>();
     for (ProofPoint point : slide.boxes()) {
       HBox box = eventBox(point, isPartOfBug.test(point.index()) ? "wrong" : "kept");
-      if (point == cause && violation != null && run.showsBlamedLine()) {
+      int textChars = point.caption().length();
+      int minWidth = Math.min(share, captionWidth(point.caption(), boxesInRow));
+      if (point == cause && run.showsBlamedLine()) {
         box.getStyleClass().add("cause");
-        Blame.of(violation, run.timeline(), run.code())
-            .ifPresent(line -> addBlamedLine(box, point.caption(), line));
+        if (line != null) {
+          addBlamedLine(box, line, boxesInRow);
+          textChars = Math.max(textChars, equivalentChars(line));
+          minWidth = Math.max(minWidth, locationWidth(line, boxesInRow));
+        }
       }
+      int textWidth = Math.min(6 + textChars / 4, MAX_PREFERRED_ROW_WIDTH_EM / boxesInRow);
+      int preferredWidth = Math.max(textWidth, captionWidth(point.caption(), boxesInRow));
+      box.setStyle("-fx-min-width: " + minWidth + "em; -fx-pref-width: " + preferredWidth + "em;");
       boxes.add(box);
     }
     return boxes;
@@ -97,29 +127,44 @@ public record SlideBoxes(
     HBox box = Styles.styled(BoxPane.createBox(badge, text), "mark");
     Styles.clickable(box, point.caption(), () -> goToEvent.accept(point.index()), style);
     box.setUserData(point);
-    setWidth(box, point.caption().length(), longestWordLength(text));
     return box;
   }
 
-  /** Adds the blamed source line below a box's caption, and widens the box to fit it. */
-  private void addBlamedLine(HBox box, String caption, Blame line) {
-    List<String> rows = sourceRows(line);
+  /** Adds the blamed source line below a box's caption. */
+  private void addBlamedLine(HBox box, Blame line, int boxesInRow) {
+    List<String> rows = new ArrayList<>(sourceRows(line));
+    if (!tagFitsBesideLocation(line, boxesInRow)) {
+      rows.add(0, "");
+    }
     List<Label> labels = rows.stream().map(row -> Styles.wrappingLabel(row, "source")).toList();
     BoxPane.textPane(box).getChildren().addAll(labels);
     Label tag = Styles.label(line.tag(), "tag");
     tag.setMinWidth(Region.USE_PREF_SIZE);
     labels.get(0).setGraphic(tag);
     Styles.setStyleClass(box, "long", rows.size() > 1);
+  }
 
-    // Code shouldn't wrap, so it needs as much width as a caption that is several times as long.
+  /** Code shouldn't wrap, so it needs as much width as a caption that is several times as long. */
+  private int equivalentChars(Blame line) {
+    List<String> rows = sourceRows(line);
     int tagLength = line.tag().length();
     int widestRow = Math.max(tagLength + rows.get(0).length(), rows.get(rows.size() - 1).length());
-    int equivalentChars = Math.min(MAX_EQUIVALENT_CHARS, CAPTION_ROWS * widestRow);
-    int longestWord =
-        Math.max(
-            tagLength + longestWordLength(line.location()),
-            longestWordLength(Styles.withNonBreakingSpaces(caption)));
-    setWidth(box, Math.max(caption.length(), equivalentChars), longestWord);
+    return Math.min(MAX_EQUIVALENT_CHARS, CAPTION_ROWS * widestRow);
+  }
+
+  private static boolean tagFitsBesideLocation(Blame line, int boxesInRow) {
+    return widthFor(line.tag().length() + longestWordLength(line.location()))
+        <= MIN_ROW_WIDTH_EM - MIN_BOX_WIDTH_EM * (boxesInRow - 1);
+  }
+
+  /** The width in em of a box in which the file name stays whole. */
+  private static int locationWidth(Blame line, int boxesInRow) {
+    int nameChars = longestWordLength(line.location());
+    int tagChars = line.tag().length();
+    return widthFor(
+        tagFitsBesideLocation(line, boxesInRow)
+            ? tagChars + nameChars
+            : Math.max(tagChars, nameChars));
   }
 
   private List<String> sourceRows(Blame line) {
@@ -136,18 +181,14 @@ public record SlideBoxes(
     return Stream.of(text.split(" ")).mapToInt(String::length).max().orElse(0);
   }
 
-  /**
-   * Sizes a box by the length of its text. The minimum width avoids breaking a word, as long as the
-   * whole row still fits.
-   */
-  private void setWidth(HBox box, int textChars, int longestWordChars) {
-    int boxesInRow = Math.min(BoxPane.MAX_BOXES_PER_ROW, slide.boxes().size());
-    int wordWidth = (int) Math.ceil(EMPTY_BOX_WIDTH_EM + CHAR_WIDTH_EM * longestWordChars);
-    int minForWord = Math.min(wordWidth, MIN_ROW_WIDTH_EM / boxesInRow);
+  /** The width in em of a box in which a caption reads well, and no word breaks. */
+  private static int captionWidth(String caption, int boxesInRow) {
     // From 12 to 17 em, growing with the text, but at most 54 em for the whole row.
-    int minForText = Math.min(12 + Math.min(textChars, 60) / 12, 54 / boxesInRow);
-    int minWidth = Math.max(minForWord, minForText);
-    int preferredWidth = 6 + textChars / 4;
-    box.setStyle("-fx-min-width: " + minWidth + "em; -fx-pref-width: " + preferredWidth + "em;");
+    int forText = Math.min(12 + Math.min(caption.length(), 60) / 12, 54 / boxesInRow);
+    return Math.max(forText, widthFor(longestWordLength(Styles.withNonBreakingSpaces(caption))));
+  }
+
+  private static int widthFor(int chars) {
+    return (int) Math.ceil(EMPTY_BOX_WIDTH_EM + CHAR_WIDTH_EM * chars);
   }
 }

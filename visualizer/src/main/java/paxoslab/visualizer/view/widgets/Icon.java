@@ -7,7 +7,7 @@ import javafx.scene.shape.SVGPath;
 
 /** The icon set: single strokes on a 24-pixel grid. */
 public enum Icon {
-  HOME("M4 11 12 4l8 7M6 10v9h4v-5h4v5h4v-9"),
+  GALLERY("M4 4h6v6H4zM14 4h6v6h-6zM4 14h6v6H4zM14 14h6v6h-6z"),
   OPEN("M3 7v11h18V8h-9l-2-2H3z"),
   PRESENT("M3 5h18v11H3zM8 20h8M12 16v4"),
   BRANCH("M3 12h6c6 0 5-6 12-6M9 12c6 0 5 6 12 6"),
