@@ -20,18 +20,17 @@ record LineDiff(String file, List<Row> rows) {
     int[][] common = new int[before.size() + 1][after.size() + 1];
     for (int i = before.size() - 1; i >= 0; i--) {
       for (int j = after.size() - 1; j >= 0; j--) {
-        boolean same = before.get(i).text().equals(after.get(j).text());
-        common[i][j] =
-            same ? common[i + 1][j + 1] + 1 : Math.max(common[i + 1][j], common[i][j + 1]);
+        int ifPaired = common[i + 1][j + 1] + matchWeight(before.get(i), after.get(j));
+        common[i][j] = Math.max(ifPaired, Math.max(common[i + 1][j], common[i][j + 1]));
       }
     }
     List<Row> rows = new ArrayList<>();
     int i = 0;
     int j = 0;
     while (i < before.size() || j < after.size()) {
-      if (i < before.size()
-          && j < after.size()
-          && before.get(i).text().equals(after.get(j).text())) {
+      int weight =
+          i < before.size() && j < after.size() ? matchWeight(before.get(i), after.get(j)) : 0;
+      if (weight > 0 && common[i][j] == common[i + 1][j + 1] + weight) {
         i++;
         rows.add(after.get(j++));
       } else if (i == before.size() || common[i + 1][j] < common[i][j]) {
@@ -44,6 +43,14 @@ record LineDiff(String file, List<Row> rows) {
       }
     }
     return new LineDiff(file, withBlankLines(rows));
+  }
+
+  /** Equal indentation weighs a little more, so that a closing brace stays with its block. */
+  private static int matchWeight(Row before, Row after) {
+    if (!before.text().equals(after.text())) {
+      return 0;
+    }
+    return before.indent() == after.indent() ? 101 : 100;
   }
 
   /** Restores the second version's blank lines, so that no line number is skipped. */

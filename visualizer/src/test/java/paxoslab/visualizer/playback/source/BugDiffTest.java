@@ -42,6 +42,16 @@ class BugDiffTest {
   }
 
   @Test
+  void aNewLoopAddsItsOwnBraceAndNotThatOfTheMethod() {
+    LineDiff loop =
+        LineDiff.between("A.java", "m() {\n\n  a;\n}", "m() {\n\n  for {\n    a;\n  }\n}");
+
+    assertThat(loop.rows())
+        .extracting(row -> row.label() + row.sign())
+        .containsExactly("1", "2", "3+", "4", "5+", "6");
+  }
+
+  @Test
   void shortChangesOfTwoFilesShareAPageAndAGapIsMarked() {
     BugDiff diff =
         BugDiff.of(
