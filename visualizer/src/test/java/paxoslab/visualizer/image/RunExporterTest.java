@@ -257,7 +257,7 @@ class RunExporterTest {
     Optional<String> said =
         new RunExporter(new Timeline(provenBy(5_990, 6_000).trace()), small)
             .write(RunSources.NONE, ExportKind.HTML, file, percent -> {});
-    assertThat(said.orElseThrow()).startsWith("events 5496 to 6495 of 10,000 are shown");
+    assertThat(said.orElseThrow()).contains("events 5496 to 6495 of 10,000", "--from");
     assertThat(file)
         .content()
         .doesNotContain("--from")

@@ -86,7 +86,7 @@ class LectureControllerTest {
 
   private static String told(LabPane pane) {
     Toolkit.layout(pane);
-    Node slide = pane.lookup(".slide");
+    Node slide = pane.screen();
     return Stream.concat(slide.lookupAll(".words").stream(), slide.lookupAll(".text").stream())
         .map(text -> ((Text) text).getText())
         .collect(Collectors.joining("\n"));
