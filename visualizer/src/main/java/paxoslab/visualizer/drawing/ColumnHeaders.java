@@ -88,6 +88,8 @@ final class ColumnHeaders extends DiagramPainter {
   private @Nullable String status(int lane) {
     if (timeline.size() == 0) {
       return null;
+    } else if (view.isGroupLane(lane)) {
+      return GroupCrashMarks.describeServers(plan, lane);
     }
     Roles.Role role = Roles.of(timeline).at(plan.present(), lane);
     if (timeline.faultsAfter(plan.present()).isDown(lane)) {

@@ -244,6 +244,9 @@ final class EventMarks extends DiagramPainter {
     if (text.isEmpty() || !plan.inShort(i).isEmpty() || view.isFolded(lane)) {
       return;
     }
+    if (view.isGroupLane(lane)) {
+      text = timeline.laneName(lane) + " " + text;
+    }
     boolean now = i == plan.present() && !plan.isSlide();
 
     boolean decides = (chosen(e) || e instanceof TraceEvent.Log) && plan.isSlide();

@@ -12,6 +12,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
@@ -29,6 +30,26 @@ final class GroupCrashMarks extends DiagramPainter {
     super(plan);
     this.shards = rows.shardHistory();
     this.rows = rows;
+  }
+
+  /** The size of a lane's group, such as {@code 3 servers} or {@code 2 of 3 up}. */
+  static String describeServers(Plan plan, int lane) {
+    List<Integer> servers = plan.timeline().group(lane).orElseThrow().nodes();
+    long down =
+        servers.stream().filter(plan.timeline().faultsAfter(plan.present())::isDown).count();
+    if (down > 0) {
+      return "%d of %d up".formatted(servers.size() - down, servers.size());
+    }
+    return servers.size() + (servers.size() == 1 ? " server" : " servers");
+  }
+
+  /** The names of the servers that are down at the current event. */
+  static List<String> crashedServers(Plan plan) {
+    Timeline run = plan.timeline();
+    return run.peerLanes().stream()
+        .filter(run.faultsAfter(plan.present())::isDown)
+        .map(run::laneName)
+        .toList();
   }
 
   /** The indexes of the crashes so far. */

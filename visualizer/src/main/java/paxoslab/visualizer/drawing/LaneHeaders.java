@@ -276,7 +276,7 @@ final class LaneHeaders extends DiagramPainter {
   }
 
   private boolean showsState(int lane) {
-    return hasRoomForTable() && !timeline.isClient(lane);
+    return hasRoomForTable() && !timeline.isClient(lane) && !view.isGroupLane(lane);
   }
 
   private boolean hasRoomForDetails() {
@@ -466,6 +466,11 @@ final class LaneHeaders extends DiagramPainter {
     if (group != null) {
       String servers = group.nodes().size() + " servers";
       sketch.fitted(left, nextBaseline, width - left, servers, font, theme.second());
+    } else if (view.isGroupLane(lane)) {
+      if (view.laneHeight() >= sketch.px(2 * LINE_HEIGHT)) {
+        sketch.words(
+            left, nextBaseline, GroupCrashMarks.describeServers(plan, lane), font, theme.second());
+      }
     } else if (hasRoomForDetails() && !crowded && (crashed || timeline.isClient(lane))) {
       sketch.words(left, nextBaseline, crashed ? "crashed" : "client", font, theme.second());
     } else if (hasRoomForDetails()

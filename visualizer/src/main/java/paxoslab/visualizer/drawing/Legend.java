@@ -121,7 +121,13 @@ final class Legend extends DiagramPainter {
         i -> timeline.laneName(i) + (timeline.killedAt(i) < plan.present() ? " (crashed)" : "");
     var lanes = view.folded().stream().filter(i -> inMargin || !timeline.isClient(i));
     List<String> absent = lanes.mapToObj(name).toList();
-    if (absent.size() > (plan.isSlide() ? 2 : 0)
+    if (view.hasGroupLanes()) {
+      note("not shown: messages within a group");
+      List<String> crashed = GroupCrashMarks.crashedServers(plan);
+      if (!crashed.isEmpty()) {
+        note("crashed: " + listed(crashed));
+      }
+    } else if (absent.size() > (plan.isSlide() ? 2 : 0)
         || !view.lanes().containsAll(timeline.peerLanes())) {
       note("not shown: " + listed(absent));
     }

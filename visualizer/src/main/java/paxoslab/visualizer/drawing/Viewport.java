@@ -169,6 +169,20 @@ record Viewport(
     return with(new BitSet(), order, groups);
   }
 
+  /** The same with each group's servers on the lane of its first. The others must be left out. */
+  Viewport withGroupLanes() {
+    return with(folded, LaneOrder.ofGroups(timeline()), rows);
+  }
+
+  boolean hasGroupLanes() {
+    return !order.hosts().isEmpty();
+  }
+
+  /** True if a lane stands for all servers of a group. */
+  boolean isGroupLane(int lane) {
+    return hasGroupLanes() && timeline().group(lane).isPresent();
+  }
+
   boolean isWhole() {
     return columnWidth <= leastZoom * readable * 1.001;
   }
@@ -188,7 +202,7 @@ record Viewport(
   }
 
   boolean isFolded(int lane) {
-    return lane >= 0 && (folded.get(lane) || (rows != null && !rows.hasRow(lane)));
+    return lane >= 0 && (folded.get(order.host(lane)) || (rows != null && !rows.hasRow(lane)));
   }
 
   /** True if steps are too narrow for messages to be drawn one by one. */
@@ -222,14 +236,14 @@ record Viewport(
   String name(int lane) {
     return timeline()
         .group(lane)
-        .filter(any -> rows != null)
+        .filter(any -> rows != null || hasGroupLanes())
         .map(Header.Group::name)
         .orElse(timeline().laneName(lane));
   }
 
   /** How many lanes that aren't folded stand above a lane. */
   private int place(int lane) {
-    int rank = order.rank(lane);
+    int rank = order.rank(order.host(lane));
     int place = rank;
     for (int other = folded.nextSetBit(0); other >= 0; other = folded.nextSetBit(other + 1)) {
       place -= order.rank(other) < rank ? 1 : 0;
@@ -243,7 +257,7 @@ record Viewport(
       return rows.lanes();
     }
     Stream<Integer> all = IntStream.range(0, timeline().laneNames().size()).boxed();
-    return all.filter(lane -> !isFolded(lane)).sorted(Comparator.comparing(this::place)).toList();
+    return all.filter(lane -> !folded.get(lane)).sorted(Comparator.comparing(this::place)).toList();
   }
 
   /** All lanes but the folded ones are as high. */
@@ -257,7 +271,7 @@ record Viewport(
 
   /** The height of the ribbon that tells a lane's view or term; 0 where servers count none. */
   double ribbon() {
-    return Roles.of(timeline()).epochName().isEmpty()
+    return Roles.of(timeline()).epochName().isEmpty() || hasGroupLanes()
         ? 0
         : Math.min(RIBBON * scale, 0.6 * laneHeight());
   }

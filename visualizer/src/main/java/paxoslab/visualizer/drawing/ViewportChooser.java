@@ -89,8 +89,10 @@ final class ViewportChooser {
               .filter(lane -> !step.lanes().contains(lane))
               .boxed()
               .toList();
-      return Viewport.of(step.axis(), area, options.scale(), /* middle= */ 0, /* zoom= */ 0)
-          .without(unusedLanes);
+      Viewport page =
+          Viewport.of(step.axis(), area, options.scale(), /* middle= */ 0, /* zoom= */ 0)
+              .without(unusedLanes);
+      return step.hasGroupLanes() ? page.withGroupLanes() : page;
     }
     Viewport view = viewOfLanes(options, area, present, content);
     ShardHistory shards =

@@ -12,13 +12,32 @@ import java.util.stream.Stream;
  * wins.
  *
  * @param ranks each lane's position, from 0; a lane without an entry keeps its index
+ * @param hosts for each lane, the lane on which it is drawn; empty if no lanes are shared
  */
-public record LaneOrder(List<Integer> ranks) {
+public record LaneOrder(List<Integer> ranks, List<Integer> hosts) {
   /** Maximum number of partitions considered, because no order suits more of them. */
   private static final int MAX_PARTITIONS = 3;
 
   /** The lanes in the order of the trace header. */
   public static final LaneOrder HEADER_ORDER = new LaneOrder(List.of());
+
+  public LaneOrder(List<Integer> ranks) {
+    this(ranks, List.of());
+  }
+
+  /** The order of the trace header, with one lane for each replica group. */
+  public static LaneOrder ofGroups(Timeline run) {
+    return new LaneOrder(
+        List.of(),
+        IntStream.range(0, run.laneNames().size())
+            .mapToObj(lane -> GroupLanes.laneOf(lane, run))
+            .toList());
+  }
+
+  /** The lane on which a node is drawn. */
+  public int host(int lane) {
+    return lane < 0 || lane >= hosts.size() ? lane : hosts.get(lane);
+  }
 
   /** The position of a lane, including one that the trace header doesn't list. */
   public int rank(int lane) {

@@ -217,7 +217,7 @@ public final class Timeline {
 
   /** The same run with those messages, and with a lane for each server of a group. */
   public Timeline unfolded() {
-    return new Timeline(trace, notes, true);
+    return cached(Timeline.class, () -> new Timeline(trace, notes, true));
   }
 
   public boolean isUnfolded() {
@@ -238,6 +238,10 @@ public final class Timeline {
       known = cache.get(key);
     }
     return (T) Objects.requireNonNull(known);
+  }
+
+  public boolean hasGroups() {
+    return !groups.isEmpty();
   }
 
   /** The group of a server; empty for a client, and in a run without groups. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.selection.Attempt;
 import paxoslab.visualizer.playback.selection.Round;
@@ -25,6 +26,9 @@ record Chapter(
     NavigableMap<Integer, Attempt> omitted) {
   /** The chapters of a whole run; at least one. */
   static List<Chapter> allOf(Timeline run) {
+    if (GroupLanes.areUsed(run)) {
+      return List.of(new GroupReplay(run).chapter());
+    }
     List<Round> rounds = Round.group(run.arrows(), run);
     List<Action> nodeActions = NodeActions.find(run);
     Repetitions repetitions = new Repetitions(run, nodeActions);

@@ -17,6 +17,7 @@ import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -196,6 +197,10 @@ final class ReplaySteps implements Steps {
   private Step singleEventStep(int index, UnaryOperator<Content.Stepwise> adjust) {
     if (run.size() == 0) {
       return openingStep();
+    }
+    if (story == null && GroupLanes.areUsed(run) && GroupLanes.isInternal(index, run)) {
+      return run.cached(GroupReplay.class, () -> new ReplaySteps(run.unfolded(), RunSources.NONE))
+          .singleEventStep(index, adjust);
     }
     Action event = Action.ofEvent(index, run);
 

@@ -17,6 +17,7 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventMessages;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -104,7 +105,8 @@ record StepCaptions(Timeline run) {
                         && gap.after() <= step.index()
                         && (!gap.countsMessages() || waitedMicros >= LONG_WAIT_MICROS))
             .toList();
-    if (!gaps.isEmpty()) {
+    // Groups poll all the time, so only the diagram counts their resends.
+    if (!gaps.isEmpty() && !(diagram instanceof Content.Replay page && page.hasGroupLanes())) {
       prefixes.add(Gap.describe(gaps));
     }
     String sentence = Wording.asHeadline(text.toString());
@@ -183,7 +185,9 @@ record StepCaptions(Timeline run) {
   /** Describes a single event. An event of a message is worded like the steps about messages. */
   private String describeEvent(int index) {
     Optional<String> shardCaption =
-        ShardHistory.of(run).flatMap(shards -> new ShardCaptions(run, shards).at(index));
+        GroupLanes.areUsed(run)
+            ? new ShardCaptions(run, ShardHistory.ofGroups(run)).at(index)
+            : Optional.empty();
     if (shardCaption.isPresent()) {
       return shardCaption.get();
     }

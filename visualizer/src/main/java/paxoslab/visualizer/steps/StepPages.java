@@ -21,6 +21,7 @@ import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.drawing.layout.PageAxis;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.selection.Attempt;
@@ -176,7 +177,7 @@ final class StepPages {
       }
     }
 
-    if (!run.isPaxos()) {
+    if (!run.isPaxos() && !GroupLanes.areUsed(run)) {
       // A candidate's term rises at its timeout, before it has saved that and sends its requests.
       for (int index = before + 1; index <= chapter.indexBefore(end); index++) {
         if (ServerTable.ofReplication(run).beginsElection(index) && !isOmittedElection(index)) {
@@ -232,7 +233,7 @@ final class StepPages {
     }
     return new Content.Replay(
         axes.get(List.of(placed, gaps), () -> PageAxis.layOut(placed, gaps, run)),
-        run.cached(StepPages.class, this::activeLanes),
+        GroupReplay.lanes(run.cached(StepPages.class, this::activeLanes), page.and(current), run),
         firstEvent,
         gaps.stream().filter(gap -> gap.after() <= index).toList(),
         inFlightThroughout(firstEvent, Math.max(index, chapter.indexBefore(end))),

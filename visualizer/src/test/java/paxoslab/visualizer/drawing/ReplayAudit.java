@@ -151,11 +151,18 @@ final class ReplayAudit {
     private boolean isFollowed(int index) {
       TraceEvent event = run.event(index);
       if (instance < 0) {
-        return true;
+        return !page.hasGroupLanes() || !isWithinGroup(event);
       } else if (isFault(event)) {
         return previous >= 0 && index <= step.shown();
       }
       return StepOrderAudit.instanceOf(event, trace) == instance || firstAnnouncesDone(index);
+    }
+
+    private boolean isWithinGroup(TraceEvent event) {
+      return trace
+          .request(event)
+          .map(send -> run.group(send.from()).equals(run.group(send.to())))
+          .orElse(!isFault(event) && run.group(event.peer()).isPresent());
     }
 
     private boolean firstAnnouncesDone(int index) {

@@ -129,6 +129,8 @@ class StepPropertiesTest {
         "T10",
         "T22",
         "V12",
+        "W03",
+        "W10",
         "V03",
         "Q01",
         "P04",

@@ -183,6 +183,11 @@ public sealed interface Content {
       return earlier.and(current).eventsFrom(firstEvent);
     }
 
+    /** True if each replica group has one lane, instead of one for each of its servers. */
+    public boolean hasGroupLanes() {
+      return axis.timeline().hasGroups() && !lanes.containsAll(axis.timeline().peerLanes());
+    }
+
     @Override
     public Replay asking() {
       return new Replay(

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ReplyCounts;
 import paxoslab.visualizer.playback.Timeline;
@@ -300,7 +301,7 @@ final class LabProtocol extends Protocol {
   public Optional<String> hiddenMessagesName() {
     // A diagram of shards draws each group as one lane, and so hides the messages within groups.
     boolean userExpandedGroups = run.isUnfolded();
-    boolean canHide = userExpandedGroups || ShardHistory.of(run).isPresent();
+    boolean canHide = userExpandedGroups || GroupLanes.areUsed(run);
     return canHide ? Optional.of("Servers") : Optional.empty();
   }
 

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.playback.state;
 
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import paxoslab.lab.Lab;
 import paxoslab.lab.Parts;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
@@ -15,8 +17,10 @@ import paxoslab.trace.Header.Group;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.wire.LabRequest;
 
 /**
@@ -109,14 +113,19 @@ public final class ShardHistory {
     return timeline.cached(ShardHistory.class, () -> compute(timeline));
   }
 
+  /** The history of any run for which {@link GroupLanes#areUsed} holds, even one without keys. */
+  public static ShardHistory ofGroups(Timeline timeline) {
+    return timeline.cached(
+        Move.class,
+        () -> new ShardHistory(timeline, timeline.lab().flatMap(Lab::parts).orElseThrow()));
+  }
+
   private static Optional<ShardHistory> compute(Timeline timeline) {
-    boolean showsIndividualServers = timeline.isUnfolded();
-    boolean grouped = !showsIndividualServers && !timeline.trace().header().groups().isEmpty();
-    Optional<Parts> declared = timeline.lab().flatMap(lab -> lab.parts());
-    return declared
-        .filter(any -> grouped && ViolationObjects.areKnown(timeline))
-        .filter(any -> ViolationObjects.isKey(ViolationObjects.of(timeline).main(), timeline))
-        .map(declaration -> new ShardHistory(timeline, declaration));
+    boolean followsKey =
+        GroupLanes.areUsed(timeline)
+            && ViolationObjects.areKnown(timeline)
+            && ViolationObjects.isKey(ViolationObjects.of(timeline).main(), timeline);
+    return followsKey ? Optional.of(ofGroups(timeline)) : Optional.empty();
   }
 
   /** The group of a server; -1 for a client. */
@@ -175,6 +184,16 @@ public final class ShardHistory {
   /** The moves of all shards in order of arrival, without duplicates. */
   public List<Move> moves() {
     return scanner.moves();
+  }
+
+  /** The move that is complete at an event. */
+  public Optional<Move> moveArrivingAt(int index) {
+    return moves().stream().filter(move -> move.arrives() == index).findFirst();
+  }
+
+  /** A text such as {@code shards 0–4, 7}. */
+  public String describe(Collection<Integer> shards) {
+    return declaration.word() + (shards.size() == 1 ? " " : "s ") + Wording.ranges(shards);
   }
 
   /** The moves of one shard. */

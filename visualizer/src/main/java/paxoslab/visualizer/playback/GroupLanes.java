@@ -1,0 +1,50 @@
+package paxoslab.visualizer.playback;
+
+import paxoslab.lab.Lab;
+import paxoslab.topology.ActiveFaults;
+import paxoslab.trace.TraceEvent;
+
+/**
+ * Decides what a replay shows while each replica group of a sharded service is one lane. The lane
+ * of a group's first server then stands for all its servers.
+ */
+public final class GroupLanes {
+  private GroupLanes() {}
+
+  /** True for a sharded service, until the user asks for its servers. */
+  public static boolean areUsed(Timeline run) {
+    return !run.isUnfolded() && run.hasGroups() && run.lab().flatMap(Lab::parts).isPresent();
+  }
+
+  /** The lane that stands for a node's group; its own if it is in none. */
+  public static int laneOf(int node, Timeline run) {
+    return run.group(node).map(group -> group.nodes().get(0)).orElse(node);
+  }
+
+  public static boolean isInternal(Arrow message, Timeline run) {
+    return run.group(message.from())
+        .filter(group -> group.nodes().contains(message.to()))
+        .isPresent();
+  }
+
+  /**
+   * True for a server's event that is neither a fault nor part of a message that leaves its group.
+   */
+  public static boolean isInternal(int index, Timeline run) {
+    TraceEvent event = run.event(index);
+    if (run.group(run.lane(index)).isEmpty()
+        || Origins.isCrashOrRestart(event)
+        || ActiveFaults.isNetworkEvent(event)
+        || event instanceof TraceEvent.Note) {
+      return false;
+    }
+    int sent = run.sent(index) < 0 ? index : run.sent(index);
+    return run.arrows().leaving(sent).allMatch(message -> isInternal(message, run));
+  }
+
+  /** True if a partition treats the servers of a group differently, so that no wall can show it. */
+  public static boolean splitsGroup(Cut cut, Timeline run) {
+    int[] sides = cut.sides(run);
+    return run.peerLanes().stream().anyMatch(lane -> sides[lane] != sides[laneOf(lane, run)]);
+  }
+}
