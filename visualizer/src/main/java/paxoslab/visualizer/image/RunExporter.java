@@ -26,6 +26,7 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.overview.RunOverview;
 import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -33,6 +34,7 @@ import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.steps.Step;
+import paxoslab.visualizer.steps.Steps;
 
 /**
  * Writes a run for eyes or programs that are not the lab's; needs no screen.
@@ -188,6 +190,13 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       return diagram.drawStop(size, stops, stop, asked);
     } else if (!asked && timeline.trace().findings().isEmpty()) {
       return diagram.drawOverview(size, Slide.of(RunOverview.of(timeline).summary()));
+    } else if (GroupLanes.areUsed(timeline)
+        && stops.notes().isEmpty()
+        && timeline.trace().findings().isEmpty()) {
+      Step event =
+          Steps.all(timeline, RunSources.NONE).atEvent(timeline.indexAtOrBefore(options.at()));
+      return diagram.draw(
+          size, event.shown(), event.diagram(), event.text(), List.of(event.text()));
     }
     int end = Math.max(0, timeline.size() - 1);
     int usual = Findings.mainViolation(timeline.trace()).map(timeline::indexOf).orElse(end);

@@ -12,6 +12,7 @@ import javafx.animation.Timeline;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.overview.OverviewTarget;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Playhead;
 import paxoslab.visualizer.steps.OverviewStep;
@@ -45,6 +46,9 @@ final class PlaybackController implements Playback {
   private LectureStops stops = LectureStops.NONE;
 
   private boolean showsAll;
+
+  /** True if the user has asked for the servers of the replica groups. */
+  private boolean showsServers;
 
   /** The indexes of the events that have notes, including those written just now. */
   Supplier<Set<Integer>> notedEvents = Set::of;
@@ -85,14 +89,31 @@ final class PlaybackController implements Playback {
   }
 
   private Steps steps() {
-    return showsAll
-        ? Steps.all(run.timeline(), run.quotableSources())
-        : Steps.of(run.timeline(), stops, run.quotableSources());
+    Steps steps =
+        showsAll
+            ? Steps.all(run.timeline(), run.quotableSources())
+            : Steps.of(run.timeline(), stops, run.quotableSources());
+    boolean unfolds =
+        showsServers && GroupLanes.areUsed(run.timeline()) && steps.get(0).isOverview();
+    return unfolds ? Steps.all(run.timeline().unfolded(), run.quotableSources()) : steps;
+  }
+
+  /** Switches between the steps of the replica groups and those of their servers. */
+  void showServers(boolean shown) {
+    showsServers = shown;
+    if (GroupLanes.areUsed(run.timeline())
+        && !cursor().steps().isLecture()
+        && steps() != cursor().steps()) {
+      cursor = cursor().on(steps());
+      onMoved.run();
+    }
   }
 
   /** Pauses, and controls another run from now on. */
   void open(OpenRun newRun) {
     pause();
+    // Like its button, this outlasts a reload of the same run.
+    showsServers &= run.timeline().trace().header().equals(newRun.timeline().trace().header());
     run = newRun;
     stops = LectureStops.of(run.timeline());
     showsAll = false;

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.overview.OverviewTarget;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.sample.RecordedRuns;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.visualizer.steps.StepCursor;
@@ -94,6 +95,26 @@ class OverviewNavigationTest {
           assertThat(list.getSelectionModel().getSelectedIndex())
               .isPositive()
               .isEqualTo(pane.player.cursor().number());
+        });
+  }
+
+  @Test
+  void theServersKeySwitchesBetweenTheStepsOfGroupsAndOfServers() throws Exception {
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          Toolkit.show(pane, RecordedRuns.open("W03").trace());
+          pane.player.goToStep(3);
+          int event = pane.player.index();
+          int groupSteps = pane.player.cursor().steps().size();
+
+          Toolkit.press(canvas(pane), KeyCode.A);
+          assertThat(pane.player.cursor().steps().size()).isGreaterThan(groupSteps);
+          assertThat(pane.player.index()).isEqualTo(event);
+
+          Toolkit.press(canvas(pane), KeyCode.A);
+          assertThat(pane.player.cursor().steps().size()).isEqualTo(groupSteps);
+          assertThat(pane.player.cursor().number()).isEqualTo(3);
         });
   }
 }

@@ -84,6 +84,9 @@ public final class DiagramScale {
           : Math.max(MIN_WHAT_IF_HEIGHT, WHAT_IF_LANE_HEIGHT * servers);
     }
     int rows = servers + (run.hasClients() ? CLIENT_ROWS : 0);
+    if (content instanceof Content.Replay page && page.hasGroupLanes()) {
+      rows = page.lanes().size();
+    }
     return STEP_MARGINS + STEP_LANE_HEIGHT * rows;
   }
 

@@ -117,6 +117,8 @@ public final class LanesView extends CanvasView {
    */
   private @Nullable Diagram diagramWithServerMessages;
 
+  private Runnable onServersToggled = () -> {};
+
   public LanesView() {
     super(ACCESSIBLE_NAME + "; no trace is open");
     setFocusTraversable(true);
@@ -126,6 +128,7 @@ public final class LanesView extends CanvasView {
     serverMessagesButton.setOnAction(
         e -> {
           updateServerMessages();
+          onServersToggled.run();
           repaint();
         });
     Styles.setShown(serverMessagesButton, false);
@@ -226,6 +229,14 @@ public final class LanesView extends CanvasView {
     }
   }
 
+  public void setOnServersToggled(Runnable listener) {
+    onServersToggled = listener;
+  }
+
+  public boolean showsServerMessages() {
+    return serverMessagesButton.isSelected();
+  }
+
   private void updateServerMessages() {
     diagramWithServerMessages =
         serverMessagesButton.isSelected()
@@ -304,7 +315,9 @@ public final class LanesView extends CanvasView {
     // The excerpt that a step shows has a fixed layout, so zooming or adding the servers' messages
     // switches to the whole run.
     boolean hasFixedLayout = !(content instanceof Content.Run) && !isWhatIf();
-    boolean isAdjusted = zoom != 1 || diagramWithServerMessages != null;
+    boolean hasServers =
+        content instanceof Content.Replay page && page.axis().timeline().isUnfolded();
+    boolean isAdjusted = zoom != 1 || (diagramWithServerMessages != null && !hasServers);
     return hasFixedLayout && isAdjusted ? Content.Run.WHOLE : content;
   }
 
