@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
@@ -49,6 +50,33 @@ final class OperationMarks extends DiagramPainter {
     curtain.drawAtViolation(() -> shownOperations().forEach(this::drawRepeatedExecutions));
     shownOperations()
         .forEach(operation -> curtain.drawFrom(operation.call(), () -> drawBar(operation)));
+  }
+
+  /** Draws the bars, then something that crosses them, and then their texts over both. */
+  void drawAround(Runnable drawCrossing) {
+    int firstMark = sketch.marks().size();
+    draw();
+    List<Mark> bars = sketch.marks().subList(firstMark, sketch.marks().size());
+    List<Mark.Words> texts =
+        bars.stream().filter(Mark.Words.class::isInstance).map(Mark.Words.class::cast).toList();
+    bars.removeAll(texts);
+    int marksBefore = sketch.marks().size();
+    drawCrossing.run();
+    boolean isCrossed = sketch.marks().size() > marksBefore;
+    for (Mark.Words text : texts) {
+      if (isCrossed) {
+        double size = text.font().size();
+        sketch.box(
+            new Box(
+                text.left().x(),
+                text.left().y() - 0.85 * size,
+                sketch.width(text.text(), text.font()),
+                1.1 * size),
+            /* arc= */ 0,
+            theme.now());
+      }
+      sketch.add(text);
+    }
   }
 
   /**

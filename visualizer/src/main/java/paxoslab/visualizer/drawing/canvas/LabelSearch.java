@@ -451,6 +451,12 @@ final class LabelSearch {
     return box.isCutBy(point, point);
   }
 
+  /** True if an edge, such as that of a ribbon, would run along a label's letters. */
+  private boolean isStruckByEdge(Box box) {
+    Point top = new Point(box.x() + box.width() / 2, box.y());
+    return edges.stream().anyMatch(edge -> edge.isCrossedBy(top, top.plus(0, box.height())));
+  }
+
   private boolean touchesEdge(Box box) {
     return edges.stream().anyMatch(edge -> edge.touches(box));
   }
@@ -541,7 +547,7 @@ final class LabelSearch {
                 .noneMatch(other -> !contains(other, target) && other.isCutBy(from, edge));
     if (free) {
       lines.add(Polyline.of(List.of(target, edge)));
-      occupy(block, box, target, /* covers= */ false, List.of(from, edge));
+      occupy(block, box, target, /* covers= */ isStruckByEdge(box), List.of(from, edge));
     }
     return free;
   }

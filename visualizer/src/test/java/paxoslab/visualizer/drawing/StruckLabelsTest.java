@@ -1,0 +1,81 @@
+package paxoslab.visualizer.drawing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Drawing;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.image.ImagePainter;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.sample.RecordedRuns;
+import paxoslab.visualizer.steps.Step;
+import paxoslab.visualizer.steps.Steps;
+
+/** No line is visible across the letters of a label. */
+@Tag("slow")
+class StruckLabelsTest {
+  /** The texts that a path crosses, unless a box between the two hides the path. */
+  private static List<String> struckTexts(Drawing drawing) {
+    List<String> struck = new ArrayList<>();
+    for (Mark.Words words : drawing.marks(Mark.Words.class)) {
+      Box letters = TextAudit.boxOf(words).grown(-1);
+      boolean isStruck = false;
+      for (Mark mark : drawing.marks()) {
+        if (mark instanceof Mark.Box box
+            && box.x() <= letters.x()
+            && letters.right() <= box.x() + box.width()
+            && box.y() <= letters.y()
+            && letters.bottom() <= box.y() + box.height()) {
+          isStruck = false;
+        } else if (mark instanceof Mark.Path path) {
+          for (int i = 1; i < path.points().size(); i++) {
+            isStruck |= letters.isCutBy(path.points().get(i - 1), path.points().get(i));
+          }
+        }
+      }
+      // A single digit lies on a disc.
+      if (isStruck && words.text().length() > 1) {
+        struck.add(words.text());
+      }
+    }
+    return struck;
+  }
+
+  @Test
+  void anArrowPassesBehindTheTextOfAnOperation() throws IOException {
+    Timeline run = RecordedRuns.open("V01");
+    Diagram diagram = new Diagram(run, ImagePainter.measure());
+    Steps steps = Steps.all(run, RunSources.NONE);
+    for (int number = 1; number < steps.size(); number++) {
+      Step step = steps.get(number);
+      assertThat(
+              struckTexts(
+                  diagram.drawLanes(
+                      new DrawingOptions(1280, 450, Theme.DARK, 1.3),
+                      step.shown(),
+                      step.diagram())))
+          .isEmpty();
+    }
+  }
+
+  @Test
+  void theFrameOfALeaderCrossesNoLabel() throws IOException {
+    Timeline run = RecordedRuns.openFile("labs/snapshots/gallery/late-snapshot.jsonl");
+    LectureStops stops = LectureStops.of(run);
+    DrawingOptions frame = new DrawingOptions(1280, 720, Theme.LIGHT, DrawingOptions.SLIDE * 2 / 3);
+    assertThat(
+            struckTexts(
+                new Diagram(run, ImagePainter.measure())
+                    .drawStop(frame, stops, stops.notes().lastKey(), /* asks= */ false)))
+        .isEmpty();
+  }
+}
