@@ -3,6 +3,7 @@ package paxoslab.visualizer.image;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,12 +100,15 @@ record HtmlExporter(
             /* scale= */ 1);
     PageParts parts = new PageParts(wide, narrow);
     PageFrames frames = new PageFrames(timeline, exportedSteps.steps(), code, parts);
-    frames.add(exportedSteps.numbers(), events.indexes(), percent);
+    List<List<PageOverview.Sheet>> overview = PageOverview.render(timeline, exportedSteps, parts);
+    List<Integer> singleEvents = new ArrayList<>(events.indexes());
+    singleEvents.addAll(PageOverview.linkedEvents(overview, timeline, exportedSteps));
+    frames.add(exportedSteps.numbers(), singleEvents, percent);
     // A what-if shows how the run would continue if one message were lost, late or duplicated.
     List<PageWhatIfs.Offer> whatIfs = lecture ? PageWhatIfs.render(timeline, parts) : List.of();
 
     Map<String, Object> data = scriptData(parts, frames, whatIfs, links);
-    data.put("overview", PageOverview.render(timeline, exportedSteps, parts));
+    data.put("overview", overview);
     Map<String, String> texts =
         Map.ofEntries(
             Map.entry("@TITLE@", SvgPainter.escape(title())),

@@ -1,9 +1,11 @@
 package paxoslab.visualizer.image;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -12,6 +14,7 @@ import paxoslab.visualizer.overview.OverviewTarget;
 import paxoslab.visualizer.overview.RunOverview;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.steps.OverviewStep;
+import paxoslab.visualizer.steps.Steps;
 
 /** Renders a run's overview for an exported page, as sheets of rows that the reader scrolls. */
 final class PageOverview {
@@ -22,7 +25,8 @@ final class PageOverview {
    * A part of a sheet that can be clicked.
    *
    * @param box its x, y, width and height
-   * @param step the number of the step that it leads to, which the page may lack
+   * @param step the number of the step that it leads to, which the page may lack; -1 if it leads to
+   *     its event
    * @param event the id of its first event
    */
   record Link(List<Long> box, String title, int step, int event) {}
@@ -34,13 +38,30 @@ final class PageOverview {
     if (!exported.numbers().contains(0) || !exported.steps().get(0).isOverview()) {
       return List.of();
     }
-    ToIntFunction<OverviewTarget> stepOf = OverviewStep.links(exported.steps());
+    Function<OverviewTarget, OptionalInt> stepOf = OverviewStep.links(exported.steps(), run);
     return List.of(
         sheets(run, stepOf, parts, parts.wide), sheets(run, stepOf, parts, parts.narrow));
   }
 
+  /** The indexes of the single events among the exported steps that the sheets lead to. */
+  static List<Integer> linkedEvents(
+      List<List<Sheet>> sheets, Timeline run, ExportedSteps exported) {
+    Set<Integer> numbers = new HashSet<>(exported.numbers());
+    Steps steps = exported.steps();
+    return sheets.stream()
+        .flatMap(List::stream)
+        .flatMap(sheet -> sheet.links.stream())
+        .filter(link -> link.step < 0)
+        .map(link -> run.indexOf(link.event))
+        .filter(index -> numbers.contains(Math.min(steps.firstStepFrom(index), steps.size() - 1)))
+        .toList();
+  }
+
   private static List<Sheet> sheets(
-      Timeline run, ToIntFunction<OverviewTarget> stepOf, PageParts parts, DrawingOptions size) {
+      Timeline run,
+      Function<OverviewTarget, OptionalInt> stepOf,
+      PageParts parts,
+      DrawingOptions size) {
     RunOverview overview = RunOverview.of(run);
     List<Sheet> sheets = new ArrayList<>();
     int row = 0;
@@ -58,7 +79,7 @@ final class PageOverview {
             new Link(
                 bounds,
                 target.description(),
-                stepOf.applyAsInt(target),
+                stepOf.apply(target).orElse(-1),
                 run.event(target.index()).id()));
       }
       sheets.add(new Sheet(parts.draw(size, layOut.andThen(OverviewLayout::draw)), links));

@@ -10,7 +10,8 @@ import paxoslab.visualizer.overview.RowItem.Kind;
 
 /** Draws the bars and symbols of the overview. Constants are pixels at scale 1. */
 record ItemPainter(Sketch sketch, RunPalette palette) {
-  private static final double MAX_BAR_HEIGHT = 26;
+  static final double MAX_BAR_HEIGHT = 26;
+  private static final double CROSS_RISE = 7;
   private static final double MIN_BAR_WIDTH = 2;
   private static final double LABEL_SIZE = 13;
   private static final double PADDING = 4;
@@ -42,15 +43,25 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
           // Above the line, so that it doesn't merge with a delivered reply.
           sketch.add(
               new Mark.Cross(
-                  centre.plus(0, -sketch.px(7)), sketch.px(4), sketch.px(1.5), theme.second()));
+                  centre.plus(0, -sketch.px(CROSS_RISE)),
+                  sketch.px(4),
+                  sketch.px(1.5),
+                  theme.second()));
       case LEADER -> sketch.box(bar, 3, theme.words(palette.termInk(item.epoch())));
       case FOLLOWER -> sketch.box(bar, 3, theme.faint(palette.termInk(item.epoch()), 0.22));
       case OPERATION, PARTITION, CLOGGED -> sketch.box(bar, 3, theme.lane());
+      case HELD -> sketch.box(bar, 3, theme.faint(theme.decided(), 0.3));
       case UNFINISHED -> outline(bar, theme.now(), 4);
       case CRASHED -> outline(bar, theme.ground(), 0);
       case PAUSED -> outline(bar, theme.ground(), 1.5);
       case DEAF -> outline(bar, theme.ground(), 7);
     }
+  }
+
+  /** Draws an item for the legend, which has no line to keep clear of. */
+  void drawSample(RowItem item, Box box) {
+    double drop = item.kind() == Kind.DROPPED_REPLY ? sketch.px(CROSS_RISE) : 0;
+    draw(item, new Box(box.x(), box.y() + drop, box.width(), box.height()));
   }
 
   /** Leaves a gap before the next bar, and keeps even an instant visible. */

@@ -10,16 +10,16 @@ import paxoslab.visualizer.playback.Timeline;
 /**
  * The time axis of the rows on the screen. A decision takes milliseconds and a partition a minute,
  * so the axis gives equal room to the gaps between the moments at which something begins or ends.
- * Faults get more room, for their labels.
+ * Faults and shards get more room, for their labels.
  */
 final class MomentAxis {
   /** Up to this many moments, minor items have their own places. */
   private static final int MAX_UNCROWDED_MOMENTS = 16;
 
-  /** The most that one fault adds to the axis, as a fraction of its length without faults. */
-  private static final double MAX_FAULT_SHARE = 0.3;
+  /** The most that one such bar adds to the axis, as a fraction of its length without them. */
+  private static final double MAX_BAR_SHARE = 0.3;
 
-  private static final double ALL_FAULTS_SHARE = 1.5;
+  private static final double ALL_BARS_SHARE = 1.5;
 
   private final Timeline run;
   private final long[] times;
@@ -41,7 +41,11 @@ final class MomentAxis {
     long[] all = moments(items.stream());
     times = all.length <= MAX_UNCROWDED_MOMENTS ? all : moments(major.stream());
 
-    double[] gaps = gapWidths(items.stream().filter(item -> item.kind().isFault()).toList());
+    double[] gaps =
+        gapWidths(
+            items.stream()
+                .filter(item -> item.kind().isFault() || item.kind() == RowItem.Kind.HELD)
+                .toList());
     double total = Arrays.stream(gaps).sum();
     positions = new double[times.length];
     positions[0] = left;
@@ -59,15 +63,15 @@ final class MomentAxis {
         .toArray();
   }
 
-  private double[] gapWidths(List<RowItem> faults) {
+  private double[] gapWidths(List<RowItem> bars) {
     double[] gaps = new double[times.length - 1];
     Arrays.fill(gaps, 1);
-    double faultWidth = gaps.length * Math.min(MAX_FAULT_SHARE, ALL_FAULTS_SHARE / faults.size());
-    for (RowItem fault : faults) {
-      int first = Arrays.binarySearch(times, run.time(fault.start()));
-      int end = Arrays.binarySearch(times, run.time(fault.end()));
+    double barWidth = gaps.length * Math.min(MAX_BAR_SHARE, ALL_BARS_SHARE / bars.size());
+    for (RowItem bar : bars) {
+      int first = Arrays.binarySearch(times, run.time(bar.start()));
+      int end = Arrays.binarySearch(times, run.time(bar.end()));
       for (int i = first; i < end; i++) {
-        gaps[i] = Math.max(gaps[i], faultWidth / (end - first));
+        gaps[i] = Math.max(gaps[i], barWidth / (end - first));
       }
     }
     return gaps;

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.overview.RowItem.Kind;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.Operations;
@@ -14,37 +15,47 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.wire.Value;
 
-/** Builds a row for each server with its roles, and for each client that has operations. */
+/**
+ * Builds a row for each server with its roles, and for each client that has operations. In a
+ * sharded service, {@link ShardRows} replace those of the servers.
+ */
 final class NodeRows {
   private NodeRows() {}
 
   static List<OverviewRow> of(Timeline run, FaultPeriods faults) {
     Map<Integer, List<RowItem>> itemsByLane = new TreeMap<>();
-    for (int lane : run.peerLanes()) {
-      itemsByLane.put(lane, roles(run, lane));
+    boolean hasGroups = GroupLanes.areUsed(run);
+    if (!hasGroups) {
+      for (int lane : run.peerLanes()) {
+        itemsByLane.put(lane, roles(run, lane));
+      }
     }
     for (TimelineOperation operation : Operations.of(run).all()) {
       itemsByLane
           .computeIfAbsent(operation.client(), any -> new ArrayList<>())
           .add(bar(operation, run));
     }
-    if (Roles.of(run).epochName().isEmpty()) {
+    if (!hasGroups && Roles.of(run).epochName().isEmpty()) {
       // Where there are no roles, the replies show which server does the work.
       for (int index = 0; index < run.size(); index++) {
         if (run.answersClient(index)) {
           itemsByLane
               .computeIfAbsent(run.lane(index), any -> new ArrayList<>())
-              .add(RowItem.moment(isDropped(index, run) ? Kind.DROPPED_REPLY : Kind.REPLY, index));
+              .add(reply(index, run));
         }
       }
     }
-    List<OverviewRow> rows = new ArrayList<>();
+    List<OverviewRow> rows = new ArrayList<>(hasGroups ? ShardRows.of(run) : List.of());
     itemsByLane.forEach(
         (lane, items) -> {
           items.addAll(faults.ofNode(lane));
           rows.add(new OverviewRow(run.laneName(lane), -1, items, List.of()));
         });
     return rows;
+  }
+
+  static RowItem reply(int index, Timeline run) {
+    return RowItem.moment(isDropped(index, run) ? Kind.DROPPED_REPLY : Kind.REPLY, index);
   }
 
   private static boolean isDropped(int reply, Timeline run) {

@@ -195,7 +195,7 @@ public final class OverviewLayout {
   public List<OverviewTarget> targets() {
     List<OverviewTarget> targets = overview.hasInstances ? instanceTargets() : nodeTargets();
     for (int i = 0; i < overview.faults.size(); i++) {
-      addItemTargets(overview.faults.get(i), faultBox(i), targets);
+      targets.addAll(new ItemTargets(this, overview.faults.get(i), faultBox(i)).all());
     }
     return targets;
   }
@@ -211,7 +211,13 @@ public final class OverviewLayout {
       Box box =
           new Box(
               margin * 2 / 3, rowBox(i).y(), sketch.frame().width() - margin * 4 / 3, rowHeight);
-      targets.add(new OverviewTarget(box, row.instance(), row.firstEvent(), text.toString()));
+      targets.add(
+          new OverviewTarget(
+              box,
+              OverviewTarget.Kind.INSTANCE,
+              row.instance(),
+              row.firstEvent(),
+              text.toString()));
     }
     return targets;
   }
@@ -221,28 +227,21 @@ public final class OverviewLayout {
     List<Integer> moments = axis.eventsApart(sketch.px(MIN_TARGET_WIDTH));
     for (int i = 0; i < moments.size(); i++) {
       int index = moments.get(i);
+      // A click beside the items chooses the nearest moment.
+      double left = i == 0 ? plot.x() : (axis.x(moments.get(i - 1)) + axis.x(index)) / 2;
       double right =
-          i + 1 < moments.size() ? axis.x(moments.get(i + 1)) : plot.right() + margin / 3;
-      Box box = new Box(axis.x(index), plot.y(), right - axis.x(index), plot.height());
-      targets.add(new OverviewTarget(box, -1, index, "Replay from " + time(index)));
+          i + 1 < moments.size()
+              ? (axis.x(index) + axis.x(moments.get(i + 1))) / 2
+              : plot.right() + margin / 3;
+      Box box = new Box(left, plot.y(), right - left, plot.height());
+      targets.add(
+          new OverviewTarget(
+              box, OverviewTarget.Kind.MOMENT, -1, index, "Replay from " + time(index)));
     }
     for (int i = 0; i < rows.size(); i++) {
-      addItemTargets(rows.get(i), rowBox(i), targets);
+      targets.addAll(new ItemTargets(this, rows.get(i), rowBox(i)).all());
     }
     return targets;
-  }
-
-  /** A role may last for the whole run, so a click on one chooses the moment instead. */
-  private void addItemTargets(OverviewRow row, Box area, List<OverviewTarget> targets) {
-    for (RowItem item : row.items()) {
-      Box box = itemBox(item, area);
-      if (item.epoch() < 0 && box.width() >= sketch.px(MIN_TARGET_WIDTH)) {
-        String text =
-            "%s: %s, %s to %s"
-                .formatted(row.name(), item.labels().get(0), time(item.start()), time(item.end()));
-        targets.add(new OverviewTarget(box, -1, item.start(), text));
-      }
-    }
   }
 
   String time(int index) {

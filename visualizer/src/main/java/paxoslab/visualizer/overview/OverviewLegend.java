@@ -24,6 +24,7 @@ final class OverviewLegend {
           Kind.FORGOTTEN,
           Kind.LEADER,
           Kind.FOLLOWER,
+          Kind.HELD,
           Kind.REPLY,
           Kind.DROPPED_REPLY,
           Kind.OPERATION,
@@ -32,7 +33,7 @@ final class OverviewLegend {
           Kind.PAUSED,
           Kind.DEAF);
 
-  private record Entry(@Nullable Kind symbol, String text, double x, int line, int ink) {}
+  private record Entry(@Nullable RowItem symbol, String text, double x, int line, int ink) {}
 
   private final Sketch sketch;
   private final Mark.Font font;
@@ -49,15 +50,16 @@ final class OverviewLegend {
     this.margin = margin;
     x = margin;
     for (Kind kind : EXPLAINED) {
-      if (overview.counts.containsKey(kind)) {
-        add(kind, kind.legend, sketch.theme().muted());
+      RowItem example = overview.examples.get(kind);
+      if (example != null) {
+        add(example, kind.legend, sketch.theme().muted());
       }
     }
     add(null, "time is not to scale", sketch.theme().muted());
     hints.forEach(hint -> add(null, hint, sketch.theme().text()));
   }
 
-  private void add(@Nullable Kind symbol, String text, int ink) {
+  private void add(@Nullable RowItem symbol, String text, int ink) {
     double width = indent(symbol) + sketch.width(text, font);
     if (x + width > sketch.frame().width() - margin) {
       x = margin;
@@ -67,7 +69,7 @@ final class OverviewLegend {
     x += width + sketch.px(GAP);
   }
 
-  private double indent(@Nullable Kind symbol) {
+  private double indent(@Nullable RowItem symbol) {
     return symbol == null ? 0 : sketch.px(SYMBOL_WIDTH + 5);
   }
 
@@ -83,7 +85,7 @@ final class OverviewLegend {
         Box box =
             new Box(
                 entry.x, top + sketch.px(2), sketch.px(SYMBOL_WIDTH), lineHeight - sketch.px(4));
-        symbols.draw(RowItem.moment(entry.symbol, 0), box);
+        symbols.drawSample(entry.symbol, box);
       }
       sketch.words(
           entry.x + indent(entry.symbol), top + sketch.px(16), entry.text, font, entry.ink);

@@ -9,4 +9,12 @@ import paxoslab.visualizer.drawing.canvas.Box;
  * @param index the part's first event
  * @param description the text for a tooltip or a screen reader
  */
-public record OverviewTarget(Box box, int instance, int index, String description) {}
+public record OverviewTarget(Box box, Kind kind, int instance, int index, String description) {
+  public enum Kind {
+    INSTANCE,
+    /** A bar or a symbol, whose event must be shown. */
+    ITEM,
+    /** The background, which leads to the next step. */
+    MOMENT
+  }
+}

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import paxoslab.visualizer.overview.RowItem.Kind;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /** The facts that the overview of a run shows, whatever the size of the screen. */
 public final class RunOverview {
@@ -25,6 +28,9 @@ public final class RunOverview {
   /** The number of items of each kind that occurs in {@link #rows}. */
   final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
 
+  /** The first item of each of those kinds, which the legend shows. */
+  final Map<Kind, RowItem> examples = new EnumMap<>(Kind.class);
+
   public static RunOverview of(Timeline run) {
     return run.cached(RunOverview.class, () -> new RunOverview(run));
   }
@@ -38,11 +44,12 @@ public final class RunOverview {
     headings = hasInstances ? InstanceRows.HEADINGS : List.of();
     // A node's own row shows its crashes and pauses.
     faults =
-        hasInstances
+        hasInstances || GroupLanes.areUsed(run)
             ? periods.rows(Kind.PARTITION, Kind.CLOGGED, Kind.CRASHED, Kind.PAUSED, Kind.DEAF)
             : periods.rows(Kind.PARTITION, Kind.CLOGGED);
     for (OverviewRow row : rows) {
       row.items().forEach(item -> counts.merge(item.kind(), 1, Integer::sum));
+      row.items().forEach(item -> examples.putIfAbsent(item.kind(), item));
     }
   }
 
@@ -54,13 +61,19 @@ public final class RunOverview {
   public String summary() {
     List<String> facts = new ArrayList<>();
     int servers = run.peerLanes().size();
-    facts.add(counted(servers, run.isPaxosAlone() ? "peer" : "server"));
+    int clients =
+        (int) Operations.of(run).all().stream().map(TimelineOperation::client).distinct().count();
+    String groups =
+        GroupLanes.areUsed(run)
+            ? " in " + counted(run.trace().header().groups().size(), "group")
+            : "";
+    facts.add(counted(servers, run.isPaxosAlone() ? "peer" : "server") + groups);
     if (hasInstances) {
       facts.add(counted(rows.size(), "instance"));
       addCount(facts, Kind.LEARNED, "learned");
       addCount(facts, Kind.FORGOTTEN, Kind.FORGOTTEN.legend);
-    } else if (rows.size() > servers) {
-      facts.add(counted(rows.size() - servers, "client"));
+    } else if (clients > 0) {
+      facts.add(counted(clients, "client"));
       facts.add(counted(counts.getOrDefault(Kind.OPERATION, 0), "completed operation"));
       addCount(facts, Kind.UNFINISHED, Kind.UNFINISHED.legend);
     }

@@ -3,7 +3,8 @@ package paxoslab.visualizer.steps;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToIntFunction;
+import java.util.OptionalInt;
+import java.util.function.Function;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.overview.OverviewTarget;
 import paxoslab.visualizer.overview.RunOverview;
@@ -29,15 +30,36 @@ public final class OverviewStep {
         /* code= */ null);
   }
 
-  /** Maps each part of the overview to the number of the step at which its replay begins. */
-  public static ToIntFunction<OverviewTarget> links(Steps steps) {
+  /** Moves a cursor to a part of the overview. */
+  public static void open(OverviewTarget target, StepCursor cursor, Timeline run) {
+    links(cursor.steps(), run)
+        .apply(target)
+        .ifPresentOrElse(cursor::goTo, () -> cursor.goToEvent(target.index()));
+  }
+
+  /**
+   * Maps each part of the overview to the number of the step that shows it. The result is empty for
+   * an item that has no step, such as an omitted retry, and is shown as a single event.
+   */
+  public static Function<OverviewTarget, OptionalInt> links(Steps steps, Timeline run) {
     Map<Integer, Integer> stepByInstance = new HashMap<>();
     steps.instances().forEach((number, instance) -> stepByInstance.put(instance, number));
 
     return target -> {
       Integer first = stepByInstance.get(target.instance());
-      int number = first == null ? steps.firstStepFrom(target.index()) : first;
-      return Math.min(Math.max(1, number), steps.size() - 1);
+      int next = first == null ? steps.firstStepFrom(target.index()) : first;
+      int number = Math.min(Math.max(1, next), steps.size() - 1);
+      // What holds from the start has no event of its own.
+      boolean needsEvent = target.kind() == OverviewTarget.Kind.ITEM && target.index() > 0;
+      return !needsEvent || shows(steps.get(number), target.index(), run)
+          ? OptionalInt.of(number)
+          : OptionalInt.empty();
     };
+  }
+
+  private static boolean shows(Step step, int index, Timeline run) {
+    return step.index() == index
+        || (step.events().contains(index)
+            && run.time(step.index()) - run.time(index) < MessageActions.LATE_MICROS);
   }
 }

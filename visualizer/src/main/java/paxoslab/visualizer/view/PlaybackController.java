@@ -245,7 +245,7 @@ final class PlaybackController implements Playback {
 
   /** Replays the part of the run that the user has chosen in the overview. */
   void goToPart(OverviewTarget part) {
-    goToStep(OverviewStep.links(cursor().steps()).applyAsInt(part));
+    move(playhead -> OverviewStep.open(part, cursor(), run.timeline()));
   }
 
   /** True if the first step is an overview, and another step is shown. */

@@ -67,7 +67,9 @@ function drawOverview() {
 
 function overviewLink({box: [x, y, width, height], title, step: number, event}) {
   const create = name => document.createElementNS(pictures[0].namespaceURI, name);
-  const link = create("rect"), stop = stops.find(frame => steps[frame].number === number);
+  const link = create("rect");
+  const stop = number < 0 ? [...steps.keys()].find(frame => steps[frame].id === event)
+    : stops.find(frame => steps[frame].number === number);
   Object.entries({x, y, width, height, role: "button", tabindex: 0}).forEach(pair => link.setAttribute(...pair));
   link.appendChild(create("title")).textContent = title;
   link.classList.toggle("omitted", stop === undefined);

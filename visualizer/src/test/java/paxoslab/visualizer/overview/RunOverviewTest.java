@@ -37,6 +37,7 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ValueLabel;
+import paxoslab.visualizer.sample.RecordedRuns;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
@@ -276,5 +277,30 @@ class RunOverviewTest {
 
     assertThat(end.targets()).extracting(OverviewTarget::instance).endsWith(2_998, 2_999);
     assertThat(end.draw().marks()).hasSizeLessThan(300);
+  }
+
+  @Test
+  void shardsMoveToAGroupThatJoinsAndBackWhenItLeaves() throws IOException {
+    List<OverviewRow> rows = RunOverview.of(RecordedRuns.open("W03")).rows;
+
+    assertThat(rows).noneMatch(row -> row.items().isEmpty());
+    assertThat(
+            rows.stream()
+                .flatMap(
+                    row ->
+                        row.items(Kind.HELD).stream()
+                            .map(
+                                bar ->
+                                    "%s %s from %d to %d"
+                                        .formatted(
+                                            row.name(),
+                                            bar.labels().get(1),
+                                            bar.start(),
+                                            bar.end()))))
+        .containsExactly(
+            "g1 0–9 from 0 to 478",
+            "g1 5–9 from 478 to 1341",
+            "g1 0–9 from 1341 to 1955",
+            "g2 0–4 from 478 to 1341");
   }
 }
