@@ -169,10 +169,12 @@ final class MajorityFirstLaw {
         lastRequest != null && now.crashedSince(lastRequest)
             ? "since its restart"
             : "as the leader of term " + term;
-    String caption = "{p} %s, although it had %s";
+    String caption = "{p} %s, although it had %s (with itself: %s)";
+    String tally =
+        "%d of %d, needs %d".formatted(followers.size() + 1, now.servers(), now.majority());
     (miscount.isPresent()
-            ? now.step(caption, action, received)
-            : now.cause(caption, action, received))
+            ? now.step(caption, action, received, tally)
+            : now.cause(caption, action, received, tally))
         .label("%s too early", verb)
         .entry(index)
         .breaks(

@@ -168,6 +168,13 @@ class ReportFactsTest {
   }
 
   @Test
+  void commandWithoutAMajorityIsReportedWithItsTally() {
+    SeedRun run = FaultyRun.of("multipaxos", "leader-half-is-a-majority", "H06", 3);
+
+    assertThat(run.failure().orElseThrow().text()).contains("2 of 4, needs 3");
+  }
+
+  @Test
   void serverThatGotNoReplyIsNotAskedWhichItCounted() throws IOException {
     String refusal = ": new SubmitReply(false, \"\");";
     String ok = refusal.replace("false", "true");

@@ -10,6 +10,7 @@ import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.VoteTally;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
@@ -230,7 +231,7 @@ record NodeMarks(
     if (node.down()) {
       return;
     }
-    String caption = votes == null ? node.role() : describeCandidate(votes, run);
+    String caption = votes == null ? node.role() : describeCandidate(lane, votes, run);
     RunAnimation.Wait wait =
         waits.stream()
             .filter(anyWait -> anyWait.lane() == lane)
@@ -260,9 +261,9 @@ record NodeMarks(
     }
   }
 
-  /** A caption such as "candidate, 2 votes". Paxos calls the votes promises. */
-  static String describeCandidate(Set<Integer> votes, Timeline run) {
-    String vote = Protocol.of(run).hasPhases() ? " promise" : " vote";
-    return "candidate, " + votes.size() + vote + (votes.size() == 1 ? "" : "s");
+  /** A caption such as "votes: 2 of 5, needs 3". Paxos calls the votes promises. */
+  static String describeCandidate(int lane, Set<Integer> votes, Timeline run) {
+    return (Protocol.of(run).hasPhases() ? "promises: " : "votes: ")
+        + VoteTally.describe(votes.size(), lane, run);
   }
 }

@@ -3,6 +3,7 @@ package paxoslab.visualizer.steps;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +25,8 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
+import paxoslab.visualizer.playback.narration.VoteTally;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.CountedVotes;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
@@ -171,7 +174,22 @@ record StepCaptions(Timeline run) {
           + "'s reply arrives"
           + new ReplyCaptions(run).delaySuffix(reply);
     }
-    return new ReplyCaptions(run).describeArrivals(action);
+    return new ReplyCaptions(run).describeArrivals(action) + tallySuffix(action, step);
+  }
+
+  /** Counts the votes of a server that is still a candidate after the step. */
+  private String tallySuffix(Action replies, ActionGroup step) {
+    if (!ServerTable.ofReplication(run).belongsToElection(replies.index())) {
+      return "";
+    }
+    return Protocol.of(run)
+        .votes(step.index(), replies.lane())
+        .map(votes -> tallySuffix(votes.size(), replies.lane()))
+        .orElse("");
+  }
+
+  private String tallySuffix(int votes, int lane) {
+    return " (with its own vote: " + VoteTally.describe(votes, lane, run) + ")";
   }
 
   private String describeArrival(Arrow request) {
@@ -351,12 +369,10 @@ record StepCaptions(Timeline run) {
       List<Integer> voters =
           CountedVotes.of(run).votesFor(index).stream().map(Arrow::from).toList();
       // A vote for itself needs no message.
-      String heading = voters.contains(action.lane()) ? "votes" : "others' votes";
+      Set<Integer> allVoters = new HashSet<>(voters);
+      allVoters.add(action.lane());
       return new Clause(
-          subject,
-          voters.isEmpty()
-              ? leads
-              : "%s (%s: %s)".formatted(leads, heading, listNames(voters, run)));
+          subject, voters.isEmpty() ? leads : leads + tallySuffix(allVoters.size(), action.lane()));
     } else if (NodeActions.stepsDown(index, run)) {
       return new Clause(subject, "steps down");
     }
