@@ -261,9 +261,8 @@ record NodeMarks(
     }
   }
 
-  /** A caption such as "votes: 2 of 5, needs 3". Paxos calls the votes promises. */
+  /** A caption such as "candidate: 2 of 5, needs 3". */
   static String describeCandidate(int lane, Set<Integer> votes, Timeline run) {
-    return (Protocol.of(run).hasPhases() ? "promises: " : "votes: ")
-        + VoteTally.describe(votes.size(), lane, run);
+    return "candidate: " + VoteTally.describe(votes.size(), lane, run);
   }
 }

@@ -34,7 +34,7 @@ record RingDescription(Timeline run, int index, List<NodeState> nodes) {
     String role =
         protocol
             .votes(index, lane)
-            .map(votes -> "candidate, " + NodeMarks.describeCandidate(lane, votes, run))
+            .map(votes -> NodeMarks.describeCandidate(lane, votes, run))
             .orElse(node.role());
     List<String> parts = new ArrayList<>(node.down() ? List.of("crashed") : List.of(state, role));
     parts.removeIf(String::isEmpty);
