@@ -144,6 +144,7 @@ class ArchitectureTest {
           "visualizer.cluster.ClusterHeadlines",
           "visualizer.cluster.live.Reenactment",
           "visualizer.drawing.EventMarks",
+          "visualizer.drawing.layout.BallotAxis",
           "visualizer.playback.selection.ViolationDiagramEvents");
 
   /** The simulator and the checks, whose results must depend only on the seed. */

@@ -1,21 +1,17 @@
 package paxoslab.visualizer.branch;
 
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.PrepareReply;
-import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
@@ -32,17 +28,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
     if (!(run.carries(index) instanceof AcceptArgs accept)) {
       return Optional.empty();
     }
-    List<Arrow> reports =
-        run.arrows().stream()
-            .filter(
-                arrow -> arrow.isHeard() && arrow.end() < index && run.bringsValue(arrow.start()))
-            .filter(
-                arrow ->
-                    arrow.to() == run.lane(index)
-                        && run.matter().ballot(arrow.start()) == accept.n())
-            .filter(arrow -> run.matter().instance(arrow.start()) == accept.seq())
-            .toList();
-    return Optional.of(new Proposal(run, index, accept, reports));
+    return Optional.of(new Proposal(run, index, accept, Proposers.of(run).reports(index)));
   }
 
   /**
@@ -68,10 +54,8 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
 
   /** A caption if the proposed value isn't the highest-ballot value that a promise reported. */
   Optional<String> describeIgnoredValue() {
-    return reports.stream()
-        .map(promise -> (PrepareReply) Objects.requireNonNull(run.carries(promise.start())))
-        .max(Comparator.comparing(PrepareReply::na))
-        .filter(highest -> !accept.v().equals(highest.va()))
+    return Proposers.of(run)
+        .ignoredReport(index)
         .map(
             highest ->
                 ValueLabel.format(highest.va(), Wording.LABEL_VALUE, run) + " at " + highest.na())
@@ -101,16 +85,12 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
 
   /** The value that the proposer's application passed to start. */
   private @Nullable Object ownValue() {
-    Predicate<TraceEvent> isStartCall =
-        e -> e instanceof Call call && call.value() != null && call.seq() == accept.seq();
-    return run.last(index, proposer(), isStartCall)
-        .map(start -> ((Call) start).value())
-        .orElse(null);
+    return Proposers.of(run).ownValues(index).stream().findFirst().orElse(null);
   }
 
   /** True if the proposer gives up its own value for one that a promise has reported. */
   boolean adopts() {
-    return ownValue() != null && !accept.v().equals(ownValue()) && reporter().isPresent();
+    return Proposers.of(run).adopts(index);
   }
 
   /**

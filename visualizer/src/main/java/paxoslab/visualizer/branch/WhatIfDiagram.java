@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import paxoslab.visualizer.branch.OutcomeEventSelector.Clients;
 import paxoslab.visualizer.drawing.layout.Axis;
+import paxoslab.visualizer.drawing.layout.BallotAxis;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
@@ -21,6 +22,7 @@ import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.FirstDifference;
 import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.selection.BallotEvents;
 import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.FindingText;
 
@@ -34,11 +36,10 @@ import paxoslab.visualizer.playback.state.FindingText;
  * @param last the index of the last event that has happened
  */
 public record WhatIfDiagram(int last, Content.WhatIf content) {
-  /**
-   * In a manual run, where the user delivers every message, the columns that one ballot takes until
-   * all peers have learned its value.
-   */
-  private static final double BALLOT_COLUMNS = 6.5;
+  /** The columns from the present to the arrival of a Paxos message, which must clear the boxes. */
+  private static final double BALLOT_FLIGHT = 2;
+
+  private static final double VIOLATION_CLEARANCE = 3.25;
 
   /** Stands for an event index where there is no such event. */
   private static final int NO_EVENT = -1;
@@ -48,13 +49,7 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
     WhatIfLayout.Choice open =
         new WhatIfLayout.Choice(/* asks= */ true, /* manual= */ false, /* late= */ List.of());
     int targetSend = run.indexOf(named.message().sendId());
-    return upTo(
-        run,
-        named.decisionIndex(),
-        targetSend,
-        open,
-        /* maxManualSteps= */ 0,
-        /* showsViolation= */ false);
+    return upTo(run, named.decisionIndex(), targetSend, open, /* showsViolation= */ false);
   }
 
   /**
@@ -63,16 +58,11 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
    * @param targetSend the index of the event that sends the target, or -1
    * @param choice says whether the target's fate is still being asked, and whether the run is
    *     manual
-   * @param maxManualSteps the number of steps that fit; only a manual run uses it
    * @param showsViolation true if the headline reports a violation
    */
   public static WhatIfDiagram upTo(
-      Timeline run,
-      int index,
-      int targetSend,
-      WhatIfLayout.Choice choice,
-      int maxManualSteps,
-      boolean showsViolation) {
+      Timeline run, int index, int targetSend, WhatIfLayout.Choice choice, boolean showsViolation) {
+
     boolean isManual = choice.manual();
     Set<Integer> proof = Set.copyOf(Evidence.of(run).steps().values());
     // The steps that prove a student's violation stay visible during the question.
@@ -83,18 +73,31 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
         isManual
             ? manualRunEvents(run)
             : new QuestionEventSelector(run, targetSend, pastProof).select(index);
-    BitSet kept = selected.get(0, index + 1);
-
-    WhatIfColumns columns = new WhatIfColumns(run, kept, proof, choice);
-    Axis axis = isManual ? columns.axisOfLastColumns(maxManualSteps) : columns.axis();
+    BitSet kept = new BallotEvents(run).withVotes(selected.get(0, index + 1));
+    WhatIfColumns columns = run.isPaxosAlone() ? null : new WhatIfColumns(run, kept, proof, choice);
+    Axis axis;
+    if (columns != null) {
+      axis = columns.axis();
+    } else {
+      axis =
+          isManual
+              ? BallotAxis.unlimited(kept, proof, run)
+              : BallotAxis.of(kept, proof, List.of(), run);
+    }
     double present = run.size() == 0 ? 0 : axis.at(index);
     Extent extent = new Extent(present, present);
     if (choice.asks()) {
       double toArrival =
-          run.arrows().leaving(targetSend).findFirst().map(columns::distanceToArrival).orElse(0.0);
+          columns == null
+              ? BALLOT_FLIGHT
+              : run.arrows()
+                  .leaving(targetSend)
+                  .findFirst()
+                  .map(columns::distanceToArrival)
+                  .orElse(0.0);
       extent = extentOfQuestion(present, axis.at(targetSend), toArrival, isManual, showsViolation);
     }
-    double length = Math.max(isManual ? BALLOT_COLUMNS : axis.length(), extent.minLength());
+    double length = Math.max(axis.length(), extent.minLength());
 
     Map<Integer, String> labels =
         isStudentRun ? FindingText.captionsUpTo(run, run.size()) : Map.of();
@@ -131,7 +134,7 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
     boolean passesNewerMessages = isManual && sentAt + 2 < present;
     boolean passesViolation = showsViolation && sentAt < present;
     double ahead = passesNewerMessages ? toArrival + 1 : toArrival;
-    double minArrowLength = passesViolation ? BALLOT_COLUMNS / 2 : labelRoom;
+    double minArrowLength = passesViolation ? VIOLATION_CLEARANCE : labelRoom;
     double arrival = Math.max(present + ahead, sentAt + minArrowLength);
     double margin = isManual ? 1 : 0.5;
     return new Extent(arrival, Math.max(arrival + margin, present + 1.5 + 1.5 * labelRoom));
@@ -175,8 +178,12 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
     int sharedEnd = EventSelection.of(shown.run()).proofSteps().isPresent() ? 0 : divergence;
     events.or(new OutcomeEventSelector(other, clients).select().get(0, sharedEnd));
 
+    new BallotEvents(shown.run()).withVotes(events);
     Axis axis =
-        WhatIfColumns.forOutcome(shown.run(), events, Set.copyOf(shown.numberedEvents())).axis();
+        shown.run().isPaxosAlone()
+            ? BallotAxis.of(events, Set.copyOf(shown.numberedEvents()), List.of(), shown.run())
+            : WhatIfColumns.forOutcome(shown.run(), events, Set.copyOf(shown.numberedEvents()))
+                .axis();
     Fate fate = showsParent ? Fate.ARRIVES : drawnFate(change, shown.summary());
     axis = axis.withLength(axis.length() + (fate == Fate.ARRIVES_LAST ? 1 : 0));
     WhatIfLayout layout =

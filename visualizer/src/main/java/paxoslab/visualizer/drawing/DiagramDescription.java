@@ -4,10 +4,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import paxoslab.diagnose.Names;
+import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
+import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Roles;
@@ -46,6 +49,12 @@ record DiagramDescription(Plan plan) {
                 .filter(plan.curtain()::reveals)
                 .sorted(Comparator.comparingInt(Arrow::start))
                 .map(this::describeMessage)
+                .toList()));
+    sentences.addAll(
+        latest(
+            plan.boxes().keySet().stream()
+                .filter(vote -> vote.index() <= plan.present())
+                .map(this::describeVote)
                 .toList()));
     plan.topic().stream()
         .sorted()
@@ -115,6 +124,16 @@ record DiagramDescription(Plan plan) {
     }
     String result = ObjectHistory.resultText(plan.timeline(), operation);
     return call + (result.equals(StateTable.NOTHING) ? " is complete" : " has returned " + result);
+  }
+
+  private String describeVote(Vote vote) {
+    String action = vote.phase() == Phase.PREPARE ? "promised" : "accepted";
+    if (!vote.granted()) {
+      action = vote.phase() == Phase.PREPARE ? "rejected prepare" : "rejected accept";
+    }
+    VoteBox box = VoteBox.of(vote, plan.manyInstances(), plan.timeline());
+    return String.join(" ", plan.view().name(vote.acceptor()), action, box.ballot(), box.value())
+        .strip();
   }
 
   private String describeMessage(Arrow arrow) {

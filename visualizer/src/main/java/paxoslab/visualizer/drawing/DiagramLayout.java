@@ -13,6 +13,8 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.playback.ballots.Vote;
+import paxoslab.visualizer.playback.protocol.Protocol;
 
 /** The diagram as drawn at one event, with the positions needed for hit testing. */
 public final class DiagramLayout {
@@ -36,6 +38,7 @@ public final class DiagramLayout {
   private final Viewport view;
   private final IntPredicate clickable;
   private final List<Route> routes;
+  private final Plan plan;
   private final List<Labels.Written> labels;
 
   /** The positions of the visible events by index, computed on first use. */
@@ -43,11 +46,12 @@ public final class DiagramLayout {
 
   DiagramLayout(Drawing drawing, Plan plan) {
     this.drawing = drawing;
+    this.plan = plan;
     this.description = new DiagramDescription(plan.atStep());
     this.view = plan.view();
-    // A replay gives positions only to the events that it draws.
-    this.clickable =
-        index -> plan.curtain().reveals(index) && (!plan.isReplay() || plan.isKept(index));
+    // Replays and diagrams of ballots give positions only to the events that they draw.
+    boolean placesAll = !plan.isReplay() && !Protocol.of(view.timeline()).drawsVoteBoxes();
+    this.clickable = index -> plan.curtain().reveals(index) && (placesAll || plan.isKept(index));
     this.routes =
         plan.routes().stream().filter(route -> plan.curtain().reveals(route.arrow())).toList();
     this.labels = plan.labels().written();
@@ -118,6 +122,19 @@ public final class DiagramLayout {
     return routes;
   }
 
+  /** The messages to animate, including those of which only a box remains. */
+  public List<Route> animatedRoutes() {
+    if (!Protocol.of(view.timeline()).drawsVoteBoxes()) {
+      return routes;
+    }
+    BallotArrows arrows = new BallotArrows(plan);
+    return arrows.candidates().stream().map(arrows::route).toList();
+  }
+
+  Map<Vote, Box> boxes() {
+    return plan.boxes();
+  }
+
   List<Labels.Written> labels() {
     return labels;
   }
@@ -132,6 +149,11 @@ public final class DiagramLayout {
       int index = Math.min(view.firstAt(x), view.timeline().size() - 1);
       boolean inside = x >= area.x() && x <= area.right() && y >= area.y();
       return inside && index >= 0 ? OptionalInt.of(index) : OptionalInt.empty();
+    }
+    for (Map.Entry<Vote, Box> box : boxes().entrySet()) {
+      if (box.getValue().overlaps(Box.around(new Point(x, y), 1, 1))) {
+        return OptionalInt.of(box.getKey().index());
+      }
     }
     OptionalInt nearest = OptionalInt.empty();
     double minDistance = MAX_EVENT_DISTANCE * view.scale();

@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import paxoslab.rules.HostRules;
@@ -14,10 +15,15 @@ import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.layout.BallotAxis;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.ballots.Vote;
+import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
@@ -26,6 +32,7 @@ import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Value;
 
 /** The events on a lane: calls, decisions, timeouts, deaths; the ruler; the playhead. */
 final class EventMarks extends DiagramPainter {
@@ -44,8 +51,13 @@ final class EventMarks extends DiagramPainter {
     this.playhead = plan.playhead();
   }
 
+  /** Among boxes, the arrows show the current step. Only the view of all events needs more. */
+  private boolean hasPlayhead() {
+    return protocol.drawsVoteBoxes() ? content instanceof Content.Run : plan.hasPresent();
+  }
+
   void drawPlayhead() {
-    if (!plan.hasPresent() || playhead < 0) {
+    if (!hasPlayhead() || playhead < 0) {
       return;
     }
     double width = Math.max(3, Math.min(view.columnWidth() * 0.8, sketch.px(40)));
@@ -75,6 +87,10 @@ final class EventMarks extends DiagramPainter {
   }
 
   private void drawPoint(int i, TraceEvent e, Point at) {
+    Vote vote = Votes.of(timeline).shownBy(i);
+    if (vote != null && !vote.inferred() && plan.boxes().containsKey(vote)) {
+      return;
+    }
     boolean past = i <= plan.present() && plan.isLit(i);
     int text = past ? theme.text() : theme.faint(theme.text(), 0.3);
     boolean completes = e instanceof TraceEvent.Result r && r.isStores();
@@ -97,21 +113,37 @@ final class EventMarks extends DiagramPainter {
         || e instanceof TraceEvent.Deaf
         || (plan.isWhatIf() && ServerTable.of(timeline).beginsElection(i))) {
       sketch.add(new Mark.Ring(at, sketch.px(6), sketch.px(2), text));
-    } else if ((e instanceof TraceEvent.Reply reply && reply.from() != reply.to())
-        || (e instanceof TraceEvent.Disk && !plan.inShort(i).isEmpty())
-        || beginsStep(i)
-            && (e instanceof TraceEvent.Send
-                || (e instanceof TraceEvent.Deliver d && (d.from() != d.to() || !plan.isManual()))
-                || protocol.beginsAttempt(i))) {
+    } else if (hasDot(i, e)) {
       sketch.add(new Mark.Disc(at, sketch.px(4), past ? theme.muted() : theme.lane()));
     }
     // A loss has its cross, and is nothing that the sender does; a client's bar covers the rest.
     boolean covered = plan.hasBars() && timeline.isClient(timeline.lane(i));
-    boolean done = !covered && !(e instanceof TraceEvent.Drop);
-    boolean atPlayhead = i == playhead && plan.hasPresent() && curtain.isOpen();
+    boolean endsPhase = protocol.drawsVoteBoxes() && (e instanceof TraceEvent.Send || chosen(e));
+    boolean done = !covered && !endsPhase && !(e instanceof TraceEvent.Drop);
+    // A lecture's stop at a call or a timeout may have no arrow to mark it.
+    boolean isSymbolAtStop =
+        content instanceof Content.Lecture
+            && areInSameStep(playhead, i)
+            && beginsStep(i)
+            && timeline.arrows().at(i).isEmpty();
+    boolean atPlayhead = (hasPlayhead() ? i == playhead : isSymbolAtStop) && curtain.isOpen();
     if ((plan.isCurrent(i) || curtain.isCurrent(i) || atPlayhead) && done) {
       sketch.add(new Mark.Ring(at, sketch.px(11), sketch.px(2.5), theme.text()));
     }
+  }
+
+  private boolean hasDot(int index, TraceEvent event) {
+    if (event instanceof TraceEvent.Disk) {
+      return hasEventLabel(index);
+    } else if (protocol.drawsVoteBoxes()) {
+      return event instanceof TraceEvent.Result result && ForgettingTracker.isMinAboveZero(result);
+    } else if (event instanceof TraceEvent.Reply reply && reply.from() != reply.to()) {
+      return true;
+    }
+    return beginsStep(index)
+        && (event instanceof TraceEvent.Send
+            || event instanceof TraceEvent.Deliver
+            || ServerTable.of(timeline).beginsElection(index));
   }
 
   /** True for the first event of a step that is drawn. */
@@ -258,7 +290,9 @@ final class EventMarks extends DiagramPainter {
     boolean begins = ServerTable.of(timeline).beginsElection(i);
     double rank = matters ? Labels.PROOF - (begins ? 2 : 0) : now ? 80 : begins ? -1 : 40;
     rank += (double) i / timeline.size();
-    if (plan.isReplay()) {
+    if (protocol.drawsVoteBoxes() && matters) {
+      rank = Labels.PROOF + 1 - (double) i / timeline.size(); // No later label moves it.
+    } else if (plan.isReplay()) {
       rank = plan.isCurrent(i) ? Labels.CURRENT : 1;
     }
     int ink = chosen(e) ? plan.chosenInk(Acceptors.of(timeline).instance(i)) : theme.second();
@@ -275,15 +309,35 @@ final class EventMarks extends DiagramPainter {
       boolean large = disc || e instanceof TraceEvent.Kill || (begins && plan.isWhatIf());
       double sign = large ? DiagramSizes.DISC_RADIUS : SIGN;
       sign = plan.hasBars() && timeline.isClient(lane) ? DiagramSizes.BAR_CLEARANCE : sign;
-      LabelSide side =
-          starts
-              ? LabelSide.LEFT
-              : e instanceof TraceEvent.Restart ? LabelSide.RIGHT : LabelSide.ABOVE;
+      LabelSide side = labelSide(e);
       labels.at(view.at(i, lane), sketch.px(sign), side, text, font, ink, rank);
     }
-    if (curtain.isCurrent(i)) {
+    if (curtain.isCurrent(i)
+        || plan.isCurrent(i)
+        || (starts && protocol.drawsVoteBoxes() && !(content instanceof Content.Run))) {
       labels.requireFrom(labels.size() - 1);
     }
+  }
+
+  private LabelSide labelSide(TraceEvent event) {
+    if (event instanceof TraceEvent.Call call && protocol.drawsVoteBoxes()) {
+      // To the left, the label would seem to name a box or a diamond.
+      if (!call.op().equals("start") || isAfterChoice(call)) {
+        return LabelSide.ABOVE;
+      }
+      return BallotAxis.hasLowLanes(timeline) ? LabelSide.BEFORE : LabelSide.LEFT;
+    }
+    if (event instanceof TraceEvent.Call) {
+      return LabelSide.LEFT;
+    }
+    if (chosen(event) && protocol.drawsVoteBoxes()) {
+      return view.outerSide(event.peer());
+    }
+    return event instanceof TraceEvent.Restart ? LabelSide.RIGHT : LabelSide.ABOVE;
+  }
+
+  private boolean isAfterChoice(TraceEvent.Call start) {
+    return Votes.of(timeline).choices(start.seq()).lowerKey(timeline.indexOf(start.id())) != null;
   }
 
   private String text(int i, TraceEvent e, boolean fully) {
@@ -295,6 +349,16 @@ final class EventMarks extends DiagramPainter {
       return r.value() == null
           ? "complete"
           : (r.op().equals("get") ? "read " : "") + Wording.value(r.value(), Wording.LABEL_VALUE);
+    } else if (e instanceof TraceEvent.Call start
+        && start.op().equals("start")
+        && protocol.drawsVoteBoxes()) {
+      // A bare number would look like a ballot, and a bare value beside a diamond like a decision.
+      boolean hasLearned =
+          Acceptors.of(timeline).at(timeline.lastOfStep(i), start.seq(), start.peer()).chosen()
+              != null;
+      return protocol.instancePrefix(start.seq(), plan.manyInstances())
+          + (start.value() instanceof Value.Text && !hasLearned ? "" : "start ")
+          + ValueLabel.format(start.value(), Wording.LABEL_VALUE, timeline);
     } else if (e instanceof TraceEvent.Call c) {
       return c.op().equals("start") ? started(c, timeline) : "done " + c.seq();
     } else if (e instanceof TraceEvent.Result r && chosen(e)) {
@@ -305,10 +369,33 @@ final class EventMarks extends DiagramPainter {
       if (timeline.matter().isJustLearned(i)) {
         prefix = named ? instance + "learned " : "learns ";
       }
-      // By hand, the signs of the later ones say enough.
-      boolean again =
-          plan.isManual() && !named && timeline.where(EventMarks::chosen).nextSetBit(0) < i;
-      return again ? "" : prefix + ValueLabel.format(r.value(), Wording.LABEL_VALUE, timeline);
+      // The diamonds of the later peers say enough, unless they learn another value.
+      boolean repeats =
+          protocol.drawsVoteBoxes()
+              && !named
+              && !evidence.contains(i)
+              && plan.inSight()
+                  .mapToObj(timeline::event)
+                  .filter(EventMarks::chosen)
+                  .findFirst()
+                  .filter(
+                      first ->
+                          first.id() < r.id()
+                              && Objects.equals(((TraceEvent.Result) first).value(), r.value()))
+                  .isPresent();
+      boolean isFramed =
+          !named
+              && !evidence.contains(i)
+              && new VoteMarks(plan)
+                  .inSight().stream()
+                      .anyMatch(
+                          vote ->
+                              Votes.of(timeline).hasChosen(vote, i)
+                                  && Objects.equals(vote.value(), r.value()))
+              && Votes.of(timeline).choices(r.seq()).size() == 1;
+      return timeline.matter().isJustLearned(i) && (repeats || isFramed)
+          ? ""
+          : prefix + ValueLabel.format(r.value(), Wording.LABEL_VALUE, timeline);
     } else if (ServerTable.of(timeline).beginsElection(i)) {
       // A server with a bug may begin an election before its timeout is over.
       boolean due = plan.isSlide() || timeline.trace().failure().isEmpty();
@@ -340,7 +427,9 @@ final class EventMarks extends DiagramPainter {
       return plan.isSlide() && !plan.isCurrent(i) ? "" : FaultNote.shown(n, timeline::laneName);
     } else if (e instanceof TraceEvent.Heal
         && (plan.isReplay() || content instanceof Content.Excerpt)) {
-      return "network heals";
+      return Cut.after(i - 1, timeline).isEmpty() && protocol.drawsVoteBoxes()
+          ? "all links work"
+          : "network heals";
     } else if (e instanceof TraceEvent.Partition partition && plan.isCurrent(i)) {
       return timeline.run().groups(partition.cut());
     }

@@ -9,6 +9,7 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
+import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.drawing.panes.TitleLines;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.narration.ProofPoint;

@@ -6,14 +6,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Pause;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.FindingText;
@@ -25,19 +22,13 @@ import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
  * Stretches the time axis of a diagram where important labels need room, such as those of client
- * operations, pauses, partitions and promises that report a value. Lengths are in pixels at scale
- * 1.
+ * operations, pauses and partitions. Lengths are in pixels at scale 1.
  */
 record LabelSpacing(Timeline timeline, TextMeasure measure) {
   /** Diagram columns are widened only if at most this many completed operations are drawn. */
   private static final int MAX_OPERATIONS = 24;
 
   private static final int ROUNDS = 5;
-
-  /**
-   * The fraction of a label's width that its arrow must span. The rest overhangs into free space.
-   */
-  private static final double MIN_ARROW_SPAN = 0.8;
 
   private static final double MOVE_LABEL_MARGIN = 40;
 
@@ -56,7 +47,9 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
                 operation ->
                     !operation.isPending() && (shown == null || shown.get(operation.call())))
             .toList();
-    if (view.dense() || operations.size() > MAX_OPERATIONS) {
+    if (Protocol.of(timeline).drawsVoteBoxes()
+        || view.dense()
+        || operations.size() > MAX_OPERATIONS) {
       return view;
     }
     Viewport widened = view;
@@ -95,13 +88,6 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
       return withRoomForMoves(withRoomForProof(widened, shards), shards);
     } else if (shown == null) {
       return widened;
-    }
-    for (Arrow arrow : view.arrows()) {
-      if (arrow.end() >= 0 && shown.get(arrow.end()) && timeline.bringsValue(arrow.start())) {
-        List<String> rows = Labels.halves(MessageLabel.of(arrow, timeline).text());
-        double needed = MIN_ARROW_SPAN * labelWidth(rows.get(rows.size() - 1), view);
-        widened = widened.wider(arrow.start(), arrow.end(), needed);
-      }
     }
     return view.isWhole()
         ? withRoomForStarts(withRoomForObject(withRoomForCuts(widened, shown)), shown)

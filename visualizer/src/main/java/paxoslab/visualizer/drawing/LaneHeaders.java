@@ -14,12 +14,14 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.drawing.layout.HeadingRoom;
 import paxoslab.visualizer.drawing.layout.TableMoment;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -76,7 +78,7 @@ final class LaneHeaders extends DiagramPainter {
   private static final double MAX_OVERHANG = 12;
 
   private final double width;
-  private final double cellsLeft = cellsLeft(sketch, timeline);
+  private final double cellsLeft = cellsLeft(sketch);
 
   /** The x coordinate of the log column; equal to the width if there is none. */
   private final double logsLeft;
@@ -138,16 +140,11 @@ final class LaneHeaders extends DiagramPainter {
     double columnWidth = table instanceof StateTable.Declared ? COLUMN_WIDTH : KEY_COLUMN_WIDTH;
     double cellsWidth = sketch.px(columns * columnWidth) + logColumnWidth(sketch, timeline);
     double minWidth = ReconstructedDisks.of(timeline).areUsed() ? sketch.px(KEY_COLUMN_WIDTH) : 0;
-    return cellsLeft(sketch, timeline) + Math.max(cellsWidth, minWidth);
+    return cellsLeft(sketch) + Math.max(cellsWidth, minWidth);
   }
 
-  /** The column of names must also hold the number of any instance, which is its heading. */
-  private static double cellsLeft(Sketch sketch, Timeline timeline) {
-    double headingWidth =
-        sketch.width(
-            "#" + Acceptors.of(timeline).highestInstance() + " ",
-            sketch.font(14, /* bold= */ false));
-    return sketch.px(DiagramSizes.LEFT_MARGIN) + Math.max(sketch.px(NAME_WIDTH), headingWidth);
+  private static double cellsLeft(Sketch sketch) {
+    return sketch.px(DiagramSizes.LEFT_MARGIN + NAME_WIDTH);
   }
 
   private static double paxosTableWidth(Sketch sketch, Timeline timeline) {
@@ -167,8 +164,7 @@ final class LaneHeaders extends DiagramPainter {
             .distinct()
             .mapToDouble(text -> sketch.width(text, sketch.font(16, /* bold= */ true)))
             .reduce(sketch.px(COLUMN_WIDTH + LANE_OVERLAP), Math::max);
-    double width =
-        cellsLeft(sketch, timeline) + sketch.px(COLUMN_WIDTH + LANE_OVERLAP) + widestVote;
+    double width = cellsLeft(sketch) + sketch.px(COLUMN_WIDTH + LANE_OVERLAP) + widestVote;
     boolean showsDisks =
         sketch.frame().width() > sketch.px(MIN_WIDTH_FOR_DISKS)
             && events.stream().limit(MAX_SCANNED).anyMatch(TraceEvent.Disk.class::isInstance);
@@ -299,10 +295,7 @@ final class LaneHeaders extends DiagramPainter {
     if (hasOnlyStatuses() || !view.headingRoom().fitsHeadings()) {
       return;
     }
-    if (hasInstanceHeading()) {
-      sketch.words(
-          sketch.px(DiagramSizes.LEFT_MARGIN), baseline, "#" + instance, font, theme.second());
-    }
+
     for (int i = 0; i < columnCount; i++) {
       sketch.fitted(
           columnLeft(i),
@@ -317,7 +310,12 @@ final class LaneHeaders extends DiagramPainter {
     }
     // The state is inferred from messages or disk writes, so name its source above the headings.
     double above = baseline - sketch.px(LINE_HEIGHT);
-    if (view.headingRoom().fitsSource() && !(content instanceof Content.Lecture)) {
+    if (hasInstanceHeading() && view.headingRoom().fitsSource()) {
+      sketch.fitted(
+          cellsLeft, above, width - cellsLeft, "in instance " + instance, font, theme.second());
+    } else if (hasInstanceHeading()) {
+      addToLegend("table of instance " + instance);
+    } else if (view.headingRoom().fitsSource() && !(content instanceof Content.Lecture)) {
       if (columnCount > 0 && sketch.width(table.source(), font) <= logsLeft - cellsLeft) {
         sketch.words(cellsLeft, above, table.source(), font, theme.muted());
       }
@@ -477,6 +475,15 @@ final class LaneHeaders extends DiagramPainter {
         && !showsState(lane)
         && timeline.isScripted(plan.present(), lane)) {
       sketch.words(left, nextBaseline, "scripted", font, theme.second());
+    } else if (hasRoomForDetails()
+        && !showsState(lane)
+        && plan.isReplay()
+        && protocol.drawsVoteBoxes()) {
+      String status =
+          instance < ForgettingTracker.of(timeline).min(plan.present(), lane)
+              ? "forgotten"
+              : RowStatus.detail(plan, plan.present(), instance, lane);
+      sketch.words(left, nextBaseline, status, font, theme.second());
     } else if (crashed
         && content instanceof Content.Replay page
         && timeline.faultsAfter(page.firstEvent() - 1).isDown(lane)) {

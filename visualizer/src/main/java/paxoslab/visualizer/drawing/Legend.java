@@ -13,18 +13,21 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.ballots.Vote;
+import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.LogHistory;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
-import paxoslab.visualizer.playback.state.StateTable;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
 final class Legend extends DiagramPainter {
   private static final double INSET = 24;
-  private static final double GAP = 24;
+  private static final double GAP = 18;
   private static final double TEXT = 14;
   private static final double SWATCH = 24;
   private static final double SAMPLE = 30;
@@ -72,40 +75,42 @@ final class Legend extends DiagramPainter {
           drawn.stream().allMatch(a -> a.phase() != Phase.OTHER || a.isOfClient(timeline));
       line(others && ofClients ? "client message" : "message", theme.phase(Phase.OTHER), 0);
     }
-    boolean votes = protocol.stateTable(0, -1).hasBallots();
-    // Where somebody chooses what happens, the legend stays the same.
-    boolean both = !exact && votes;
-    if (plan.isWhatIf() && votes) {
-      sign("prepare", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.prepare())));
-      sign("accept", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.accept())));
+    if (protocol.drawsVoteBoxes() && !(view.dense() && !alone)) {
+      boxes(alone);
     } else {
-      if (both || seen.contains(Phase.PREPARE)) {
+      if (seen.contains(Phase.PREPARE)) {
         line("phase 1, prepare", theme.phase(Phase.PREPARE), 0);
       }
-      if (both || seen.contains(Phase.ACCEPT)) {
+      if (seen.contains(Phase.ACCEPT)) {
         line(timeline.hasBallots() ? "phase 2, accept" : "accept", theme.phase(Phase.ACCEPT), 0);
       }
       if (decided) {
         line(plan.isWhatIf() ? "decision" : "decided", theme.decided(), 0);
       }
     }
-    if (seen.contains(Phase.FORGET)) {
+    if (seen.contains(Phase.FORGET) && !protocol.drawsVoteBoxes()) {
       line("done", theme.phase(Phase.FORGET), 0);
     }
     // Bars have neither the colour of a rejection nor crosses.
     List<Arrow> lines = view.dense() && !alone ? List.of() : drawn;
-    if (lines.stream().anyMatch(Arrow::rejected)) {
+    if (lines.stream()
+        .anyMatch(arrow -> arrow.rejected() && Votes.of(timeline).at(arrow.start()) == null)) {
       line("rejected", theme.reject(), 0);
     }
     if (plan.isManual()) {
       // There each message has its word, and so has its loss.
-      sign("learn", at -> sketch.diamond(at, 8 * unit, theme.decided()));
+
       line("in flight", theme.second(), 4);
       line("reply not needed", theme.muted(), 0);
       return;
     }
     // A loss that somebody has chosen has its word.
-    dropped(lines.stream().filter(a -> !plan.isChosen(a) && !plan.isHidden(a.end())).toList());
+    dropped(
+        lines.stream()
+            .filter(a -> !plan.isChosen(a) && !plan.isHidden(a.end()))
+            .filter(
+                a -> alone || !protocol.drawsVoteBoxes() || !new BallotArrows(plan).isInFlight(a))
+            .toList());
     if (view.axis().pauses().stream().anyMatch(p -> !exact || PauseMarks.isDrawn(p, plan))) {
       sign("time passes", at -> PauseMarks.drawBreak(sketch, at));
     }
@@ -115,7 +120,7 @@ final class Legend extends DiagramPainter {
         sign("timeout", at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));
       }
     } else if ((alone && content.events() == null) || hasDashes()) {
-      line("in flight, or later", theme.second(), 4);
+      line("not yet arrived", theme.second(), 4);
     }
     IntFunction<String> name =
         i -> timeline.laneName(i) + (timeline.killedAt(i) < plan.present() ? " (crashed)" : "");
@@ -145,21 +150,90 @@ final class Legend extends DiagramPainter {
       }
     }
     if (inMargin) {
-      StateTable holdings = plan.holdings();
-      if (table && holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {
-        note("#%d: instance %<d".formatted(plan.lastInstance()));
+      if (protocol.drawsVoteBoxes() && plan.manyInstances()) {
+        note("# marks the instance");
+      } else if (protocol.drawsVoteBoxes()
+          && !table
+          && !plan.isReplay()
+          && Acceptors.of(timeline).manyInstances()) {
+        plan.inSight()
+            .map(Acceptors.of(timeline)::instance)
+            .filter(instance -> instance >= 0)
+            .findFirst()
+            .ifPresent(instance -> note("in instance " + instance));
       }
       // A report writes a request's opId in the same way, but after the request.
       if (timeline.hasClients() && namesInstances(drawn)) {
-        note("#n before a label: instance n");
+        note("# marks the instance");
       }
       plan.notes().forEach(this::note);
     }
   }
 
+  /**
+   * The entries that every diagram of Paxos peers has come first, so that they keep their places.
+   */
+  private void boxes(boolean alone) {
+    boolean hasDone =
+        plan.inSight()
+            .anyMatch(
+                index ->
+                    timeline.event(index) instanceof TraceEvent.Call call
+                        && call.op().equals("done"));
+    sign(
+        hasDone ? "start or done" : "start",
+        at -> sketch.box(Box.around(at, 11 * unit, 11 * unit), 0, theme.text()));
+    if (timeline.hasBallots()) {
+      sign("promise", at -> sample(at, Phase.PREPARE, /* granted= */ true, /* inferred= */ false));
+    }
+    sign("accepted", at -> sample(at, Phase.ACCEPT, /* granted= */ true, /* inferred= */ false));
+    entries.add(
+        new Entry(
+            "rejected",
+            2 * SWATCH - 2,
+            at -> {
+              sample(
+                  at.plus(8 * unit, 0), Phase.PREPARE, /* granted= */ false, /* inferred= */ false);
+              sample(
+                  at.plus(30 * unit, 0), Phase.ACCEPT, /* granted= */ false, /* inferred= */ false);
+            }));
+    Votes votes = Votes.of(timeline);
+    boolean isAcceptedAgain =
+        plan.boxes().keySet().stream()
+            .anyMatch(
+                vote ->
+                    vote.isAcceptance()
+                        && !votes.hasChosen(vote, timeline.size())
+                        && votes.choices(vote.instance()).lowerKey(vote.index()) != null);
+    sign(
+        isAcceptedAgain ? "first chosen" : "chosen",
+        at -> {
+          sketch.box(Box.around(at, 23 * unit, 21 * unit), 2, theme.decided());
+          sample(at, Phase.ACCEPT, /* granted= */ true, /* inferred= */ false);
+        });
+    sign("learns", at -> sketch.diamond(at, 8 * unit, theme.decided()));
+    if ((alone ? new VoteMarks(plan).inSight() : plan.boxes().keySet())
+        .stream().anyMatch(Vote::inferred)) {
+      sign(
+          "own vote, inferred",
+          at -> sample(at, Phase.PREPARE, /* granted= */ true, /* inferred= */ true));
+    }
+    if (ReconstructedDisks.of(timeline).areUsed()) {
+      sign(
+          "disk sync",
+          at ->
+              sketch.box(Box.around(at, 18 * unit, 7 * unit), 0, theme.faint(theme.muted(), 0.5)));
+    }
+  }
+
+  private void sample(Point at, Phase phase, boolean granted, boolean inferred) {
+    new VoteBox(phase, granted, inferred, "", "")
+        .draw(sketch, Box.around(at, 17 * unit, 15 * unit), /* filled= */ false, /* opacity= */ 1);
+  }
+
   /** A step has the legend of its verdict, so that the entries keep their places. */
   private boolean hasDashes() {
-    return curtain.isOpen()
+    return curtain.isOpen() || protocol.drawsVoteBoxes()
         ? sketch.hasDashes()
         : plan.routes().stream()
             .map(Route::arrow)

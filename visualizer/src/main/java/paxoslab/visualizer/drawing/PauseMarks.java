@@ -15,6 +15,7 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.drawing.layout.ProofContents;
@@ -59,12 +60,10 @@ final class PauseMarks extends DiagramPainter {
     for (Pause pause : view.axis().pauses()) {
       if (view.shows(pause.before()) && view.shows(pause.after())) {
         // Reserve the space before the pause is shown, so that no label moves during a lecture.
-        double after = view.x(pause.after());
-        double before =
-            plan.isOutcome()
-                ? after - WhatIfColumns.PAUSE_WIDTH * view.columnWidth()
-                : view.x(pause.before());
-        double middle = (before + after) / 2;
+        double middle =
+            plan.isOutcome() && !protocol.drawsVoteBoxes()
+                ? view.x(pause.after()) - WhatIfColumns.PAUSE_WIDTH / 2 * view.columnWidth()
+                : view.x(pause);
         view.lanes().forEach(lane -> labels.reserve(laneGap(middle, lane)));
         if (!plan.isHidden(pause.after())) {
           curtain.drawFrom(pause.after(), () -> draw(pause, middle));
@@ -197,24 +196,17 @@ final class PauseMarks extends DiagramPainter {
    * proof.
    */
   private void drawCountRow(List<Gap> gaps) {
-    if (gaps.isEmpty()) {
-      return;
-    }
+
     Font font = plainFont(FONT_SIZE);
     double top = countRowTop() - sketch.px(2);
     double baseline = top + sketch.px(17);
-    double margin = sketch.px(DiagramSizes.LEFT_MARGIN);
-    String heading = "messages omitted";
-    boolean fits = margin + sketch.width(heading + " ", font) < countBox(gaps.get(0)).x();
-    sketch.words(margin, baseline, fits ? heading : "omitted", font, theme.second());
     for (Gap gap : gaps) {
       Point left = new Point(leftEdge(gap) + sketch.px(2), top);
       Point right = new Point(view.x(gap.after()) - sketch.px(2), top);
       List<Point> bracket =
           List.of(left, left.plus(0, sketch.px(4)), right.plus(0, sketch.px(4)), right);
       sketch.add(new Mark.Path(bracket, sketch.px(1), SOLID, theme.muted()));
-      sketch.words(
-          countBox(gap).x(), baseline, String.valueOf(gap.messages()), font, theme.second());
+      sketch.words(countBox(gap).x(), baseline, Gap.describe(List.of(gap)), font, theme.second());
     }
   }
 
@@ -235,9 +227,10 @@ final class PauseMarks extends DiagramPainter {
   }
 
   private Box countBox(Gap gap) {
-    double width = sketch.width(String.valueOf(gap.messages()), plainFont(FONT_SIZE));
+    double width = sketch.width(Gap.describe(List.of(gap)), plainFont(FONT_SIZE));
+    double centred = (leftEdge(gap) + view.x(gap.after()) - width) / 2;
     return new Box(
-        (leftEdge(gap) + view.x(gap.after()) - width) / 2,
+        Math.max(0, Math.min(centred, view.area().right() - width)),
         countRowTop(),
         width,
         sketch.px(COUNT_ROW_HEIGHT));
@@ -253,7 +246,7 @@ final class PauseMarks extends DiagramPainter {
       return;
     }
     Box area = view.area();
-    double middle = (leftEdge(gap) + view.x(gap.after())) / 2;
+    double middle = view.breakBetween(leftEdge(gap), gap.after());
     // The band covers any drawn events among the omitted ones.
     double spread = Math.max(0, middle - view.clamp(view.x(plan.nextKept(gap.before() + 1))));
     double half = spread + sketch.px(GAP_WIDTH / 2);

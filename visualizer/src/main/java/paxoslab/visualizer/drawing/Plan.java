@@ -16,15 +16,18 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Curtain;
+import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -49,6 +52,7 @@ import paxoslab.visualizer.playback.state.StateTable;
  * @param worded true if its invariant has worded the steps of that proof
  * @param told by the index of an event, the words of the findings so far about it alone
  * @param routes collects the messages as they are drawn
+ * @param boxes collects the votes as they are drawn
  * @param notes collects what the legend has to say of the table as it is drawn
  * @param reveal the step up to which a violation's diagram is visible; null for all of it
  */
@@ -67,6 +71,7 @@ record Plan(
     boolean worded,
     Map<Integer, String> told,
     List<Route> routes,
+    Map<Vote, Box> boxes,
     Set<String> notes,
     Content.@Nullable Reveal reveal) {
 
@@ -106,6 +111,7 @@ record Plan(
         focus.filter(one -> Findings.suppliesProofSteps(one, run)).isPresent(),
         told,
         new ArrayList<>(),
+        new LinkedHashMap<>(),
         new TreeSet<>(),
         null);
   }
@@ -146,6 +152,7 @@ record Plan(
         worded,
         told,
         routes,
+        boxes,
         notes,
         step);
   }
@@ -371,6 +378,29 @@ record Plan(
     return hidesFuture() && index > present;
   }
 
+  /** True unless a later step or note reveals the event. */
+  boolean isVisible(int index) {
+    return !isHidden(index) && curtain().reveals(index);
+  }
+
+  /**
+   * True for a what-if's message and the losses in its broadcast, and in a manual run for each
+   * message that hasn't simply arrived.
+   */
+  boolean hasWhatIfArrow(Arrow arrow) {
+    if (content instanceof Content.WhatIf whatIf
+        && whatIf.layout().choice() != null
+        && isManual()) {
+      return isChosen(arrow)
+          || arrow.end() < 0
+          || arrow.isLost()
+          || arrow.copy()
+          || whatIf.layout().choice().late().contains(arrow.start());
+    }
+    return isChosen(arrow)
+        || (isOutcome() && arrow.isLost() && isWith(chosenMessage(), arrow.start()));
+  }
+
   /** False for a page of steps, and where somebody chooses how a run goes on. */
   boolean hasPresent() {
     return !isWhatIf() && !isReplay();
@@ -378,10 +408,7 @@ record Plan(
 
   /** A message's label: with its instance, where a run has several. */
   String label(Arrow arrow) {
-    MessageLabel label = MessageLabel.of(arrow, timeline);
-    // Beside a value that "is chosen", the message that says so needs a name of its own.
-    boolean decides = isWhatIf() && label.kind() == MessageLabel.Kind.DECISION;
-    return instance(arrow) + (decides ? "decision " + label.value() : label.text());
+    return instance(arrow) + MessageLabel.of(arrow, timeline).text();
   }
 
   /** The number of a message's instance as the beginning of a label; "" if there is only one. */

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Outcome;

@@ -8,6 +8,7 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
@@ -60,11 +61,14 @@ record StepLabel(Kind kind, String text) {
     if (plan.isOutcome() && numbered && (!provesFailure || Milestone.choosesTwice(timeline))) {
       return inComparison(index, plan);
     }
-    boolean hasOwnLabel = isPaxosCall || event instanceof TraceEvent.Result;
+    boolean hasOwnLabel =
+        isPaxosCall || Votes.of(timeline).at(index) != null || event instanceof TraceEvent.Result;
     boolean showsLabel =
         plan.isSlide()
             ? plan.cited().contains(index) && !hasOwnLabel
-            : numbered && (plan.hasDisc(index) || !plan.isWordedProof());
+            : numbered
+                && (plan.hasDisc(index)
+                    || (!plan.isWordedProof() && Votes.of(timeline).shownBy(index) == null));
     if (!showsLabel) {
       return NONE;
     }

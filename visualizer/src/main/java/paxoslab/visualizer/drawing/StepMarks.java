@@ -9,13 +9,14 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Polyline;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 
 /** Draws the messages of a replayed step in full colour, over the fainter ones of earlier steps. */
 final class StepMarks extends DiagramPainter {
-  private static final double EARLIER_OPACITY = 0.6;
-  private static final double DIMMED_OPACITY = 0.15;
+  static final double EARLIER_OPACITY = 0.28;
+  private static final double DIMMED_OPACITY = 0.12;
 
   /**
    * How much of its route a message in flight covers: almost all, so that its receiver is clear.
@@ -141,7 +142,7 @@ final class StepMarks extends DiagramPainter {
     boolean inFlight = arrow.isUnderWay(plan.present());
     sketch.add(
         new Mark.Path(
-            drawn.points(), sketch.px(current ? 3.25 : 2.25), inFlight ? sketch.px(6) : 0, ink));
+            drawn.points(), sketch.px(current ? 3.25 : 1.75), inFlight ? sketch.px(6) : 0, ink));
     if (inFlight) {
       ArrowMarks.head(sketch, drawn, ink);
     } else {

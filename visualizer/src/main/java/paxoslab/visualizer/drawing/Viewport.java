@@ -8,15 +8,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.layout.Axis;
+import paxoslab.visualizer.drawing.layout.BallotAxis;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.HeadingRoom;
 import paxoslab.visualizer.drawing.layout.Pause;
+import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.LaneOrder;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Roles;
 
 /**
@@ -221,7 +225,28 @@ record Viewport(
 
   /** The place of a pause's sign. */
   double x(Pause pause) {
-    return (x(pause.before()) + x(pause.after())) / 2;
+    return breakBetween(x(pause.before()), pause.after());
+  }
+
+  /**
+   * The place of a mark between a position and the next event. A box may reach beyond the middle.
+   */
+  double breakBetween(double left, int next) {
+    double middle = (left + x(next)) / 2;
+    return Protocol.of(timeline()).drawsVoteBoxes()
+        ? Math.max(middle, x(next) - BallotAxis.BREAK_LEAD * columnWidth)
+        : middle;
+  }
+
+  /** The scale of the votes' boxes, which shrink only if they would overlap. */
+  double boxScale() {
+    return Math.min(
+        scale, Math.min(columnWidth / BallotAxis.COLUMN, 0.8 * laneHeight() / VoteBox.HEIGHT));
+  }
+
+  /** The side of a lane that fewer messages cross. */
+  LabelSide outerSide(int lane) {
+    return y(lane) > area.y() + area.height() / 2 + 1 ? LabelSide.BELOW : LabelSide.ABOVE;
   }
 
   /** The middle of a lane. */

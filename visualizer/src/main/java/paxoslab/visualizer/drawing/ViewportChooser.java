@@ -15,7 +15,9 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Axis;
+import paxoslab.visualizer.drawing.layout.BallotAxis;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Arrow;
@@ -125,7 +127,11 @@ final class ViewportChooser {
           content instanceof Content.Lecture lecture ? lecture.cited() : numberedEvents(present));
     }
     if (wholeAxis == null) {
-      wholeAxis = Axis.of(timeline, EventSelection.of(timeline).forWholeRun(), numberedEvents(0));
+      BitSet all = EventSelection.of(timeline).forWholeRun();
+      wholeAxis =
+          Protocol.of(timeline).drawsVoteBoxes()
+              ? BallotAxis.unlimited(all, numberedEvents(0), timeline)
+              : Axis.of(timeline, all, numberedEvents(0));
     }
     return wholeAxis;
   }
@@ -134,7 +140,9 @@ final class ViewportChooser {
       Viewport view, DrawingOptions options, int present, Content.Lecture lecture) {
     Viewport whole = view.whole();
     boolean isPortrait = options.width() < options.height();
-    if (isPortrait && whole.columnWidth() < PHONE_COLUMN_WIDTH * options.scale()) {
+    if (Protocol.of(timeline).drawsVoteBoxes()) {
+      return view.leastZoom() >= MIN_ZOOM_TO_FIT_WHAT_IF ? whole : view.endingAt(present);
+    } else if (isPortrait && whole.columnWidth() < PHONE_COLUMN_WIDTH * options.scale()) {
       return scrollLectureOnPhone(view, present, lecture);
     }
     BitSet events = lecture.events();
@@ -209,7 +217,8 @@ final class ViewportChooser {
     Viewport view =
         Viewport.of(layout.axis(), area, options.scale(), layout.middle(), options.zoom());
     // The outcome of a choice is always shown whole.
-    double minZoom = layout.isOutcome() ? 0 : MIN_ZOOM_TO_FIT_WHAT_IF;
+    double legibleZoom = layout.isManual() ? MIN_ZOOM_TO_FIT_RUN : MIN_ZOOM_TO_FIT_WHAT_IF;
+    double minZoom = layout.isOutcome() ? 0 : legibleZoom;
     view = zoomOutIfLegible(view, options, minZoom).inPlainOrder();
     if (layout.chosenSend() < 0) {
       return withoutIdleClients(view, /* shown= */ null);
@@ -258,7 +267,21 @@ final class ViewportChooser {
   }
 
   private Axis partialAxis(BitSet kept, Set<Integer> marked) {
-    return partialAxes.get(List.of(kept, marked), () -> Axis.of(timeline, kept, marked));
+    return partialAxes.get(List.of(kept, marked), () -> newAxis(kept, marked));
+  }
+
+  private Axis newAxis(BitSet kept, Set<Integer> marked) {
+    if (!Protocol.of(timeline).drawsVoteBoxes() || timeline.size() == 0) {
+      return Axis.of(timeline, kept, marked);
+    }
+    boolean isProof =
+        timeline.trace().findings().stream()
+            .map(EventSelection.of(timeline)::forViolation)
+            .anyMatch(kept::equals);
+    BitSet placed = (BitSet) kept.clone();
+    marked.forEach(placed::set);
+    return BallotAxis.of(
+        placed, marked, isProof ? Gap.inProof(kept, timeline) : List.of(), timeline);
   }
 
   /**
@@ -335,8 +358,12 @@ final class ViewportChooser {
           /* asks= */ false);
     }
     Content.Lecture whole = Content.Lecture.withoutNote(stops, timeline).unmarked();
-    whole.events().andNot(timeline.arrows().events(Arrow::loopback));
-    if (ShardHistory.of(timeline).isPresent() || (labelled && timeline.hasClients())) {
+    if (!Protocol.of(timeline).drawsVoteBoxes()) {
+      whole.events().andNot(timeline.arrows().events(Arrow::loopback));
+    }
+    if (Protocol.of(timeline).drawsVoteBoxes()
+        || ShardHistory.of(timeline).isPresent()
+        || (labelled && timeline.hasClients())) {
       return whole;
     }
     Axis axis = WhatIfColumns.forOutcome(timeline, whole.events(), Set.of()).axis();

@@ -6,10 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.trace.TraceEvent.Call;
+import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Labels;
+import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Polyline;
@@ -34,6 +36,14 @@ final class WhatIfArrowLabels extends DiagramPainter {
   /** The rank of an important label. At twice this rank, a label may also cover other arrows. */
   static final double IMPORTANT_RANK = 2 * Labels.PROOF - 2;
 
+  private static final double EFFECT_RANK = IMPORTANT_RANK + 1;
+  private static final double RING_RADIUS = 12;
+
+  private enum Remark {
+    TURNING_POINT,
+    REJECTION
+  }
+
   final Font font;
   final Font boldFont;
   private final WhatIfLayout layout;
@@ -41,8 +51,6 @@ final class WhatIfArrowLabels extends DiagramPainter {
 
   /** The radius around a send event that its label leaves free. */
   private final double symbolRadius;
-
-  private final int applicationCallCount = timeline.where(Call.class::isInstance).cardinality();
 
   /** Messages of one ballot with the same text share one label. */
   private final Map<ArrowLabel, List<Polyline>> linesByLabel = new LinkedHashMap<>();
@@ -89,13 +97,10 @@ final class WhatIfArrowLabels extends DiagramPainter {
       // The sender has lanes on both sides, so neither side is free of arrows.
       labels.ahead(start, label.text(), font, label.ink(), label.rank());
     } else if (promiseAtSender || requestAtSender) {
-      // Shift a prepare's label to the right, clear of the label of the call that proposes.
-      boolean followsCall =
-          requestAtSender && message.kind() == MessageLabel.Kind.PREPARE && manual;
-      Point anchor = start.plus(followsCall ? sketch.px(2 * WhatIfArrows.TRACK_OFFSET) : 0, 0);
+
       LabelSide side = lowest.end().y() < start.y() ? LabelSide.BELOW : LabelSide.ABOVE;
       labels.atOrBeside(
-          anchor, symbolRadius, side, lines, label.text(), font, label.ink(), label.rank());
+          start, symbolRadius, side, lines, label.text(), font, label.ink(), label.rank());
     } else {
       labels.on(lines, label.text(), font, label.ink(), label.rank());
     }
@@ -124,13 +129,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
       return;
     }
     boolean expectsResult = arrow.kind() == Kind.REQUEST && arrow.phase() != Phase.DECIDE;
-    boolean sendHasLabel =
-        layout.steps().turningPoints().keySet().stream()
-            .anyMatch(index -> areInSameStep(index, arrow.start()));
-    if (manual && expectsResult && sendHasLabel) {
-      return;
-    }
-    collect(arrow, line, text(arrow), expectsResult && !sendHasLabel, rank(arrow));
+    collect(arrow, line, text(arrow), expectsResult, rank(arrow));
   }
 
   /** Labels a message that arrives after the user has delayed it. */
@@ -194,17 +193,10 @@ final class WhatIfArrowLabels extends DiagramPainter {
   }
 
   private boolean isRoutine(Arrow arrow) {
-    if (manual && arrow.phase() == Phase.DECIDE && arrow.outcome() == Arrow.Outcome.DELIVERED) {
-      return true;
-    }
-    // A vote is already drawn as a dot. Only a manual run with a single proposal has room to label
-    // it as well.
-    boolean isPlainPaxosReply =
-        arrow.kind() == Kind.REPLY
-            && arrow.phase() != Phase.OTHER
-            && !isPromiseWithValue(arrow)
-            && !reportsNothing(arrow);
-    return isPlainPaxosReply && (!manual || applicationCallCount > 1);
+    return arrow.kind() == Kind.REPLY
+        && arrow.phase() != Phase.OTHER
+        && !isPromiseWithValue(arrow)
+        && !reportsNothing(arrow);
   }
 
   /**
@@ -302,5 +294,58 @@ final class WhatIfArrowLabels extends DiagramPainter {
   /** Looks up the message that an event sends, delivers, drops or replies to. */
   private EventMessages eventMessages() {
     return timeline.matter();
+  }
+
+  /** Labels the arrivals that are rejected, or are a turning point such as a commit. */
+  void labelEffects() {
+    layout
+        .steps()
+        .turningPoints()
+        .forEach((index, text) -> labelStep(index, text, Remark.TURNING_POINT));
+    Stream<Arrow> drawn = timeline.arrows().stream().filter(arrow -> plan.isKept(arrow.start()));
+    drawn
+        .filter(
+            arrow ->
+                !arrow.loopback()
+                    && !arrow.isOfClient(timeline)
+                    && arrow.refusal(timeline).isPresent())
+        .forEach(arrow -> labelStep(arrow.end(), "rejects", Remark.REJECTION));
+  }
+
+  /** Labels an unnumbered step, on the side of its lane that faces away from the middle. */
+  private void labelStep(int index, String text, Remark remark) {
+    boolean rejects = remark == Remark.REJECTION;
+    boolean visible = plan.isInKeptStep(index) && !plan.isHidden(index) && view.shows(index);
+    if (visible && !plan.isNumbered(index)) {
+      Point at = view.at(index, timeline.lane(index));
+      // Lanes that show terms are already busy, so this label is small there.
+      boolean emphasized = view.ribbon() == 0;
+      if (!emphasized) {
+        sketch.add(new Mark.Disc(at, sketch.px(4), theme.second()));
+        labels.reserve(Box.around(at, sketch.px(8), sketch.px(8)));
+      }
+      LabelSide side =
+          at.y() > view.area().y() + view.area().height() / 2 ? LabelSide.BELOW : LabelSide.ABOVE;
+      Font effectFont = sketch.font(emphasized ? 16 : 14, emphasized);
+      boolean highlighted = emphasized && !rejects;
+      int usualInk = emphasized ? theme.text() : theme.second();
+      int ink = highlighted ? theme.words(theme.accept()) : usualInk;
+      if (highlighted && isInner(timeline.lane(index))) {
+        labels.ahead(at, text, effectFont, ink, 2 * EFFECT_RANK);
+      } else {
+        labels.at(
+            at,
+            sketch.px(RING_RADIUS),
+            side,
+            text,
+            effectFont,
+            ink,
+            rejects ? EFFECT_RANK : 3 * EFFECT_RANK);
+      }
+    }
+  }
+
+  private boolean isInner(int lane) {
+    return lane > 0 && lane < view.lanes().size() - 1;
   }
 }

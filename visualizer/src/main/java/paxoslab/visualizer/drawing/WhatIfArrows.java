@@ -14,6 +14,7 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Polyline;
 import paxoslab.visualizer.drawing.canvas.Sketch;
+import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout.Fate;
@@ -40,7 +41,7 @@ import paxoslab.visualizer.playback.state.ServerTable;
  */
 final class WhatIfArrows extends DiagramPainter {
   /** The distance of the first waiting message from its lane. Each further one adds half of it. */
-  static final double TRACK_OFFSET = 14;
+  private static final double TRACK_OFFSET = 14;
 
   /** The length of the line for a reply in flight that can no longer make a difference. */
   private static final double STUB_LENGTH = 42;
@@ -52,6 +53,7 @@ final class WhatIfArrows extends DiagramPainter {
   private static final double STOP_SHORT_FRACTION = 0.4;
 
   static final double CROSS_RADIUS = 7;
+  private static final double HEAD_GAP = 6.5;
 
   // The lengths in columns of arrows that stop short. A delivered one takes one column, so that a
   // flatter or steeper one stays clear of it.
@@ -87,7 +89,15 @@ final class WhatIfArrows extends DiagramPainter {
     // A folded node has no lane in this diagram.
     Predicate<Arrow> drawn =
         arrow -> isDrawn(arrow.start()) && !arrow.loopback() && !view.isFolded(arrow.to());
-    List<Arrow> arrows = timeline.arrows().stream().filter(drawn).toList();
+    List<Arrow> arrows =
+        timeline.arrows().stream()
+            .filter(drawn)
+            .filter(
+                arrow ->
+                    !protocol.drawsVoteBoxes()
+                        || plan.hasWhatIfArrow(arrow)
+                        || (isDrawn(arrow.end()) && isScrolledOut(arrow)))
+            .toList();
     for (Arrow arrow :
         arrows.stream().filter(arrow -> arrow.start() != layout.pendingSend()).toList()) {
       if (!isDrawn(arrow.end())) {
@@ -107,8 +117,20 @@ final class WhatIfArrows extends DiagramPainter {
         .filter(arrow -> arrow.start() == layout.pendingSend())
         .forEach(this::drawQuestion);
     arrowLabels.placeAll();
+    drawPendingDuplicate();
     if (scrolledOutCount > 0) {
       drawScrolledOutNote(scrolledOutCount);
+    }
+  }
+
+  /** Draws the chosen message's duplicate if the run ends before that arrives. */
+  private void drawPendingDuplicate() {
+    List<Arrow> chosen = timeline.arrows().leaving(layout.chosenSend()).toList();
+    if (layout.steps().fate() == Fate.TWICE && chosen.size() == 1) {
+      Point from = view.at(layout.chosenSend(), chosen.get(0).from());
+      Point to = from.plus(view.columnWidth(), (view.y(chosen.get(0).to()) - from.y()) / 3);
+      sketch.dashed(from, to, 3, 4, theme.text());
+      arrowLabels.labelFate(to, LabelSide.AFTER, "duplicate");
     }
   }
 
@@ -211,7 +233,7 @@ final class WhatIfArrows extends DiagramPainter {
   private void drawInFlightInManualRun(Arrow arrow) {
     boolean onlyAcksDecision =
         arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isDelayedByUser(arrow);
-    boolean wouldCrowdProof = !plan.findings().isEmpty();
+    boolean wouldCrowdProof = !plan.findings().isEmpty() || plan.isOutcome();
     if (onlyAcksDecision || wouldCrowdProof || !view.shows(arrow.start())) {
       return;
     }
@@ -285,7 +307,7 @@ final class WhatIfArrows extends DiagramPainter {
       drawCross(arrow, to, lost ? "lost" : "receiver down");
     }
     Polyline line = registerLine(arrow, from, to);
-    if (isDecidedByUser(arrow)) {
+    if (isChosen(arrow) || (manual && delayed)) {
       arrowLabels.labelArrow(arrow, lineToLabel(arrow, line));
     }
   }
@@ -341,7 +363,11 @@ final class WhatIfArrows extends DiagramPainter {
     Point lane = view.at(arrow.end(), arrow.to());
     Point from = drawWaitIfNeeded(arrow, lane.x());
     Point tip =
-        tip(arrow, from, lane, numbered ? DiagramSizes.DISC_RADIUS : WhatIfMarks.VOTE_RADIUS);
+        tip(
+            arrow,
+            from,
+            lane,
+            numbered || protocol.drawsVoteBoxes() ? DiagramSizes.DISC_RADIUS : HEAD_GAP);
     Polyline line = lineToLabel(arrow, drawArrow(arrow, from, tip, lineWidth(arrow), SOLID));
     if (isDelayedByUser(arrow)) {
       arrowLabels.labelDelayed(arrow, line);
@@ -424,9 +450,11 @@ final class WhatIfArrows extends DiagramPainter {
     Point start = view.at(arrow.start(), arrow.from());
     // In the outcome of a what-if, a wait would be mistaken for the delay that the user chose.
     boolean waitWouldMislead = plan.isOutcome() && !manual && !arrow.isDelayed(timeline);
-    boolean arrivesSoon =
-        arrivalX - start.x() <= WhatIfColumns.MAX_DIRECT_FLIGHT * view.columnWidth();
-    boolean straight = waitWouldMislead || arrivesSoon;
+    // The boxes of Paxos take about two columns each.
+    double directFlight = WhatIfColumns.MAX_DIRECT_FLIGHT * (protocol.drawsVoteBoxes() ? 2 : 1);
+    boolean arrivesSoon = arrivalX - start.x() <= directFlight * view.columnWidth();
+    boolean hasWaited = isDelayedByUser(arrow) && arrow.isHeard();
+    boolean straight = waitWouldMislead || (arrivesSoon && !hasWaited);
     return straight ? start : drawWait(arrow, view.clamp(arrivalX - view.columnWidth() / 2)).end();
   }
 
@@ -438,7 +466,7 @@ final class WhatIfArrows extends DiagramPainter {
     List<Double> occupiedTracks = others.filter(overlaps).map(other -> other.end().y()).toList();
     double offset = Math.signum(view.y(arrow.to()) - start.y()) * sketch.px(TRACK_OFFSET);
     // Keep the track clear of the coloured ribbon that shows a lane's term.
-    double tracks = isChosen(arrow) ? 1.5 : 1;
+    double tracks = isChosen(arrow) || protocol.drawsVoteBoxes() ? 1.5 : 1;
     double y = start.y() + offset * (view.ribbon() > 0 ? 2 : tracks);
     while (occupiedTracks.contains(y)) {
       y += offset / 2;

@@ -22,6 +22,11 @@ public enum Phase {
   /** Any message that isn't Paxos's, such as a client's request or a message of Raft. */
   OTHER;
 
+  /** True for the two phases in which acceptors vote. */
+  public boolean isVoting() {
+    return this == PREPARE || this == ACCEPT;
+  }
+
   /** The phase of a request or reply of the lab. */
   public static Phase of(Record message) {
     if (message instanceof PrepareArgs || message instanceof PrepareReply) {

@@ -16,6 +16,10 @@ import paxoslab.visualizer.playback.state.Acceptors;
  */
 record Action(Kind kind, int index, int lane, Layer layer) {
   enum Kind {
+    /** One phase of a Paxos ballot, or one announcement, with all its messages so far. */
+    PHASE,
+    /** Votes that are cast or arrive after the step of their phase. */
+    LATE_VOTES,
     /** The same request leaves for one or more nodes. */
     REQUESTS,
     /** Replies to such requests arrive or are lost, or the requests are dropped on their way. */
@@ -41,8 +45,8 @@ record Action(Kind kind, int index, int lane, Layer layer) {
   int firstEvent() {
     return switch (kind) {
       case REPLIES, ARRIVAL -> firstArrow().end();
-      case REQUESTS, REPLY_SENT -> firstArrow().start();
-      case CHANGE, FAULT, EVENT -> layer.points().stream().reduce(index, Math::min);
+      case PHASE, REQUESTS, REPLY_SENT -> firstArrow().start();
+      case LATE_VOTES, CHANGE, FAULT, EVENT -> layer.points().stream().reduce(index, Math::min);
     };
   }
 

@@ -40,13 +40,16 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
     boolean otherInstance =
         Math.min(subjectInstance(run), next.instance(run)) >= 0
             && subjectInstance(run) != next.instance(run);
-    if (otherInstance) {
+    if (otherInstance
+        || last().kind() == Action.Kind.PHASE
+        || last().kind() == Action.Kind.LATE_VOTES) {
       return null;
     }
     List<Action> joined = new ArrayList<>(actions);
     if (next.kind() == last().kind()
         && actions.size() == 1
         && isAlike(run.event(index()), run.event(next.index()))
+        && NodeActions.ignoresStart(index(), run) == NodeActions.ignoresStart(next.index(), run)
         && !last().layer().lanes(run).contains(next.lane())) {
       // Another node does the same, so merge the two into one action: "p0 and p1 crash".
       joined.set(0, new Action(next.kind(), next.index(), -1, last().layer().and(next.layer())));
@@ -94,7 +97,8 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
                       action.kind() == Action.Kind.CHANGE
                           || Origins.isCrashOrRestart(run.event(action.index())));
       case CHANGE ->
-          last().kind() != Action.Kind.FAULT
+          !run.isPaxosAlone()
+              && last().kind() != Action.Kind.FAULT
               && (last().kind() != Action.Kind.REQUESTS
                   || run.time(index()) == run.time(next.index()))
               && !(run.event(next.index()) instanceof TraceEvent.Call);
@@ -104,7 +108,7 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
       case REPLY_SENT ->
           run.time(index()) == run.time(next.index())
               && (last().kind() == Action.Kind.REPLIES || last().kind() == Action.Kind.CHANGE);
-      case REPLIES, ARRIVAL, EVENT -> false;
+      case PHASE, LATE_VOTES, REPLIES, ARRIVAL, EVENT -> false;
     };
   }
 

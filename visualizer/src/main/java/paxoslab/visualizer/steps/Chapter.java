@@ -3,6 +3,7 @@ package paxoslab.visualizer.steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
@@ -39,6 +40,10 @@ record Chapter(
       for (Attempt attempt : omitted.values()) {
         attempt.rounds().forEach(round -> part.rounds().remove(round.start()));
       }
+      if (run.isPaxosAlone()) {
+        chapters.add(ofInstance(part, omitted, run));
+        continue;
+      }
       MessageActions messages =
           new MessageActions(
               run, List.copyOf(part.rounds().values()), List.copyOf(part.actions().values()));
@@ -51,6 +56,23 @@ record Chapter(
               omitted));
     }
     return chapters;
+  }
+
+  private static Chapter ofInstance(
+      InstanceParts.Part part, NavigableMap<Integer, Attempt> omitted, Timeline run) {
+    List<Round> rounds = List.copyOf(part.rounds().values());
+    PhaseActions phases =
+        new PhaseActions(
+            run,
+            rounds,
+            part.actions().values(),
+            any -> true,
+            /* evidence= */ Set.of(),
+            /* omitsFutileResends= */ true);
+    phases.futileResends().forEach(resend -> omitted.put(resend.start(), resend));
+    List<Arrow> messages = rounds.stream().flatMap(round -> round.messages().stream()).toList();
+    return new Chapter(
+        part.instance(), ActionGroup.join(phases.actions(), run), messages, List.of(), omitted);
   }
 
   /** A chapter with only the messages of the given steps. */

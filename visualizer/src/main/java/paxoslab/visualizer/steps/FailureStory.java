@@ -2,10 +2,13 @@ package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -18,6 +21,7 @@ import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.selection.Round;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -66,6 +70,52 @@ final class FailureStory {
         proofPoints.put(run.column(point.index()), point);
       }
     }
+    if (run.isPaxosAlone()) {
+      addPhases();
+    } else {
+      addMessages();
+    }
+  }
+
+  /** Gives each phase of Paxos one step, and each proof point to the first step that reaches it. */
+  private void addPhases() {
+    drawnEvents.stream().forEach(this::addNodeEvent);
+    List<ProofPoint> points =
+        proofPoints.values().stream().sorted(Comparator.comparingInt(ProofPoint::index)).toList();
+    Set<Integer> evidence = points.stream().map(ProofPoint::index).collect(Collectors.toSet());
+    pendingActions.removeIf(
+        action -> action.kind() == Action.Kind.EVENT && !isAtProofPoint(action.index()));
+    List<Action> actions =
+        new PhaseActions(
+                run,
+                Round.group(arrows, run),
+                pendingActions,
+                drawnEvents::get,
+                evidence,
+                /* omitsFutileResends= */ false)
+            .actions();
+    for (ProofPoint point : points) {
+      if (actions.stream()
+          .noneMatch(
+              action ->
+                  action.index() >= point.index() && action.layer().events().get(point.index()))) {
+        Action event = Action.ofEvent(point.index(), run);
+        actions.add(shows(event) ? event : Action.at(Action.Kind.EVENT, point.index(), run));
+      }
+    }
+    actions.sort(Comparator.comparingInt(Action::index));
+    for (ActionGroup group : ActionGroup.join(actions, run)) {
+      int previous = steps.isEmpty() ? -1 : steps.get(steps.size() - 1).index();
+      steps.add(
+          new ActionGroup(
+              group.actions(),
+              points.stream()
+                  .filter(point -> previous < point.index() && point.index() <= group.index())
+                  .toList()));
+    }
+  }
+
+  private void addMessages() {
     for (int index : drawnEvents.stream().toArray()) {
       arrows.stream().filter(arrow -> arrow.end() == index).forEach(this::addArrivalOrLoss);
       addNodeEvent(index);
@@ -83,6 +133,9 @@ final class FailureStory {
   int startIndex() {
     if (steps.isEmpty()) {
       return 0;
+    }
+    if (run.isPaxosAlone()) {
+      return drawnEvents.nextSetBit(0) - 1;
     }
     int first = steps.get(0).actions().get(0).firstEvent();
     // A candidate's term rises at its timeout, before it has saved that and sends its requests.
@@ -235,6 +288,9 @@ final class FailureStory {
       return drawnEvents.length() - 1;
     }
     ActionGroup step = steps.get(stepNumber);
+    if (run.isPaxosAlone()) {
+      return step.index();
+    }
     int next = steps.get(stepNumber + 1).actions().get(0).firstEvent();
     int last = Math.max(step.index(), Math.min(run.lastOfStep(step.index()), next - 1));
     for (Arrow arrow : step.layer().arrows()) {

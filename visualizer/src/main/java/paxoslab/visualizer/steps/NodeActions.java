@@ -7,6 +7,7 @@ import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.Operations;
@@ -58,6 +59,15 @@ final class NodeActions {
     return !run.isPaxos()
         && run.lane(index) >= 0
         && (beginsToLead(index, run) || stepsDown(index, run) || changesLog(index));
+  }
+
+  /** True for a start of a forgotten instance, after which the peer sends nothing for it. */
+  static boolean ignoresStart(int index, Timeline run) {
+    return run.event(index) instanceof TraceEvent.Call start
+        && start.op().equals("start")
+        && start.seq() < ForgettingTracker.of(run).min(index, start.peer())
+        && Proposers.of(run).staysSilentAfter(index)
+        && run.trace().failure().filter(violation -> violation.peer() == start.peer()).isEmpty();
   }
 
   static boolean beginsToLead(int index, Timeline run) {

@@ -52,6 +52,9 @@ final class Repetitions {
     this.faults = run.where(NodeActions::isFault);
     nodeActions.forEach(action -> markCauses(action.index()));
     ForgettingTracker.of(run).changes().stream().forEach(this::markRequest);
+    if (run.isPaxosAlone()) {
+      Acceptors.choices(run).forEach(choice -> markCauses(run.indexOf(choice.event())));
+    }
     ServerTable table = ServerTable.ofReplication(run);
     for (int change : table.changes().stream().toArray()) {
       int trigger = Origins.trigger(run, change);

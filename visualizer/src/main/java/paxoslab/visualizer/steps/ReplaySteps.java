@@ -38,7 +38,7 @@ import paxoslab.visualizer.playback.state.Acceptors;
  * </ul>
  *
  * <p>With a {@link FailureStory}, the steps gradually reveal the violation's diagram. Otherwise,
- * they are drawn on {@link StepPages}. A {@code number} identifies a step, and an {@code index} an
+ * they are drawn on {@link Pages}. A {@code number} identifies a step, and an {@code index} an
  * event.
  */
 final class ReplaySteps implements Steps {
@@ -53,7 +53,7 @@ final class ReplaySteps implements Steps {
   /** The chapters, by the number of their first step. */
   private final NavigableMap<Integer, Chapter> chapters = new TreeMap<>();
 
-  private final Memo<Integer, StepPages> pages = new Memo<>();
+  private final Memo<Integer, Pages> pages = new Memo<>();
 
   /** The violation's diagram that the steps reveal; null if they are drawn on pages. */
   private final @Nullable FailureStory story;
@@ -225,7 +225,7 @@ final class ReplaySteps implements Steps {
   private synchronized Content.Replay page(int number, int index, Layer current, int instance) {
     Map.Entry<Integer, Chapter> chapter = chapters.floorEntry(number);
     return pages
-        .get(chapter.getKey(), () -> new StepPages(run, chapter.getValue()))
+        .get(chapter.getKey(), () -> Pages.of(run, chapter.getValue()))
         .diagram(
             number - chapter.getKey(),
             index,

@@ -131,7 +131,7 @@ record ReplyCaptions(Timeline run) {
     String tally =
         2 * votes.size() > peerCount
             ? ": a majority"
-            : ": %d of %d".formatted(votes.size(), peerCount);
+            : ": %d of %d, needs %d".formatted(votes.size(), peerCount, peerCount / 2 + 1);
     if (hadMajority) {
       votes = votes.stream().filter(vote -> vote.end() >= reply.end()).toList();
       tally = " too";

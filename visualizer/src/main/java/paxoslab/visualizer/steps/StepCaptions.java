@@ -50,6 +50,7 @@ import paxoslab.wire.Brief;
  */
 record StepCaptions(Timeline run) {
   private static final int MAX_RESULT_LENGTH = 64;
+  private static final int MAX_LISTED_VALUES = 3;
 
   /** A caption mentions the virtual time since the previous step if it is at least this long. */
   private static final long LONG_WAIT_MICROS = 200_000;
@@ -92,7 +93,13 @@ record StepCaptions(Timeline run) {
     long waitedMicros = run.time(step.index()) - run.time(Math.max(0, previousIndex));
     if (previousIndex < 0) {
       List<String> faults = new FaultCaptions(run).inForce(step.actions().get(0).firstEvent() - 1);
+      // A crashed Paxos peer's lane says so.
+      boolean areOnLanes =
+          run.isPaxosAlone()
+              && faults.size()
+                  == run.peerLanes().stream().filter(run.faultsAfter(step.index())::isDown).count();
       if (!faults.isEmpty()
+          && !areOnLanes
           && step.actions().stream()
               .noneMatch(action -> NodeActions.isFault(run.event(action.index())))) {
         text.append(" (").append(String.join("; ", faults)).append(')');
@@ -108,8 +115,10 @@ record StepCaptions(Timeline run) {
                         && gap.after() <= step.index()
                         && (!gap.countsMessages() || waitedMicros >= LONG_WAIT_MICROS))
             .toList();
-    // Groups poll all the time, so only the diagram counts their resends.
-    if (!gaps.isEmpty() && !(diagram instanceof Content.Replay page && page.hasGroupLanes())) {
+    // Proposers and groups retry all the time, so only the diagram counts that.
+    if (!gaps.isEmpty()
+        && !run.isPaxosAlone()
+        && !(diagram instanceof Content.Replay page && page.hasGroupLanes())) {
       prefixes.add(Gap.describe(gaps));
     }
     String sentence = Wording.asHeadline(text.toString());
@@ -153,6 +162,8 @@ record StepCaptions(Timeline run) {
   private Clause clause(Action action, ActionGroup step) {
     String name = run.laneName(action.lane());
     return switch (action.kind()) {
+      case PHASE -> Clause.whole(new PhaseCaptions(run, action).outcome());
+      case LATE_VOTES -> Clause.whole(new PhaseCaptions(run, action).lateVotes());
       case REQUESTS -> new Clause(name, describeRequests(action.layer().arrows(), step));
       case REPLIES -> Clause.whole(describeReplies(action, step));
       case REPLY_SENT -> new Clause(name, new ReplyCaptions(run).describeSend(action));
@@ -319,6 +330,11 @@ record StepCaptions(Timeline run) {
         Operations.isCallOrResult(event) ? Operations.of(run).at(index).orElse(null) : null;
     if (operation != null) {
       return operationClause(subject, operation, event);
+    } else if (NodeActions.ignoresStart(index, run)) {
+      return new Clause(
+          subject,
+          "ignore%s the start, because instance %d is forgotten"
+              .formatted(verbEnding, action.instance(run)));
     } else if (event instanceof TraceEvent.Call call && call.op().equals("start")) {
       return new Clause(
           subject, singular ? describeProposal(call, action, step) : describeProposals(action));
@@ -327,11 +343,9 @@ record StepCaptions(Timeline run) {
     } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
       return new Clause(
           subject, "learn%s that %s is chosen".formatted(verbEnding, formatValue(result.value())));
-    } else if (event instanceof TraceEvent.Result result) {
+    } else if (event instanceof TraceEvent.Result) {
       // The only other result that gets a step is a rise of min().
-      // A buggy peer may keep the instances all the same.
-      String verb = run.trace().findings().isEmpty() ? "forget" + verbEnding : "may now forget";
-      return new Clause(subject, verb + " the instances below " + result.number());
+      return Clause.whole(describeRisesOfMin(action.layer().points()));
     } else if (event instanceof TraceEvent.Kill) {
       return new Clause(subject, singular ? "crashes" : "crash");
     } else if (event instanceof TraceEvent.Restart restart) {
@@ -340,6 +354,30 @@ record StepCaptions(Timeline run) {
       return Clause.whole(new Captions(run).clause(index));
     }
     return roleOrLogClause(subject, action);
+  }
+
+  /** Describes results of min() with the same number. */
+  String describeRisesOfMin(List<Integer> results) {
+    int min = ((TraceEvent.Result) run.event(results.get(0))).number();
+    // A buggy peer may keep the instances all the same.
+    String rise =
+        (run.trace().findings().isEmpty()
+                ? "forget%s the instances below %d"
+                : "raise%s min() to %d")
+            .formatted(results.size() == 1 ? "s" : "", min);
+    boolean hasHeardFromAll =
+        results.stream()
+            .allMatch(
+                index ->
+                    ForgettingTracker.of(run)
+                        .awaitedPeers(index, run.lane(index), min - 1)
+                        .isEmpty());
+    return listNames(results.stream().map(run::lane).toList(), run)
+        + " "
+        + rise
+        + (hasHeardFromAll && run.peerLanes().size() > 1
+            ? ", having heard that all peers are done"
+            : "");
   }
 
   private String describeProposal(TraceEvent.Call start, Action action, ActionGroup step) {
@@ -357,7 +395,7 @@ record StepCaptions(Timeline run) {
             .distinct()
             .toList();
     return "are asked to propose "
-        + (values.size() <= Wording.MAX_NAMES
+        + (values.size() <= MAX_LISTED_VALUES
             ? Names.joinWithAnd(values)
             : values.size() + " values");
   }

@@ -34,15 +34,12 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * waited for. Those in flight for the whole page are named. A page is laid out as a whole, so each
  * of its steps only adds to the diagram and nothing moves.
  */
-final class StepPages {
+final class StepPages implements Pages {
   /** Enough for both phases of a ballot and its decision. */
   private static final int MAX_STEPS = 10;
 
   /** Enough for such a ballot among five peers. */
   private static final int MAX_ARROWS = 26;
-
-  /** With more peers, a page still has room for three requests and replies with each. */
-  private static final int ARROWS_PER_PEER = 6;
 
   /** The number of steps after a gap, whose label needs room. */
   private static final int MAX_GAPS = 2;
@@ -54,7 +51,6 @@ final class StepPages {
   private final Chapter chapter;
   private final List<ActionGroup> steps;
   private final AwaitedMessages awaited;
-  private final int maxArrows;
 
   /** The chapter's messages, by the indexes of both their ends. */
   private final NavigableMap<Integer, List<Arrow>> arrowsByEvent = new TreeMap<>();
@@ -76,9 +72,7 @@ final class StepPages {
     this.run = run;
     this.chapter = chapter;
     this.steps = chapter.steps();
-    this.maxArrows =
-        Math.max(
-            MAX_ARROWS, run.isPaxosAlone() ? ARROWS_PER_PEER * (run.peerLanes().size() - 1) : 0);
+
     List<Arrow> awaitable = new ArrayList<>(chapter.arrows());
     for (Arrow arrow : chapter.arrows()) {
       for (int index : new int[] {arrow.start(), Math.max(arrow.start(), arrow.end())}) {
@@ -117,7 +111,7 @@ final class StepPages {
       if (step > first) {
         // A fuller page is worth a few cut messages.
         double fullness =
-            Math.max((double) arrows.size() / maxArrows, (double) (step - first) / MAX_STEPS);
+            Math.max((double) arrows.size() / MAX_ARROWS, (double) (step - first) / MAX_STEPS);
         double cost = costOfTurningAt(step, arrows) - REACTION_COST * fullness;
         if (cost <= lowestCost) {
           best = step;
@@ -127,7 +121,7 @@ final class StepPages {
       during(arrowsByEvent, step, step + 1).forEach(arrows::addAll);
       gaps += during(chapter.omitted(), step, step + 1).isEmpty() ? 0 : 1;
       if (step > first
-          && (arrows.size() > maxArrows || gaps > MAX_GAPS || step - first >= MAX_STEPS)) {
+          && (arrows.size() > MAX_ARROWS || gaps > MAX_GAPS || step - first >= MAX_STEPS)) {
         return best;
       }
     }
@@ -143,7 +137,7 @@ final class StepPages {
           case REQUESTS -> awaited.at(action.firstEvent()).isEmpty();
           case CHANGE -> event instanceof TraceEvent.Call;
           case FAULT -> !(event instanceof TraceEvent.Restart);
-          case REPLIES, REPLY_SENT, ARRIVAL, EVENT -> false;
+          case PHASE, LATE_VOTES, REPLIES, REPLY_SENT, ARRIVAL, EVENT -> false;
         };
     long inFlight = earlierArrows.stream().filter(arrow -> arrow.end() > last).count();
     return Math.min(inFlight, REACTION_COST) + (beginsRound ? 0 : REACTION_COST);
@@ -200,15 +194,8 @@ final class StepPages {
     return false;
   }
 
-  /**
-   * The diagram of a step, or of an event on a step's page.
-   *
-   * @param number the step within the chapter, from 0
-   * @param index the current event
-   * @param current the arrows and symbols to highlight
-   * @param instance the Paxos instance that the state table shows; -1 for the latest
-   */
-  Content.Replay diagram(int number, int index, Layer current, int instance) {
+  @Override
+  public Content.Replay diagram(int number, int index, Layer current, int instance) {
     while (pageStarts.length() <= Math.min(number + 1, steps.size())) {
       pageStarts.set(nextPageStart(pageStarts.length() - 1));
     }

@@ -64,7 +64,7 @@ final class DiagramTransition implements Transition {
     this.slideLayout = slideLayout;
     this.toIndex = toIndex;
     List<Arrow> unscheduled = new ArrayList<>();
-    for (Route route : layout(frame, toIndex).routes()) {
+    for (Route route : layout(frame, toIndex).animatedRoutes()) {
       Arrow arrow = route.arrow();
       boolean endsInRange = arrow.end() > fromIndex && arrow.end() <= toIndex;
       if (!arrow.loopback() && (arrow.start() > fromIndex || endsInRange)) {
@@ -132,7 +132,7 @@ final class DiagramTransition implements Transition {
     sketch.marks().addAll(layout(frame, beats.get(currentBeat).index).drawing().marks());
     RunPalette palette = new RunPalette(run, frame.theme());
     List<Route> moving = new ArrayList<>();
-    for (Route route : layout(frame, toIndex).routes()) {
+    for (Route route : layout(frame, toIndex).animatedRoutes()) {
       Arrow arrow = route.arrow();
       if (beats.get(currentBeat).arrows.contains(arrow)) {
         moving.add(route);

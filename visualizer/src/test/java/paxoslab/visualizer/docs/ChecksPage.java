@@ -41,7 +41,9 @@ final class ChecksPage {
       violated in every possible order. A rejection may carry any ballot. Once every peer's `min()` has
       passed an instance, the simulator checks only that it stays forgotten.
 
-      In a diagram, a triangle marks the violation, and numbered rings mark the events that prove it.
+      In a diagram, numbers mark the events that prove the violation. A hexagon is a promise with its
+      ballot, and a rectangle is an acceptance. A rejection is struck out, a chosen value has a green
+      frame, and a peer's unseen vote is dashed.
       """;
 
   private ChecksPage() {}

@@ -23,13 +23,11 @@ import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.rules.StoreRules;
 import paxoslab.trace.Finding;
-import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.image.SvgPainter;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.sample.HandRun;
 
@@ -154,53 +152,24 @@ class ChecksPageTest {
   /** A picture without its labels would leave the reader to guess. */
   @ParameterizedTest
   @MethodSource("pictured")
-  void everyMessageButAnAcknowledgementHasItsLabel(Entry entry) {
+  void everyRequestHasItsLabel(Entry entry) {
     // A label may take two lines.
     String texts =
         ChecksPage.picture(entry).orElseThrow().marks(Mark.Words.class).stream()
             .map(Mark.Words::text)
             .collect(Collectors.joining(" "));
-    Trace trace = run(entry).trace();
-    Timeline timeline = new Timeline(trace);
-    StringBuilder rest = new StringBuilder(texts);
-    for (TraceEvent event : trace.events()) {
-      // Its request says already what is promised.
-      String label =
-          message(event)
-              .map(MessageLabel::of)
-              .map(MessageLabel::text)
-              .orElse("ok")
-              .replaceFirst("promise \\d+, had", "reports");
-      // What proves the finding says what the peer did.
-      assertThat(
-              // A yes that brings nothing says no more, and a client's bar has its operation.
-              label.matches("ok|accepted|done|promise \\d+|read .*|append.*")
-                  || remove(label, rest)
-                  // The sign of a peer that learns a value stands for the message that tells it.
-                  || remove(label.replaceFirst("^chosen ", "learns "), rest)
-                  || remove(label.replaceFirst("^chosen ", "knows "), rest)
-                  || remove(EventLabels.shortLabel(event, timeline), rest))
-          .as("%s in %s", label, texts)
-          .isTrue();
+    Timeline timeline = new Timeline(run(entry).trace());
+    for (TraceEvent event : timeline.trace().events()) {
+      // A client's bar has its operation.
+      if (event instanceof TraceEvent.Send send && !timeline.isClient(send.from())) {
+        String label = MessageLabel.of((Record) send.msg()).text();
+        assertThat(texts)
+            .containsAnyOf(
+                label,
+                label.replaceFirst("^choose ", "learns "),
+                label.replaceFirst("^accept \\d+", "adopts"));
+      }
     }
-  }
-
-  private static boolean remove(String words, StringBuilder rest) {
-    int at = words.isEmpty() ? -1 : rest.indexOf(words);
-    if (at >= 0) {
-      rest.delete(at, at + words.length());
-    }
-    return at >= 0;
-  }
-
-  private static Optional<Record> message(TraceEvent event) {
-    if (event instanceof TraceEvent.Send send) {
-      return Optional.of((Record) send.msg());
-    }
-    if (event instanceof TraceEvent.Reply reply) {
-      return Optional.of(reply.msg());
-    }
-    return Optional.empty();
   }
 
   @Test

@@ -17,8 +17,8 @@ import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.selection.EventSelection;
-import paxoslab.visualizer.playback.state.Acceptors;
 
 /** Tests diagrams whose content exceeds the available room. */
 class CrowdedDrawingTest {
@@ -42,26 +42,25 @@ class CrowdedDrawingTest {
   }
 
   @Test
-  void whatIfHeadersShowTheInstanceOfTheChosenMessage() {
+  void whatIfBoxesNameTheInstanceOfTheChosenMessage() {
     Timeline timeline = new Timeline(Runs.of("B11", Runs.reference()));
     Diagram run = new Diagram(timeline, MEASURE);
     DrawingOptions frame = new DrawingOptions(900, 500, Theme.DARK, 1);
     for (int instance : List.of(0, 1)) {
       int asked =
           IntStream.range(0, timeline.size())
-              .filter(i -> Acceptors.of(timeline).instance(i) == instance)
+              .filter(i -> Votes.of(timeline).inInstance(instance).containsKey(i))
               .findFirst()
               .orElseThrow();
       Axis axis = Axis.of(timeline, EventSelection.of(timeline).forWholeRun(), Set.of());
-      WhatIfLayout strip = new WhatIfLayout(axis, axis.at(600), asked, null);
+      WhatIfLayout strip = new WhatIfLayout(axis, axis.at(asked), asked, null);
       assertThat(
               texts(
                   run.drawLanes(
                       frame,
                       600,
                       new Content.WhatIf(EventSelection.of(timeline).forWholeRun(), null, strip))))
-          .contains("#" + instance)
-          .doesNotContain("#" + (1 - instance));
+          .anyMatch(text -> text.startsWith("#" + instance + ": "));
     }
   }
 }

@@ -27,11 +27,14 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.drawing.layout.Pause;
+import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.state.Operations;
@@ -106,6 +109,7 @@ final class DiagramAudit {
     layout.labels().forEach(this::checkLabel);
     marks(Mark.Words.class).filter(words -> !isOfLabel(words)).forEach(this::checkWords);
     marks(Mark.Path.class).forEach(this::checkLeaderFrame);
+    problems.addAll(new BoxAudit(run, layout, last).problems());
     checkPartitions();
     checkOpenOperation();
     return problems;
@@ -132,7 +136,7 @@ final class DiagramAudit {
         "message: %s is drawn in flight after its end",
         name(sent));
     for (Pause pause : view.axis().pauses()) {
-      double sign = (view.x(pause.before()) + view.x(pause.after())) / 2;
+      double sign = view.x(pause);
       require(
           route.arrow().isHeard()
               || route.start().x() >= sign
@@ -152,7 +156,9 @@ final class DiagramAudit {
     if (request >= 0 && view.shows(sent) && view.rows() == null) {
       boolean drawn = layout.routes().stream().anyMatch(other -> other.arrow().start() == request);
       require(
-          drawn || view.x(request) < layout.left(),
+          drawn
+              || layout.boxes().containsKey(Votes.of(run).at(sent))
+              || view.x(request) < layout.left(),
           "reply: %s is drawn without its request",
           name(sent));
     }
@@ -364,7 +370,7 @@ final class DiagramAudit {
 
   /** A wall or fence begins at a partition, and is closed only where that ends. */
   private void checkPartitions() {
-    int wall = theme.faint(theme.text(), 0.3);
+    int wall = theme.faint(theme.text(), 0.12);
     List<Mark.Line> lines =
         marks(Mark.Line.class).filter(line -> line.from().y() <= view.area().bottom()).toList();
     List<Mark.Line> walls =
@@ -496,7 +502,8 @@ final class DiagramAudit {
         .anyMatch(
             i ->
                 !view.isFolded(run.lane(i))
-                    && view.at(i, run.lane(i)).distance(centre) < DiagramSizes.DISC_RADIUS);
+                    && view.at(i, run.lane(i)).distance(centre)
+                        < (run.isPaxosAlone() ? VoteBox.HEIGHT + 2 : DiagramSizes.DISC_RADIUS));
   }
 
   private boolean isCall(int index, String op, String arguments) {

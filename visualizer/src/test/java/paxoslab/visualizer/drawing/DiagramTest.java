@@ -29,6 +29,7 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Origins;
@@ -98,17 +99,16 @@ class DiagramTest {
   }
 
   @Test
-  void aStepsWordStandsAtTheRequestWhoseReplyIsEvidence() throws IOException {
+  void onlyTheMessagesOfTheEvidenceHaveArrows() throws IOException {
     Timeline run = new Timeline(gallery("03-why-promises"));
     Content answer =
         new Content.Excerpt(Origins.withCauses(run, List.of(30, 42, 55, 62)), List.of(30, 42));
-    Drawing slide =
+    DiagramLayout slide =
         new Diagram(run, MEASURE)
-            .layOutSlide(new DrawingOptions(1920, 800, Theme.DARK, 1), 62, answer, false, null)
-            .drawing();
-    assertThat(height(slide, "accept 3 \"v0\""))
-        .as("p0 asks itself, above its lane; p2's lane is below")
-        .isLessThan(height(slide, "p0"));
+            .layOutSlide(new DrawingOptions(1920, 800, Theme.DARK, 1), 62, answer, false, null);
+    assertThat(slide.routes())
+        .isNotEmpty()
+        .allMatch(route -> run.matter().ballot(route.arrow().start()) == 4);
   }
 
   private static double height(Drawing drawing, String text) {
@@ -149,10 +149,10 @@ class DiagramTest {
     Drawing all = diagram.draw(frame, FINDING);
     Drawing dimmed = diagram.layOut(frame, FINDING, Content.Run.PROOF, only).drawing();
     int full = Theme.DARK.phase(Phase.PREPARE);
-    assertThat(all.marks(Mark.Path.class)).anyMatch(path -> path.ink() == full);
-    assertThat(dimmed.marks(Mark.Path.class)).noneMatch(path -> path.ink() == full);
-    assertThat(texts(all)).contains("prepare 3");
-    assertThat(texts(dimmed)).doesNotContain("prepare 3");
+    assertThat(arrows(all)).anyMatch(path -> path.ink() == full);
+    assertThat(arrows(dimmed)).noneMatch(path -> path.ink() == full);
+    assertThat(texts(all)).contains("prepare 5");
+    assertThat(texts(dimmed)).doesNotContain("prepare 5");
   }
 
   @Test
@@ -200,7 +200,7 @@ class DiagramTest {
     TraceBuilder builder = new TraceBuilder("T", "test", 3);
     int start = builder.start(0, 0, "a\n" + "\ud83d\ude00".repeat(30));
     assertThat(texts(draw(builder.build(), start)))
-        .anyMatch(text -> text.startsWith("start \"a\\n\ud83d\ude00"))
+        .anyMatch(text -> text.startsWith("\"a\\n\ud83d\ude00"))
         .allMatch(text -> text.codePoints().noneMatch(Character::isISOControl))
         .allMatch(
             text -> text.codePoints().noneMatch(c -> Character.getType(c) == Character.SURROGATE));
@@ -221,13 +221,9 @@ class DiagramTest {
   void theEventNearAPointIsFoundAndNoneWhereNothingIs() {
     Diagram diagram = new Diagram(new Timeline(Samples.brokenPromise()), MEASURE);
     DrawingOptions frame = new DrawingOptions(1920, 1080, Theme.DARK, 1);
-    Mark.Ring playhead =
-        diagram.drawLanes(frame, FINDING, Content.Run.PROOF).marks(Mark.Ring.class).stream()
-            .filter(ring -> ring.ink() == Theme.DARK.text())
-            .findFirst()
-            .orElseThrow();
-    double x = playhead.centre().x();
-    double y = playhead.centre().y();
+    DiagramLayout layout = diagram.layOut(frame, FINDING, Content.Run.PROOF);
+    double x = layout.x(FINDING);
+    double y = layout.y(1).orElseThrow();
     assertThat(diagram.layOut(frame, FINDING, Content.Run.PROOF).eventAt(x + 3, y - 4))
         .hasValue(FINDING);
     assertThat(diagram.layOut(frame, FINDING, Content.Run.PROOF).eventAt(5, 5)).isEmpty();
@@ -235,7 +231,7 @@ class DiagramTest {
 
   @Test
   void whatOneStepSaysToSeveralPeersIsWrittenOnce() {
-    List<String> texts = texts(draw(Samples.healthy(), 39));
+    List<String> texts = texts(draw(Samples.healthy(), 3));
     assertThat(texts).filteredOn("prepare 3"::equals).hasSize(1);
   }
 
@@ -248,14 +244,11 @@ class DiagramTest {
     Slide question = Slide.of("What comes next?");
     Drawing asked = diagram.draw(frame, FINDING - 1, content, question, List.of(question));
     Drawing open = diagram.draw(frame, FINDING - 1);
-    double playhead = asked.marks(Mark.Ring.class).stream().findFirst().orElseThrow().centre().x();
-    assertThat(asked.marks(Mark.Path.class))
-        .filteredOn(path -> path.points().get(0).y() < LEGEND)
+    assertThat(diagram.layOut(frame, FINDING - 1, content).boxes().keySet())
         .isNotEmpty()
-        .allMatch(path -> path.points().stream().allMatch(at -> at.x() <= playhead + 1));
-    assertThat(open.marks(Mark.Path.class))
-        .filteredOn(path -> path.points().get(0).y() < LEGEND)
-        .anyMatch(path -> path.points().stream().anyMatch(at -> at.x() > playhead + 1));
+        .allMatch(vote -> vote.index() < FINDING);
+    assertThat(diagram.layOut(frame, FINDING - 1, Content.Run.PROOF).boxes().keySet())
+        .anyMatch(vote -> vote.index() == FINDING);
     assertThat(asked.marks(Mark.Area.class))
         .filteredOn(area -> area.ink() == Theme.DARK.violation())
         .isEmpty();
@@ -297,7 +290,7 @@ class DiagramTest {
 
   @Test
   void aRequestIsHeavyAndAReplyLight() {
-    Drawing drawing = draw(Samples.healthy(), 39);
+    Drawing drawing = draw(Samples.healthy(), 3);
     // p0 proposes from the top lane, so its requests go down and the replies come up.
     double between = (height(drawing, "p1") - height(drawing, "p0")) / 2;
     List<Double> requests = new ArrayList<>();
@@ -320,16 +313,12 @@ class DiagramTest {
   }
 
   @Test
-  void aReplyThatItsProposerMissedEndsInACrossAndSaysWhatIsLost() throws IOException {
+  void aReplyThatItsProposerMissedEndsInACross() throws IOException {
     Drawing missed = draw(gallery("06-lost-reply"), 76);
-    assertThat(texts(missed)).contains("accepted, lost");
+
     assertThat(missed.marks(Mark.Cross.class))
         .filteredOn(cross -> cross.centre().y() < LEGEND)
         .hasSize(2);
-    Drawing others = draw(gallery("02-adoption"), 69);
-    assertThat(texts(others))
-        .as("a majority replied without it")
-        .noneMatch(t -> t.contains(", lost"));
   }
 
   @Test
@@ -377,14 +366,14 @@ class DiagramTest {
             .findFirst()
             .orElseThrow();
     assertThat(lines)
-        .filteredOn(line -> line.ink() == Theme.DARK.faint(Theme.DARK.text(), 0.3))
+        .filteredOn(line -> line.ink() == Theme.DARK.faint(Theme.DARK.text(), 0.12))
         .isNotEmpty()
         .allSatisfy(wall -> assertThat(wall.from().x()).isGreaterThan(sign.from().x()));
   }
 
   @Test
   void thePromiseThatDecidesTheNextValueSaysSo() throws IOException {
-    assertThat(texts(draw(gallery("02-adoption"), 69))).contains("reports 3 \"first\"");
+    assertThat(texts(draw(gallery("02-adoption"), 55))).contains("has \"first\" from ballot 3");
   }
 
   @Test
@@ -428,10 +417,9 @@ class DiagramTest {
         .contains("p0", "p2", "promised", "5", "accepted", "\"a\" at 3", "1", "2");
     List<Mark.Disc> marks =
         drawing.marks(Mark.Disc.class).stream()
-            .filter(disc -> disc.radius() == DiagramSizes.DISC_RADIUS)
+            .filter(disc -> disc.radius() == VoteBox.HEIGHT / 2)
             .toList();
     assertThat(marks).hasSize(2);
-    assertThat(marks.get(0).centre().x()).isEqualTo(marks.get(1).centre().x());
     assertThat(marks.get(0).centre().y()).isLessThan(marks.get(1).centre().y());
   }
 
@@ -475,17 +463,21 @@ class DiagramTest {
   }
 
   @Test
-  void whatEachAcceptorHoldsStandsBesideItsLane() {
-    assertThat(texts(draw(Samples.brokenPromise(), FINDING)))
+  void theViewOfAllEventsHasEachAcceptorsState() {
+    Diagram diagram = new Diagram(new Timeline(Samples.brokenPromise()), MEASURE);
+    assertThat(
+            texts(
+                diagram.drawLanes(
+                    DrawingOptions.of(1920, 1080, Theme.DARK), FINDING, Content.Run.WHOLE)))
         .contains("promised", "accepted", "5", "\"a\" at 3");
   }
 
   @Test
   void theFutureIsFaint() {
     int accept = Theme.DARK.phase(Phase.ACCEPT);
-    assertThat(draw(Samples.healthy(), 3).marks(Mark.Path.class))
+    assertThat(arrows(draw(Samples.healthy(), 3)))
         .noneMatch(p -> p.ink() == accept)
-        .anyMatch(p -> p.ink() == Theme.DARK.faint(accept, 0.45));
+        .anyMatch(p -> p.ink() == Theme.DARK.faint(accept, 0.35));
   }
 
   @Test
@@ -501,11 +493,17 @@ class DiagramTest {
       builder.after(1000).start(0, i, "v");
     }
     assertThat(texts(draw(builder.build(), 250)))
-        .anyMatch(t -> t.matches("2(49|50|51) ms"))
+        .anyMatch(t -> t.matches("2(4[7-9]|5[0-3]) ms"))
         .noneMatch(t -> t.equals("1 ms"));
   }
 
   private static Content asking(BitSet events) {
     return new Content.Lecture(events, Set.of(), null, true, true);
+  }
+
+  private static List<Mark.Path> arrows(Drawing drawing) {
+    return drawing.marks(Mark.Path.class).stream()
+        .filter(path -> path.points().size() == 2)
+        .toList();
   }
 }

@@ -22,7 +22,7 @@ class EssentialLabelsTest {
   @CsvSource(
       quoteCharacter = '|',
       value = {
-        "docs/gallery/05-duel, slow accept 4 \"left\"",
+        "docs/gallery/05-duel, adopts \"left\"",
         "docs/gallery/11-out-of-order, #2 learned \"last\"",
         "docs/gallery/12-stopped-peer, no done from p2",
         "docs/gallery/09-forgetting, min() = 1",
@@ -36,13 +36,14 @@ class EssentialLabelsTest {
     Drawing drawing =
         new Diagram(run, (text, font) -> text.length() * font.size() * 0.5)
             .draw(DrawingOptions.of(1280, 720, Theme.LIGHT), run.size() - 1);
-    assertThat(drawing.marks(Mark.Words.class)).extracting(Mark.Words::text).contains(words);
+    // A label may take two lines.
+    assertThat(String.join(" ", LabPictureTest.texts(drawing))).contains(words);
   }
 
   /** Labels keep their positions throughout a lecture, so they must all fit at the same time. */
   @ParameterizedTest
   @CsvSource({
-    "docs/gallery/07-partition, reports 4 \"together\"",
+    "docs/gallery/07-partition, adopts \"together\"",
     "docs/gallery/15-minority, \"alone\"",
   })
   void lectureLabelsTheValueThatPrevails(String name, String words) throws IOException {

@@ -24,6 +24,7 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LaneOrder;
@@ -400,7 +401,7 @@ class LabPictureTest {
   void legendExplainsOnlyWhatIsDrawn() throws IOException {
     Timeline run = run("raft", "forgotten-vote");
     assertThat(run.arrows().stream()).anyMatch(arrow -> arrow.outcome() == Arrow.Outcome.LOST);
-    assertThat(texts(draw(run))).contains("in flight, or later").doesNotContain("lost");
+    assertThat(texts(draw(run))).contains("not yet arrived").doesNotContain("lost");
   }
 
   @Test

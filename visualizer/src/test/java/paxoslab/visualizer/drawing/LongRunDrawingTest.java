@@ -18,6 +18,7 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.LongSample;
@@ -146,7 +147,7 @@ class LongRunDrawingTest {
 
   private static List<Double> discs(Drawing drawing) {
     return drawing.marks(Mark.Disc.class).stream()
-        .filter(disc -> disc.radius() == DiagramSizes.DISC_RADIUS)
+        .filter(disc -> disc.radius() == VoteBox.HEIGHT / 2)
         .filter(disc -> disc.centre().y() > LANES)
         .map(disc -> disc.centre().x())
         .toList();

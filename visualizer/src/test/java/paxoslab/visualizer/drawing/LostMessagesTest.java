@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -18,7 +17,6 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
-import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.selection.EventSelection;
@@ -30,13 +28,11 @@ class LostMessagesTest {
   @ParameterizedTest
   @ValueSource(strings = {"08-late-accept", "10-why-a-majority"})
   void noCrossLiesOnAnotherMessage(String name) throws IOException {
-    Timeline run =
-        new Timeline(
-            TraceFile.open(ProjectRoot.ofProcess().resolve("docs/gallery").resolve(name + ".jsonl"))
-                .trace());
+    Timeline run = galleryRun(name);
     Drawing drawing =
         new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
-            .draw(DrawingOptions.of(1280, 720, Theme.LIGHT), run.size() - 1);
+            .drawLanes(
+                DrawingOptions.of(1280, 720, Theme.LIGHT), run.size() - 1, Content.Run.WHOLE);
     List<Mark.Cross> crosses =
         drawing.marks(Mark.Cross.class).stream()
             .filter(cross -> cross.centre().y() < LEGEND)
@@ -46,69 +42,52 @@ class LostMessagesTest {
         .allSatisfy(
             cross ->
                 assertThat(drawing.marks(Mark.Path.class))
-                    .filteredOn(way -> touches(way, cross))
+                    .filteredOn(way -> way.points().size() == 2 && touches(way, cross))
                     .as("messages at %s", cross.centre())
                     .hasSize(1));
   }
 
   @Test
   void aMessageInFlightDoesNotEndOnAnIntermediateLane() throws IOException {
-    Path file = ProjectRoot.ofProcess().resolve("docs/gallery/03-why-promises.jsonl");
-    Timeline run = new Timeline(TraceFile.open(file).trace());
-    DrawingOptions frame = new DrawingOptions(1280, 500, Theme.LIGHT, 1.5);
-    Drawing drawing =
-        new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
-            .layOutSlide(
-                frame,
-                30,
-                new Content.Lecture(
-                    EventSelection.of(run).forWholeRun(), Set.of(), null, true, false),
-                false,
-                null)
-            .drawing();
-    Mark.Words between =
-        drawing.marks(Mark.Words.class).stream()
-            .filter(words -> words.text().equals("p1"))
-            .findFirst()
-            .orElseThrow();
-    double lane = between.left().y() - between.font().size() * 0.36;
-    assertThat(drawing.marks(Mark.Disc.class))
-        .filteredOn(disc -> disc.ink() == Theme.LIGHT.phase(Phase.PREPARE))
+    DiagramLayout slide = slide(galleryRun("03-why-promises"), 30);
+    assertThat(slide.routes())
+        .filteredOn(route -> route.arrow().isUnderWay(30))
         .isNotEmpty()
-        .allSatisfy(disc -> assertThat(disc.centre().y()).isNotCloseTo(lane, within(12.0)));
+        .allSatisfy(
+            route ->
+                assertThat(route.end().y()).isNotCloseTo(slide.y(1).orElseThrow(), within(12.0)));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"03-why-promises", "10-why-a-majority", "15-minority"})
-  void aLectureDrawsNoLossOrPendingBarBeyondTheCurrentEvent(String name) throws IOException {
-    Path file = ProjectRoot.ofProcess().resolve("docs/gallery").resolve(name + ".jsonl");
-    Timeline run = new Timeline(TraceFile.open(file).trace());
-    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.55);
-    DrawingOptions frame = new DrawingOptions(1280, 500, Theme.LIGHT, 1.5);
+  void aLectureDrawsNoLossBeforeItHappens(String name) throws IOException {
+    Timeline run = galleryRun(name);
     for (int present : new int[] {14, 18, 30, 62}) {
-      Drawing drawing =
-          diagram
-              .layOutSlide(
-                  frame,
-                  present,
-                  new Content.Lecture(
-                      EventSelection.of(run).forWholeRun(), Set.of(), null, true, false),
-                  false,
-                  null)
-              .drawing();
-      List<Mark.Box> boxes =
-          drawing.marks(Mark.Box.class).stream()
-              .filter(box -> box.ink() == Theme.LIGHT.now())
-              .toList();
-      Mark.Box now = boxes.get(0);
-      assertThat(now.height()).as("the present is drawn first").isGreaterThan(200);
-      double end = now.x() + now.width() + 10;
-      assertThat(drawing.marks(Mark.Cross.class))
-          .allSatisfy(cross -> assertThat(cross.centre().x()).isLessThan(end));
-      assertThat(boxes)
-          .filteredOn(box -> box.width() > 300)
-          .allSatisfy(bar -> assertThat(bar.x() + bar.width()).isLessThan(end));
+      DiagramLayout slide = slide(run, present);
+      assertThat(slide.routes()).allMatch(route -> route.arrow().start() <= present);
+      for (Route route : slide.routes()) {
+        assertThat(
+                slide.drawing().marks(Mark.Cross.class).stream()
+                    .anyMatch(cross -> cross.centre().equals(route.end())))
+            .as("%s at %d", route, present)
+            .isEqualTo(route.dropped() && route.arrow().end() <= present);
+      }
     }
+  }
+
+  private static Timeline galleryRun(String name) throws IOException {
+    return new Timeline(
+        TraceFile.open(ProjectRoot.ofProcess().resolve("docs/gallery/" + name + ".jsonl")).trace());
+  }
+
+  private static DiagramLayout slide(Timeline run, int present) {
+    return new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
+        .layOutSlide(
+            new DrawingOptions(1280, 500, Theme.LIGHT, 1.5),
+            present,
+            new Content.Lecture(EventSelection.of(run).forWholeRun(), Set.of(), null, true, false),
+            false,
+            null);
   }
 
   private static boolean touches(Mark.Path way, Mark.Cross cross) {

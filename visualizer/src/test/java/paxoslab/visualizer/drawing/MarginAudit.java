@@ -18,6 +18,7 @@ import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
@@ -98,7 +99,8 @@ final class MarginAudit {
           layout.drawing().marks(Mark.Cross.class).stream()
               .anyMatch(cross -> cross.centre().y() <= view.area().bottom());
       case "too late" -> arrows.anyMatch(arrow -> Route.isTooLate(arrow, run));
-      case "rejected" -> arrows.anyMatch(Arrow::rejected);
+      // The key to the boxes is always whole, so that it gives away no answer.
+      case "rejected" -> run.isPaxosAlone() || arrows.anyMatch(Arrow::rejected);
       case "time passes" -> view.axis().pauses().stream().anyMatch(p -> view.shows(p.before()));
       default ->
           !LINES.containsKey(entry)
@@ -220,8 +222,9 @@ final class MarginAudit {
   private boolean isClaim(TraceEvent event) {
     int instance =
         words.stream()
-            .filter(head -> head.left().x() < layout.left() && head.text().matches("#\\d+"))
-            .mapToInt(head -> Integer.parseInt(head.text().substring(1)))
+            .filter(
+                head -> head.left().x() < layout.left() && head.text().matches("in instance \\d+"))
+            .mapToInt(head -> Integer.parseInt(head.text().replaceAll("\\D", "")))
             .findFirst()
             .orElse(0);
     return event instanceof TraceEvent.Reply reply

@@ -25,6 +25,7 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.TermColours;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
@@ -77,7 +78,7 @@ class MarginsTest {
     b.proposes(0, 0, new Value.Text("x"), TraceEvent.NONE);
 
     assertThat(LabPictureTest.texts(diagram(new Timeline(b.build())).draw(FRAME, 0)))
-        .anyMatch(text -> text.contains("#n"));
+        .anyMatch(text -> text.startsWith("# "));
   }
 
   @Test
@@ -168,8 +169,8 @@ class MarginsTest {
     int timer = b.after(1_000).timer(0, start);
 
     assertThat(LabPictureTest.texts(diagram(new Timeline(b.build())).draw(FRAME, timer)))
-        .contains("#3")
-        .doesNotContain("#9");
+        .contains("in instance 3")
+        .doesNotContain("in instance 9");
   }
 
   @Test
@@ -208,7 +209,7 @@ class MarginsTest {
     DiagramLayout layout = diagram(new Timeline(b.build())).layOut(FRAME, lost, Content.Run.PROOF);
 
     assertThat(layout.drawing().marks(Mark.Line.class))
-        .filteredOn(line -> line.ink() == Theme.LIGHT.faint(Theme.LIGHT.text(), 0.3))
+        .filteredOn(line -> line.ink() == Theme.LIGHT.faint(Theme.LIGHT.text(), 0.12))
         .singleElement()
         .matches(
             wall -> Math.abs(wall.from().x() - layout.x(start)) <= 2 * DiagramSizes.DISC_RADIUS);

@@ -76,7 +76,12 @@ final class MessageAudit {
         problems.add("label: '%s' stands after that node's crash".formatted(label.text()));
       }
     }
-    if (meant.isEmpty()) {
+    // The label of a pause keeps its place, although an arrow of the current step may cross it.
+    boolean namesPause =
+        run.isPaxosAlone()
+            && view.axis().pauses().stream()
+                .anyMatch(pause -> pause.label(run).equals(label.text()));
+    if (meant.isEmpty() || namesPause) {
       return;
     }
     String carried =

@@ -66,7 +66,10 @@ class MultiPaxosSlidesTest {
 
   @Test
   void aStopAtALossDrawsBothLostAccepts() throws IOException {
-    assertThat(stop("02-hole", true).slide().drawing().marks(Mark.Cross.class)).hasSize(2);
+    DiagramLayout slide = stop("02-hole", true).slide();
+    assertThat(slide.drawing().marks(Mark.Cross.class))
+        .filteredOn(cross -> cross.centre().y() < slide.view().area().bottom())
+        .hasSize(2);
   }
 
   @Test

@@ -41,11 +41,11 @@ class OmissionsTest {
   }
 
   @Test
-  void aStepThatSendsToItselfAsTheRunEndsHasItsArrow() {
+  void aStepThatSendsToItselfAsTheRunEndsNamesItsRequest() {
     int sent = b.send(0, 0, new PrepareArgs(0, 3), b.start(0, 0, "x"));
     b.finding("ballot-fresh", sent, 0, "p0 failed", List.of(sent), new Finding.Step(sent, "asks"));
 
-    assertThat(layOut(sent, -1).routes()).hasSize(1);
+    assertThat(labels(sent, -1)).contains("prepare 3");
   }
 
   @Test

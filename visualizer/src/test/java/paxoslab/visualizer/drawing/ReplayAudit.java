@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
-import paxoslab.api.SeqArgs;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Content;
@@ -20,14 +19,13 @@ import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.Steps;
 
-/** Compares what the pages of a passing run draw with what happens in the trace. */
+/** Compares what the pages of a passing run with clients draw with what happens in the trace. */
 final class ReplayAudit {
   private final Timeline run;
   private final TraceIndex trace;
@@ -96,9 +94,8 @@ final class ReplayAudit {
     private final Step step;
     private final Content.Replay page;
     private final DiagramLayout layout;
-    private final int instance;
 
-    /** The event of the step before; -1 where an instance or the run begins. */
+    /** The event of the step before; -1 where the run begins. */
     private final int previous;
 
     /** The events at the ends of the drawn arrows, and those with a symbol. */
@@ -109,20 +106,20 @@ final class ReplayAudit {
       step = steps.get(number);
       page = (Content.Replay) step.diagram();
       layout = pictures.check(step);
-      instance = steps.instance(number);
-      previous =
-          number == 1 || steps.instances().containsKey(number) ? -1 : steps.index(number - 1);
+
+      previous = number == 1 ? -1 : steps.index(number - 1);
       layout.routes().forEach(route -> route.arrow().addTo(drawn));
       page.earlier().points().stream().filter(layout.view()::shows).forEach(drawn::set);
     }
 
     void check() {
-      boolean isLast = number == steps.size() - 1 || steps.instances().containsKey(number + 1);
+      boolean isLast = number == steps.size() - 1;
       List<Integer> events =
           IntStream.range(previous + 1, isLast ? run.size() : step.shown() + 1)
               .filter(this::isFollowed)
               .boxed()
               .toList();
+
       checkGaps(events);
       events.forEach(this::checkDrawn);
       events.forEach(this::checkCauseOfChange);
@@ -147,15 +144,8 @@ final class ReplayAudit {
       }
     }
 
-    /** True for an event of the instance that is replayed, or a fault during that replay. */
     private boolean isFollowed(int index) {
-      TraceEvent event = run.event(index);
-      if (instance < 0) {
-        return !page.hasGroupLanes() || !isWithinGroup(event);
-      } else if (isFault(event)) {
-        return previous >= 0 && index <= step.shown();
-      }
-      return StepOrderAudit.instanceOf(event, trace) == instance || firstAnnouncesDone(index);
+      return !page.hasGroupLanes() || !isWithinGroup(run.event(index));
     }
 
     private boolean isWithinGroup(TraceEvent event) {
@@ -163,25 +153,6 @@ final class ReplayAudit {
           .request(event)
           .map(send -> run.group(send.from()).equals(run.group(send.to())))
           .orElse(!isFault(event) && run.group(event.peer()).isPresent());
-    }
-
-    private boolean firstAnnouncesDone(int index) {
-      return run.event(index) instanceof TraceEvent.Deliver arrival
-          && arrival.from() != arrival.to()
-          && coversInstance(arrival)
-          && run.last(
-                  index - 1,
-                  arrival.to(),
-                  event ->
-                      event instanceof TraceEvent.Deliver earlier
-                          && earlier.from() == arrival.from()
-                          && coversInstance(earlier))
-              .isEmpty();
-    }
-
-    private boolean coversInstance(TraceEvent arrival) {
-      return trace.request(arrival).orElseThrow().msg() instanceof SeqArgs done
-          && done.seq() >= instance;
     }
 
     /** Each request is drawn or counted, and each count is written in the diagram. */
@@ -208,17 +179,8 @@ final class ReplayAudit {
           counted += gap.counts().values().stream().reduce(0, Integer::sum);
         }
       }
-      // A repeated done message is counted in only one of the instances that it covers.
-      long shared =
-          instance < 0
-              ? 0
-              : IntStream.range(previous + 1, step.shown())
-                  .filter(index -> run.carries(index) instanceof SeqArgs && !drawn.get(index))
-                  .count();
-      require(
-          undrawn <= counted && counted <= undrawn + shared,
-          undrawn + " omitted, but " + counted + " counted",
-          step.index());
+
+      require(undrawn == counted, undrawn + " omitted, but " + counted + " counted", step.index());
     }
 
     /** A broadcast also stands for its sender's request to itself. */
@@ -243,21 +205,16 @@ final class ReplayAudit {
               && (layout.x(run.matter().requestIndex(index)) > layout.left());
       if (answersDrawnRequest
           || event instanceof TraceEvent.Call
-          || (isFault(event) && index > 0)
-          || (instance >= 0 && firstAnnouncesDone(index))) {
+          || (isFault(event) && index > 0)) {
         require(drawn.get(index), "not drawn", index);
       }
     }
 
     private void checkCauseOfChange(int index) {
       int lane = run.lane(index);
-      // The row of a forgotten instance shows no ballots.
-      boolean isForgotten =
-          instance >= 0 && ForgettingTracker.of(run).min(run.lastOfStep(index), lane) > instance;
-      if (lane < 0
-          || run.isClient(lane)
-          || isForgotten
-          || state(index - 1, lane).equals(state(index, lane))) {
+
+      if (lane < 0 || run.isClient(lane) || state(index - 1, lane).equals(state(index, lane))) {
+
         return;
       }
       require(index <= step.shown(), "change after the last step", index);
@@ -276,7 +233,7 @@ final class ReplayAudit {
     }
 
     private List<Object> state(int index, int lane) {
-      StateTable table = Protocol.of(run).stateTable(instance, -1);
+      StateTable table = Protocol.of(run).stateTable(-1, -1);
       LogHistory log = ServerTable.of(run).log();
       List<Object> state =
           new ArrayList<>(List.of(log.at(index, lane), log.commitIndex(index, lane)));

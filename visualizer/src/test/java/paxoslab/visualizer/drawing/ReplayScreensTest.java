@@ -89,7 +89,11 @@ class ReplayScreensTest {
         int index = message.isUnderWay(end) ? message.start() : message.end();
         boolean hasLane =
             layout.y(message.from()).isPresent() || layout.y(message.to()).isPresent();
-        if (drawn.nextSetBit(0) <= index && index <= last && hasLane && !isDrawn(message, layout)) {
+        if (drawn.nextSetBit(0) <= index
+            && index <= last
+            && hasLane
+            && !isDrawn(message, layout)
+            && !(run.isPaxosAlone() && isInAStep(message))) {
           undrawn++;
         }
       }
@@ -107,8 +111,9 @@ class ReplayScreensTest {
     return layout.drawing().marks(Mark.Words.class).stream()
         .filter(
             words ->
-                words.left().y() > layout.view().area().bottom() && words.text().matches("[0-9]+"))
-        .mapToInt(words -> Integer.parseInt(words.text()))
+                words.left().y() > layout.view().area().bottom()
+                    && words.text().matches("[0-9]+ messages? .*"))
+        .mapToInt(words -> Integer.parseInt(words.text().split(" ", 2)[0]))
         .sum();
   }
 
@@ -191,7 +196,7 @@ class ReplayScreensTest {
             && page.instance() == 0
             && run.carries(message.start()) instanceof AcceptArgs accept
             && accept.seq() == 0
-            && !message.loopback()
+            && run.time(message.end()) - run.time(message.start()) > 100_000
             && !isDrawn(message, pictures.check(step))) {
           assertThat(texts(step))
               .anyMatch(
@@ -264,11 +269,11 @@ class ReplayScreensTest {
   }
 
   @Test
-  void captionsReportTheLossesThatAProofDoesNotDraw() throws IOException {
+  void aProofDrawsTheLossesOfItsPhases() throws IOException {
     open("E06");
 
-    assertThat(steps.get(0).text().sentence()).contains("1 lost");
-    assertThat(steps.get(1).text().sentence()).contains("p2 is lost");
+    assertThat(pictures.check(steps.get(2)).routes())
+        .anyMatch(route -> route.dropped() && route.arrow().to() == 1);
   }
 
   @Test
@@ -296,7 +301,8 @@ class ReplayScreensTest {
             .filter(step -> step.text().sentence().contains(" took "))
             .findFirst()
             .orElseThrow();
-    long micros = run.time(arrival.index()) - run.time(run.sent(arrival.index()));
+    Arrow request = ((Content.Replay) arrival.diagram()).current().arrows().get(0);
+    long micros = run.time(request.end()) - run.time(request.start());
 
     assertThat(arrival.text().sentence()).contains(VirtualTime.formatPrecise(micros));
   }
@@ -368,7 +374,7 @@ class ReplayScreensTest {
   void theVerdictKeepsTheInstanceOfItsEvidence() throws IOException {
     open("F19c");
 
-    assertThat(steps).allSatisfy(step -> assertThat(texts(step)).contains("#0"));
+    assertThat(steps).allSatisfy(step -> assertThat(texts(step)).contains("in instance 0"));
   }
 
   @Test
@@ -445,10 +451,10 @@ class ReplayScreensTest {
     open("P01");
 
     // Only p0 is.
-    assertThat(steps)
-        .filteredOn(step -> run.event(step.index()) instanceof TraceEvent.Kill)
-        .singleElement()
-        .satisfies(crash -> assertThat(texts(crash)).containsOnlyOnce("writing"));
+    Step crash =
+        Steps.of(run, LectureStops.NONE, RunSources.NONE)
+            .atEvent(run.where(TraceEvent.Kill.class::isInstance).nextSetBit(0));
+    assertThat(texts(crash)).containsOnlyOnce("writing");
   }
 
   @Test
@@ -570,5 +576,10 @@ class ReplayScreensTest {
   void theWholeOfAFailingRunBeginsWithItsOverview() throws IOException {
     open("T10");
     assertThat(Steps.all(run, RunSources.NONE).get(0).isOverview()).isTrue();
+  }
+
+  /** A Paxos message has its arrow only during its phase. */
+  private boolean isInAStep(Arrow message) {
+    return steps.stream().anyMatch(step -> isDrawn(message, pictures.check(step)));
   }
 }

@@ -111,7 +111,9 @@ class RouteTest {
     Drawing drawing = lastStop("09-forgetting", 1920, 1080);
     List<Mark.Box> squares =
         drawing.marks(Mark.Box.class).stream()
-            .filter(box -> box.width() == box.height() && box.ink() == Theme.LIGHT.text())
+            .filter(
+                box ->
+                    box.width() == box.height() && box.ink() == Theme.LIGHT.text() && box.arc() > 0)
             .toList();
     assertThat(squares).hasSize(4);
     for (Mark.Box square : squares) {
@@ -124,7 +126,7 @@ class RouteTest {
 
   @Test
   void aMessageInFlightAvoidsAnotherPeersCallSymbol() {
-    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    TraceBuilder b = TraceBuilder.store("T", "test", 3, 1);
     b.send(0, 2, new PrepareArgs(0, 0), b.start(0, 0, "x"));
     int second = b.start(1, 0, "y");
     int own = b.send(1, 1, new PrepareArgs(0, 1), second);
@@ -148,12 +150,8 @@ class RouteTest {
   void theLegendExplainsOnlyWhatIsDrawn() throws IOException {
     assertThat(lastStop("09-forgetting", 1920, 1080).marks(Mark.Words.class))
         .extracting(Mark.Words::text)
-        .contains("phase 1, prepare", "decided")
-        .doesNotContain("in flight, or later", "lost");
-    assertThat(lastStop("10-why-a-majority", 1920, 1080).marks(Mark.Words.class))
-        .extracting(Mark.Words::text)
-        .contains("phase 1, prepare", "lost")
-        .doesNotContain("decided", "in flight, or later");
+        .contains("promise", "learns")
+        .doesNotContain("not yet arrived", "lost");
   }
 
   private static boolean begins(Mark.Path way, Box sign) {

@@ -24,15 +24,13 @@ final class StepOrderAudit {
   private final Trace trace;
   private final TraceIndex lookUp;
   private final List<Step> steps;
-  private final int instance;
+
   private final List<String> problems = new ArrayList<>();
 
   /** By an event's id, the number of the first step that describes it. */
   private final Map<Integer, Integer> stepOf = new HashMap<>();
 
-  /** The steps follow one Paxos instance, or the whole run for -1. */
-  StepOrderAudit(Trace trace, List<Step> steps, int instance) {
-    this.instance = instance;
+  StepOrderAudit(Trace trace, List<Step> steps) {
     this.trace = trace;
     this.lookUp = new TraceIndex(trace);
     this.steps = steps;
@@ -65,9 +63,7 @@ final class StepOrderAudit {
     Map<Integer, Integer> clockOfNode = new HashMap<>();
     for (TraceEvent event : trace.events()) {
       Integer own = stepOf.get(event.id());
-      if (own == null && instance >= 0 && instanceOf(event, lookUp) != instance) {
-        continue;
-      }
+
       int past =
           Math.max(
               clockOfEvent.getOrDefault(event.send(), 0),

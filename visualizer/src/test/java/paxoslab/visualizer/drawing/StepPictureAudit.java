@@ -12,6 +12,8 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.DiagramSizes;
+import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
@@ -68,6 +70,13 @@ final class StepPictureAudit {
                 .containsAll(
                     previous.labels().stream()
                         .filter(finalLabels::contains)
+                        .filter(
+                            label ->
+                                !run.isPaxosAlone()
+                                    || !label
+                                        .text()
+                                        .matches(
+                                            "(#\\d+ )?(prepare|accept|choose|done|has|duplicate)\\b.*"))
                         .filter(label -> !label.text().endsWith("omitted"))
                         .filter(label -> !isReplaced(label, layout))
                         .toList()),
@@ -91,6 +100,16 @@ final class StepPictureAudit {
     checkVisible(step, layout);
     checkLabels(step, layout);
     checkBars(step, layout);
+    new BoxAudit(run, layout, run.size() == 0 ? 0 : run.lastOfStep(step.shown()))
+        .problems()
+        .forEach(problem -> require(false, problem, step));
+    if (run.isPaxosAlone()
+        && step.diagram() instanceof Content.Stepwise content
+        && content.instance() >= 0) {
+      new CaptionAudit(run, step, content.instance())
+          .problems()
+          .forEach(problem -> require(false, problem, step));
+    }
     checkTimes(step, layout);
     checkCurrentTime(step, layout);
     TextAudit.problems(layout.drawing()).forEach(problem -> require(false, problem, step));
@@ -128,7 +147,7 @@ final class StepPictureAudit {
 
   /** On a page, each message of the step has its label. */
   private void checkLabels(Step step, DiagramLayout layout) {
-    if (step.diagram() instanceof Content.Replay page) {
+    if (step.diagram() instanceof Content.Replay page && !run.isPaxosAlone()) {
       for (Arrow arrow : page.current().arrows()) {
         require(
             layout.labels().stream()
@@ -140,18 +159,23 @@ final class StepPictureAudit {
   }
 
   private void checkOnlyAdds(Step step, DiagramLayout previous, DiagramLayout layout) {
-    require(layout.routes().containsAll(previous.routes()), "arrow moves", step);
+    require(layout.boxes().entrySet().containsAll(previous.boxes().entrySet()), "box moves", step);
+    require(
+        run.isPaxosAlone() || layout.routes().containsAll(previous.routes()), "arrow moves", step);
 
     require(discs(layout).containsAll(discs(previous)), "disc moves", step);
     if (step.text().violation() != null) {
-      require(previous.routes().containsAll(layout.routes()), "verdict adds an arrow", step);
+      require(
+          run.isPaxosAlone() || previous.routes().containsAll(layout.routes()),
+          "verdict adds an arrow",
+          step);
       require(discs(previous).containsAll(discs(layout)), "verdict adds a disc", step);
     }
   }
 
   private static List<Point> discs(DiagramLayout layout) {
     return layout.drawing().marks(Mark.Disc.class).stream()
-        .filter(disc -> disc.radius() == DiagramSizes.DISC_RADIUS * SLIDE.scale())
+        .filter(disc -> disc.radius() >= VoteBox.HEIGHT / 2 * SLIDE.scale())
         .map(Mark.Disc::centre)
         .toList();
   }

@@ -170,7 +170,10 @@ class StepPropertiesTest {
     StepPictureAudit pictures = new StepPictureAudit(run);
     List<Step> list;
     if (trace.findings().isEmpty()) {
-      assertThat(new ReplayAudit(run, steps, pictures).problems(screensToCheck(steps)))
+      assertThat(
+              run.isPaxosAlone()
+                  ? new InstanceAudit(run, steps, pictures).problems(screensToCheck(steps))
+                  : new ReplayAudit(run, steps, pictures).problems(screensToCheck(steps)))
           .as(run.title())
           .isEmpty();
       // Time begins anew with the second instance.
@@ -184,9 +187,17 @@ class StepPropertiesTest {
       list = IntStream.range(0, steps.size()).mapToObj(steps::get).toList();
       assertThat(pictures.problems(list)).as(run.title()).isEmpty();
     }
-    assertThat(new StepOrderAudit(trace, list, steps.instance(1)).problems())
-        .as(run.title())
-        .isEmpty();
+    if (run.isPaxosAlone()) {
+      // Phases overlap, so only their outcomes have an order.
+      assertThat(
+              list.stream()
+                  .filter(step -> step.text().violation() == null)
+                  .map(Step::index)
+                  .toList())
+          .isSorted();
+    } else {
+      assertThat(new StepOrderAudit(trace, list).problems()).as(run.title()).isEmpty();
+    }
     for (int index : sample(IntStream.range(0, run.size()).boxed().toList(), SINGLE_EVENTS)) {
       assertThat(pictures.problems(List.of(steps.atEvent(index)))).as(run.title()).isEmpty();
     }

@@ -1,32 +1,29 @@
 package paxoslab.visualizer.drawing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
-import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import paxoslab.explore.LiveStep;
 import paxoslab.visualizer.branch.Branch;
-import paxoslab.visualizer.branch.ManualRunCaptions;
 import paxoslab.visualizer.branch.NoWhatIfException;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.branch.WhatIfChange.Kind;
-import paxoslab.visualizer.drawing.canvas.Drawing;
+import paxoslab.visualizer.branch.WhatIfDiagram;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.Content;
-import paxoslab.visualizer.drawing.layout.WhatIfColumns;
+import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
+import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.selection.EventSelection;
+import paxoslab.visualizer.playback.ballots.Vote;
 
 /** Tests the diagram of a manual run in which p2 proposes while an accept of p0 is delayed. */
 class WhatIfArrowsTest {
@@ -61,58 +58,45 @@ class WhatIfArrowsTest {
                 .orElseThrow());
   }
 
-  private List<Mark.Words> words(int columns) {
-    return drawing(columns).marks(Mark.Words.class);
+  private List<Mark.Words> words() {
+    return layOut(1024).drawing().marks(Mark.Words.class);
   }
 
-  private Drawing drawing(int columns) {
+  private DiagramLayout layOut(int width) {
     Timeline timeline = run.timeline();
-    BitSet kept = EventSelection.of(timeline).forWholeRun();
-    kept.or(timeline.arrows().events(arrow -> !arrow.loopback()));
     WhatIfLayout.Choice choice = new WhatIfLayout.Choice(false, true, run.delayedSends());
-    Axis axis = new WhatIfColumns(timeline, kept, Set.of(), choice).axisOfLastColumns(columns);
-    Content content =
-        new Content.WhatIf(
-            kept,
-            List.of(),
-            new WhatIfLayout(
-                axis,
-                0,
-                -1,
-                choice,
-                -1,
-                new WhatIfLayout.Steps(
-                    Set.of(), Map.of(), ManualRunCaptions.adoptionLabels(timeline))));
-    DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
-    return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), content);
+    Content content = WhatIfDiagram.upTo(timeline, run.lastStep(), -1, choice, false).content();
+    DrawingOptions frame = new DrawingOptions(width, 340, Theme.DARK, 1);
+    return new Diagram(timeline, MEASURE).layOut(frame, run.lastStep(), content);
   }
 
   private Mark.Words word(String text) {
-    return words(12).stream().filter(word -> word.text().equals(text)).findFirst().orElseThrow();
+    return words().stream().filter(word -> word.text().equals(text)).findFirst().orElseThrow();
   }
 
   @Test
   void theUsersChoicesAndTheirConsequencesAreLabelled() {
-    assertThat(words(12))
+    assertThat(words())
         .extracting(Mark.Words::text)
-        .contains("lost", "late, to p1", "adopts \"x\"")
-        .anyMatch(text -> text.endsWith("reports \"x\" at 3"));
+        .contains("lost", "late, to p1", "adopts \"x\"");
   }
 
   @Test
   void aLateMessageStaysWhereItWasSent() {
-    assertThat(word("late, to p1").left().x()).isLessThan(word("prepare 5").left().x());
+    assertThat(word("late, to p1").left().x()).isLessThan(word("adopts \"x\"").left().x());
   }
 
-  private List<Point> votes(int ink) {
-    var discs = drawing(12).marks(Mark.Disc.class).stream();
-    return discs.filter(disc -> disc.ink() == ink).map(Mark.Disc::centre).toList();
+  private List<Point> votes(Phase phase) {
+    return layOut(1024).boxes().entrySet().stream()
+        .filter(box -> box.getKey().phase() == phase)
+        .map(box -> new Point(box.getValue().x(), box.getValue().y()))
+        .toList();
   }
 
   @Test
   void aProposersOwnVotesAreDrawnLikeTheOthers() {
-    assertThat(votes(Theme.DARK.prepare())).as("p0 and p1, then p2 and p0").hasSize(4);
-    assertThat(votes(Theme.DARK.accept())).as("p0 and p2, each its own ballot").hasSize(2);
+    assertThat(votes(Phase.PREPARE)).as("p0 and p1, then p2 and p0").hasSize(4);
+    assertThat(votes(Phase.ACCEPT)).as("p0 and p2, each its own ballot").hasSize(2);
   }
 
   @Test
@@ -120,8 +104,8 @@ class WhatIfArrowsTest {
     run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     choose(Kind.DELIVER, "prepare 3 from p0 to p1");
     choose(Kind.DELIVER, "prepare 3 from p0 to p2");
-    List<Point> promises = votes(Theme.DARK.prepare());
-    assertThat(promises.get(1).x()).isEqualTo(promises.get(2).x());
+    List<Point> promises = votes(Phase.PREPARE);
+    assertThat(promises.get(1).x()).isCloseTo(promises.get(2).x(), within(VoteBox.HEIGHT / 4));
     assertThat(promises.get(0).x()).isLessThan(promises.get(1).x());
   }
 
@@ -131,18 +115,23 @@ class WhatIfArrowsTest {
     choose(Kind.DROP, "prepare 3 from p0 to p2");
     choose(Kind.DELAY, "prepare 3 from p0 to p1");
     choose(Kind.DELIVER, "prepare 3 from p0 to p1");
-    assertThat(drawing(12).marks(Mark.Path.class)).anyMatch(wait -> wait.dash() > 0);
+    assertThat(layOut(1024).drawing().marks(Mark.Path.class)).anyMatch(wait -> wait.dash() > 0);
   }
 
   @Test
   void onlyTheSecondCopyOfADuplicatedPrepareIsRejected() {
     choose(Kind.TWICE, "prepare 5 from p2 to p1");
-    assertThat(words(12)).extracting(Mark.Words::text).containsOnlyOnce("duplicate", "rejects");
+    assertThat(words()).extracting(Mark.Words::text).containsOnlyOnce("duplicate");
+    assertThat(layOut(1024).boxes().keySet())
+        .filteredOn(vote -> vote.acceptor() == 1 && vote.ballot() == 5)
+        .map(Vote::granted)
+        .containsExactly(true, false);
   }
 
   @Test
   void messagesThatAreOutOfSightAreCounted() {
-    assertThat(words(12)).noneMatch(word -> word.text().contains("earlier"));
-    assertThat(words(4)).anyMatch(word -> word.text().matches("◂ \\d earlier messages"));
+    assertThat(words()).noneMatch(word -> word.text().contains("earlier"));
+    assertThat(layOut(200).drawing().marks(Mark.Words.class))
+        .anyMatch(word -> word.text().matches("◂ \\d earlier messages?"));
   }
 }

@@ -67,7 +67,8 @@ class GalleryTest {
   @Test
   void eachExhibitHasItsPictureAndItsLectureAndThereIsNothingElse() throws IOException {
     try (Stream<Path> files = Files.list(FOLDER)) {
-      assertThat(files.filter(Files::isRegularFile)).hasSize(3 * Exhibit.ALL.size() + 1);
+      // The other two are the README and the handout's figure.
+      assertThat(files.filter(Files::isRegularFile)).hasSize(3 * Exhibit.ALL.size() + 2);
     }
     for (Exhibit exhibit : Exhibit.ALL) {
       BufferedImage picture = ImageIO.read(FOLDER.resolve(exhibit.name() + ".png").toFile());

@@ -22,7 +22,7 @@ class PageOverviewTest {
                 run,
                 RunSources.NONE,
                 ExportedSteps.select(run, RunSources.NONE, options, 100, "a page"),
-                options.range().excerpt(run, 1, options.at(), "a page"),
+                options.range().excerpt(run, 1, options.at()),
                 options)
             .page(LectureLinks.NONE, percent -> {});
 

@@ -113,7 +113,7 @@ class RunExporterTest {
   void aGifHasAFrameForEachStepOfItsRangeAndNoEnd() throws IOException {
     Path file = directory.resolve("run.gif");
     SnapshotOptions some =
-        new SnapshotOptions(TraceEvent.NONE, 640, 360, Theme.DARK, new EventRange(3, 8), 500);
+        new SnapshotOptions(TraceEvent.NONE, 640, 360, Theme.DARK, new EventRange(3, 10), 500);
     new RunExporter(new Timeline(Samples.brokenPromise()), some)
         .write(RunSources.NONE, ExportKind.GIF, file, percent -> {});
 

@@ -56,8 +56,8 @@ class ActionGroupTest {
   void crashAndRestartShareAStepUnlessTimePasses() {
     List<List<Integer>> expected =
         List.of(
-            List.of(
-                run.kill(0), run.restart(0, false), run.send(0, 1, new PrepareArgs(0, 3), NONE)),
+            List.of(run.kill(0), run.restart(0, false)),
+            List.of(run.send(0, 1, new PrepareArgs(0, 3), NONE)),
             List.of(run.kill(1)),
             List.of(run.after(5_000_000).restart(1, false)));
 
@@ -94,10 +94,11 @@ class ActionGroupTest {
   }
 
   @Test
-  void proposalSharesAStepOnlyWithItsFirstRequests() {
+  void aDecisionSharesItsStepWithItsLearners() {
     List<List<Integer>> expected =
         List.of(
-            List.of(run.start(0, 0, "x"), run.send(0, 1, new PrepareArgs(0, 3), NONE)),
+            List.of(run.start(0, 0, "x")),
+            List.of(run.send(0, 1, new PrepareArgs(0, 3), NONE)),
             List.of(
                 run.send(0, 1, new ChooseArgs(0, new Value.Text("x")), NONE),
                 run.chosen(0, 0, "x", NONE)),

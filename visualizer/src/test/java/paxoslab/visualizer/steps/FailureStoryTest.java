@@ -48,13 +48,13 @@ class FailureStoryTest {
 
   @Test
   void otherInstancesAndLaterEventsAreLeftOut() {
-    run.start(2, 0, "x");
+    int start = run.start(2, 0, "x");
     run.start(1, 1, "other");
     int first = run.chosen(0, 0, "x", NONE);
     int second = disagree(first);
     run.after(1_000).kill(2);
 
-    assertThat(story()).containsExactly(first, second);
+    assertThat(story()).containsExactly(start, first, second);
   }
 
   @Test
@@ -70,13 +70,13 @@ class FailureStoryTest {
   }
 
   @Test
-  void replyThatIsEvidenceIsShownWhereItLeavesAndWhereItArrives() {
+  void replyThatIsEvidenceIsShownWithItsPhase() {
     int request = run.send(2, 0, new PrepareArgs(0, 2), NONE);
     int reply = run.reply(run.after(1_000).deliver(request), new PrepareReply(true, 2, -1, null));
     int arrival = run.after(1_000).deliverReply(reply);
     int second = disagree(reply);
 
-    assertThat(story()).containsExactly(request, reply, arrival, second);
+    assertThat(story()).containsExactly(arrival, second);
   }
 
   @Test
@@ -95,9 +95,9 @@ class FailureStoryTest {
   }
 
   @Test
-  void aPromiseWithoutADrawnPrepareHasAGap() {
+  void aPromiseInAnotherInstanceIsCounted() {
     int first = run.chosen(0, 0, "x", NONE);
-    int request = run.after(1_000).send(0, 2, new PrepareArgs(0, 9), NONE);
+    int request = run.after(1_000).send(0, 2, new PrepareArgs(1, 9), NONE);
     run.deliverReply(
         run.reply(run.after(1_000).deliver(request), new PrepareReply(true, 9, -1, null)));
     int second = disagree(first);

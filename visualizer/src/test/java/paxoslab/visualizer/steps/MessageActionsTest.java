@@ -29,7 +29,7 @@ class MessageActionsTest {
   private static final Value X = new Value.Text("x");
   private static final int CLIENT = 3;
 
-  private TraceBuilder run = new TraceBuilder("T", "test", 5);
+  private TraceBuilder run = TraceBuilder.store("T", "test", 5, 1);
   private int operation = 1;
 
   private List<Action> actions(Kind kind) {

@@ -31,15 +31,15 @@ class ReplayStepsTest {
       delimiter = '|',
       textBlock =
           """
-   docs:02-adoption | 3 | p0,"first",prepare 3,all | lost
-   docs:02-adoption | 26 | accept 3,p2,lost | p1
-   docs:02-adoption | 39 | learns,p1,p2,lost | instance
+   docs:02-adoption | 23 | p0,2 promises,ballot 3,majority | lost
+   docs:02-adoption | 33 | "first",chosen | p1
+   docs:02-adoption | 42 | p0,learns,"first" | p1
    docs:02-adoption | 44 | p0,crash | later
-   docs:02-adoption | 47 | p2,"second" | forgotten
-   docs:02-adoption | 55 | majority,p1,"first",3,p0,down | violation
+   docs:02-adoption | 45 | p2,"second" | forgotten
+   docs:02-adoption | 56 | p2,adopts,"first","second" | violation
    docs:02-adoption | 69 | no violation | lost
    docs:07-partition | 62 | heal,p0 rejoins | cut
-   docs:09-forgetting | 73 | p2,done(0),forget,1 | propose
+   docs:09-forgetting | 73 | p2,forget,1,heard | propose
    docs:14-another-server | 1 | c0,append,s0 | retries
    docs:14-another-server | 37 | Instance 0,s0,append | later
    docs:14-another-server | 90 | ms later,retries,s1 | all
@@ -65,7 +65,7 @@ class ReplayStepsTest {
   @Test
   void eachEventLeadsToItsStepAlthoughInstancesOverlap() throws IOException {
     Steps steps = steps("docs:11-out-of-order");
-    assertThat(steps.instances()).isEqualTo(Map.of(1, 0, 7, 2));
+    assertThat(steps.instances()).isEqualTo(Map.of(1, 0, 5, 2));
     for (int number = 1; number < steps.size(); number++) {
       Step step = steps.get(number);
       assertThat(steps.firstStepFrom(step.index())).isEqualTo(number);

@@ -47,26 +47,29 @@ class StepsTest {
     return list(Steps.all(run, RunSources.NONE)).stream()
         .skip(1)
         .map(step -> ((Content.Replay) step.diagram()).current().arrows())
-        .map(arrows -> arrows.stream().map(arrow -> MessageLabel.of(arrow, run).kind()).toList())
+        .map(
+            arrows ->
+                arrows.stream()
+                    .map(arrow -> MessageLabel.of(arrow, run).kind())
+                    .distinct()
+                    .toList())
         .toList();
   }
 
   @Test
-  void aBroadcastIsOneStepAndSoAreTheRepliesUpToItsMajority() {
+  void aPhaseIsOneStepWithItsRequestsAndReplies() {
     assertThat(messages(new Timeline(Runs.of("A01", Runs.reference()))))
         .containsExactly(
-            List.of(MessageLabel.Kind.PREPARE, MessageLabel.Kind.PREPARE),
-            List.of(MessageLabel.Kind.PROMISE),
-            List.of(MessageLabel.Kind.ACCEPT, MessageLabel.Kind.ACCEPT),
-            List.of(MessageLabel.Kind.ACCEPTED),
-            List.of(MessageLabel.Kind.DECISION, MessageLabel.Kind.DECISION),
-            List.of());
+            List.of(),
+            List.of(MessageLabel.Kind.PREPARE, MessageLabel.Kind.PROMISE),
+            List.of(MessageLabel.Kind.ACCEPT, MessageLabel.Kind.ACCEPTED),
+            List.of(MessageLabel.Kind.DECISION, MessageLabel.Kind.ACK));
   }
 
   @Test
-  void threeProposersDecideInAboutADozenSteps() {
+  void threeProposersDecideInAFewSteps() {
     assertThat(Steps.all(new Timeline(Runs.of("B01", Runs.reference())), RunSources.NONE).size())
-        .isBetween(10, 16);
+        .isBetween(6, 10);
   }
 
   @Test
@@ -142,7 +145,7 @@ class StepsTest {
       cause = b.after(500_000).timer(0, cause);
     }
 
-    Step lastRetry = Steps.all(new Timeline(b.build()), RunSources.NONE).get(2);
+    Step lastRetry = Steps.all(new Timeline(b.build()), RunSources.NONE).get(3);
     assertThat(((Content.Replay) lastRetry.diagram()).gaps())
         .singleElement()
         .extracting(Gap::counts)

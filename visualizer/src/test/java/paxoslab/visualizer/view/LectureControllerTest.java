@@ -357,8 +357,11 @@ class LectureControllerTest {
     DrawingOptions frame = new DrawingOptions(1280, 500, Theme.DARK, 1.5);
     Map<String, Point> words = new HashMap<>();
     for (Mark mark : pane.screens.slide.draw(frame).marks()) {
-      // Skip the peers' state on the left, and "?" and numbers, which all change between stops.
-      if (mark instanceof Mark.Words word && word.left().x() > 400 && word.text().length() > 2) {
+      // Skip the peers' state, the legend, "?" and numbers, which all change between stops.
+      if (mark instanceof Mark.Words word
+          && word.left().x() > 400
+          && word.left().y() < 460
+          && word.text().length() > 2) {
         words.put(word.text() + Math.round(word.left().x()), word.left());
       }
     }
@@ -375,6 +378,8 @@ class LectureControllerTest {
           for (int stop : pane.lecture.stops.notes().keySet()) {
             pane.player.goTo(stop);
             Map<String, Point> now = words(pane);
+            // Only the current step has labelled messages.
+            now.keySet().removeIf(word -> word.matches("(prepare|accept|choose|has) .*"));
             assertThat(now).as("stop %d", stop).containsAllEntriesOf(before);
             before = now;
           }
@@ -405,8 +410,10 @@ class LectureControllerTest {
           press(pane, KeyCode.PAGE_DOWN, "");
           assertThat(told(pane)).contains(asShown(question.answer()));
           DrawingOptions frame = new DrawingOptions(1280, 500, Theme.DARK, 1.5);
-          assertThat(pane.screens.slide.draw(frame).marks())
-              .hasAtLeastOneElementOfType(Mark.Ring.class);
+          assertThat(pane.screens.slide.draw(frame).marks(Mark.Path.class))
+              .anyMatch(
+                  arrow ->
+                      arrow.points().size() == 2 && arrow.ink() == Theme.DARK.phase(Phase.FORGET));
         });
   }
 

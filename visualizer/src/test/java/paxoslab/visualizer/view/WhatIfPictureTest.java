@@ -92,16 +92,17 @@ class WhatIfPictureTest {
         .contains("time passes", "filled: committed")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
-        .contains("prepare", "accept")
+        .contains("promise", "accepted")
         .noneMatch(words -> words.contains("term"));
   }
 
   @Test
-  void promiseWithoutAnAcceptedValueIsLabelledAsSuch() throws Exception {
+  void nothingIsAdoptedIfNoPromiseHasAValue() throws Exception {
     LabPane pane = after("docs/gallery/02-adoption", THIRD_STOP, KeyCode.DIGIT2);
     assertThat(lower(pane).marks(Mark.Words.class))
         .extracting(Mark.Words::text)
-        .contains("p1 reports no value");
+        .contains("accept 5 \"second\"")
+        .noneMatch(text -> text.startsWith("adopts") || text.startsWith("has "));
   }
 
   @Test
@@ -226,14 +227,14 @@ class WhatIfPictureTest {
   @Test
   void ballotCitedByARejectionIsDrawn() throws Exception {
     assertThat(outcome("docs/gallery/05-duel", "accept 3 \"left\" from p0 to p1", KeyCode.DIGIT4))
-        .contains("prepare 4");
+        .contains("4");
   }
 
   @Test
-  void theBallotThatTheTableShowsIsDrawn() throws Exception {
+  void theBallotThatALateRequestMeetsIsDrawn() throws Exception {
     String late = "accept 3 \"v0\" from p0 to p2";
     assertThat(outcome("docs/gallery/03-why-promises", late, KeyCode.DIGIT3))
-        .contains("\"v1\" at 6", "prepare 6");
+        .containsSequence("6", "\"v1\"");
   }
 
   /** The labels in the diagram after an answer to the last question about a message. */
@@ -275,9 +276,9 @@ class WhatIfPictureTest {
   }
 
   @Test
-  void stateTableRemainsVisibleOnTheOutcome() throws Exception {
+  void earlierAcceptancesRemainVisibleOnTheOutcome() throws Exception {
     assertThat(drawn("docs/gallery/02-adoption", false, KeyCode.DIGIT2))
-        .contains("promised", "accepted");
+        .containsSequence("3", "\"first\"");
   }
 
   @Test

@@ -2,6 +2,7 @@ package paxoslab.visualizer.wording;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -15,7 +16,7 @@ import paxoslab.trace.Trace;
 
 /**
  * Loads the project's classes again, with other letters in their sentences. Each string constant of
- * each class gets its own letters, so no part of a sentence matches the sentence any more. Lengths
+ * each class gets its own letters, so no part of a sentence matches the sentence any more. Widths
  * stay the same, and so do layouts.
  */
 final class ScramblingClassLoader extends ClassLoader {
@@ -53,14 +54,18 @@ final class ScramblingClassLoader extends ClassLoader {
         .replaceAll(
             word -> {
               StringBuilder other = new StringBuilder();
-              word.group()
-                  .chars()
-                  .forEach(
-                      c ->
-                          other.append(
-                              (char) (Character.isLowerCase(c) ? 'a' + random.nextInt(26) : c)));
+              word.group().chars().forEach(c -> other.append(similarLetter((char) c, random)));
               return Matcher.quoteReplacement(other.toString());
             });
+  }
+
+  private static char similarLetter(char letter, Random random) {
+    for (String equallyWide : List.of("il", "fjrt", "mw", "abcdeghknopqsuvxyz")) {
+      if (equallyWide.indexOf(letter) >= 0) {
+        return equallyWide.charAt(random.nextInt(equallyWide.length()));
+      }
+    }
+    return letter;
   }
 
   @Override

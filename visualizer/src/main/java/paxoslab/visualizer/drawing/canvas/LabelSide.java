@@ -15,10 +15,14 @@ import java.util.List;
 public enum LabelSide {
   /** For the start of something, because arrows leave to the right. */
   LEFT,
+  /** The same between lanes that leave no room for a label. */
+  BEFORE,
   ABOVE,
   BELOW,
   /** For a symbol on an arrow, with nothing to its right yet. */
   AFTER,
+  /** For a symbol at which an arrow arrives from the left. */
+  BESIDE,
   /** For the end of something that lies to the left. */
   RIGHT;
 
@@ -46,9 +50,11 @@ public enum LabelSide {
   List<Direction> directions() {
     return switch (this) {
       case LEFT -> List.of(NW, SW, N, S, SE, NE);
+      case BEFORE -> List.of(W, NW, SW, N, S);
       case ABOVE -> List.of(N, S, E, W, NE, NW, SE, SW);
       case BELOW -> List.of(S, SE, SW, N, E, W, NE, NW);
       case AFTER -> List.of(E, W, SE, NE, NW, SW, N, S);
+      case BESIDE -> List.of(E, NE, SE, N, S, NW, SW);
       case RIGHT -> List.of(NE, SE);
     };
   }

@@ -27,6 +27,9 @@ public final class Labels {
   /** So far from its beginning the centre of a role's label may be, at scale 1. */
   private static final double ROLE_REACH = 200;
 
+  /** An arrow stays faintly visible behind a label. */
+  private static final int BACKGROUND_ALPHA = 0xe0ffffff;
+
   /** Keeps recent placements: from one event to the next, most drawings have the same labels. */
   public static final class Cache {
     private final Memo<LabelSearch.Input, List<LabelSearch.Placement>> memo = new Memo<>();
@@ -64,6 +67,7 @@ public final class Labels {
   private final List<Inks> inks = new ArrayList<>();
   private final BitSet required = new BitSet();
   private final List<Written> written = new ArrayList<>();
+  private boolean hidesLines;
 
   /**
    * Labels within some bounds.
@@ -85,6 +89,11 @@ public final class Labels {
   /** Keeps a place free of labels. */
   public void reserve(Box box) {
     taken.add(sketch.place(box));
+  }
+
+  /** Gives all labels a background, for a drawing whose arrows aren't registered here. */
+  public void hideLines() {
+    hidesLines = true;
   }
 
   /** Keeps the labels of messages from lying half on a box. */
@@ -262,6 +271,8 @@ public final class Labels {
     Box box = placed.box();
     if (placed.covers() || sketch.isDown()) {
       page.box(box, 0, placed.covers() ? ink.fill() : page.theme().ground());
+    } else if (hidesLines) {
+      page.box(box.grown(-page.px(1.5)), 0, page.theme().ground() & BACKGROUND_ALPHA);
     }
     List<String> rows = placed.rows();
     written.add(new Written(String.join(" ", rows), box, placed.target()));

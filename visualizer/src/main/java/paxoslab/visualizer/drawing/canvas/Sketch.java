@@ -36,7 +36,7 @@ public record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks
     return isDown ? new Point(point.y(), point.x()) : point;
   }
 
-  Box place(Box box) {
+  public Box place(Box box) {
     return isDown ? new Box(box.y(), box.x(), box.height(), box.width()) : box;
   }
 
@@ -217,7 +217,7 @@ public record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks
   /** A disc with a number or a sign in it. */
   public void disc(Point centre, String text, double radius, int ink) {
     Theme theme = theme();
-    Font font = font(radius * 1.15, true);
+    Font font = font(Math.max(14, radius * 1.15), true);
     add(new Mark.Disc(centre, px(radius), ink));
     centred(centre, text, font, theme.ground());
   }

@@ -15,8 +15,17 @@ import paxoslab.visualizer.playback.narration.EventLabels;
  *
  * @param middles the centre of each column
  * @param pauses the long waits, which take no more room than short ones
+ * @param shortVotes the acceptances whose boxes have no room to repeat their ballot's value
  */
-public record Axis(Timeline timeline, double[] middles, double length, List<Pause> pauses) {
+public record Axis(
+    Timeline timeline,
+    double[] middles,
+    double length,
+    List<Pause> pauses,
+    Set<Integer> shortVotes) {
+  public Axis(Timeline timeline, double[] middles, double length, List<Pause> pauses) {
+    this(timeline, middles, length, pauses, Set.of());
+  }
 
   private static final double NUMBERED_WIDTH = 2.2;
 
@@ -31,7 +40,7 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
 
   /** A copy with free columns after the last one. */
   public Axis withLength(double newEnd) {
-    return new Axis(timeline, middles, newEnd, pauses);
+    return new Axis(timeline, middles, newEnd, pauses, shortVotes);
   }
 
   /**
@@ -90,7 +99,7 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
     for (int column = first; column < moved.length; column++) {
       moved[column] += columns * Math.min(1, (column - first + 1) / gaps);
     }
-    return new Axis(timeline, moved, length + columns, pauses);
+    return new Axis(timeline, moved, length + columns, pauses, shortVotes);
   }
 
   /** A copy in which two events are at least the given number of columns apart. */

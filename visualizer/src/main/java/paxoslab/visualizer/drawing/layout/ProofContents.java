@@ -13,6 +13,7 @@ import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Attempt;
 import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.selection.ProofRetries;
@@ -78,10 +79,13 @@ public final class ProofContents {
     for (Arrow arrow : events.stream().boxed().flatMap(run.arrows()::leaving).toList()) {
       boolean isDrawn =
           arrow.end() < 0
+              || (Protocol.of(run).drawsVoteBoxes() && arrow.end() >= events.length())
               || events.get(arrow.end())
               || run.column(arrow.start()) == run.column(violationIndex)
               || (numbered.contains(arrow.start()) && arrow.end() > violationIndex);
-      if (isDrawn && !omittedLanes.contains(arrow.to())) {
+      if (isDrawn
+          && !omittedLanes.contains(arrow.to())
+          && !(Protocol.of(run).drawsVoteBoxes() && omittedLanes.contains(arrow.from()))) {
         arrows.add(arrow);
       }
     }

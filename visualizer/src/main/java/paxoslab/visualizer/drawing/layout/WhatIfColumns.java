@@ -47,12 +47,6 @@ public final class WhatIfColumns {
   private static final double NUMBERED_WIDTH = 1.5;
 
   /**
-   * In a manual run, the gap before a proposal. It has room for the previous ballot's messages in
-   * flight.
-   */
-  private static final double PROPOSAL_GAP = 2.7;
-
-  /**
    * The room before a leader's first step. Without it, the leader's label would seem to name that
    * step.
    */
@@ -67,9 +61,6 @@ public final class WhatIfColumns {
   private final Timeline run;
   private final BitSet drawn;
   private final WhatIfLayout.@Nullable Choice choice;
-
-  /** True if the user decides about every message, rather than about one. */
-  private final boolean manual;
 
   /** True if the diagram shows the outcome of a finished choice. It is then visible as a whole. */
   private final boolean outcome;
@@ -114,7 +105,7 @@ public final class WhatIfColumns {
     this.run = run;
     this.drawn = drawn;
     this.choice = choice;
-    this.manual = choice != null && choice.manual();
+
     this.outcome = choice == null;
     this.hasTerms = !Roles.of(run).epochName().isEmpty();
     List<Integer> numberedEvents = marked.stream().filter(i -> i < run.size()).toList();
@@ -142,7 +133,7 @@ public final class WhatIfColumns {
       double gap = gapBefore(step, incoming, previous);
       // Skipped events need positions too, because they may start a term or heal a partition.
       if (previous >= 0) {
-        double between = gap > 0 && !manual ? rightmost + gap / 2 : position(previous);
+        double between = gap > 0 ? rightmost + gap / 2 : position(previous);
         Arrays.fill(positionByStepId, stepId(previous) + 1, stepId(step), between);
       }
       // Only in an outcome may a step be placed left of an earlier one.
@@ -166,13 +157,6 @@ public final class WhatIfColumns {
     return new Axis(run, positionByStepId, Math.max(end, minLength), pauses);
   }
 
-  /** The axis with only the last columns visible, unless some steps are numbered. */
-  public Axis axisOfLastColumns(int columns) {
-    return axis()
-        .withLeadingRoom(
-            numberedStepIds.isEmpty() ? -Math.max(0, Math.ceil(rightmost - columns)) : 0);
-  }
-
   /** Returns how far right of the last step a message would arrive if it were delivered next. */
   public double distanceToArrival(Arrow message) {
     return arrivalPosition(message) - rightmost;
@@ -192,13 +176,11 @@ public final class WhatIfColumns {
       return isCall || hasTerms ? 1 : STEP_GAP;
     } else if (pauses.stream().anyMatch(pause -> pause.after() == step)) {
       return PAUSE_WIDTH;
-    } else if (manual && isCall && numberedStepIds.isEmpty()) {
-      return PROPOSAL_GAP;
     }
     boolean isLater = run.time(step) - run.time(previous) >= Milestone.SIMULTANEOUS_MICROS;
     boolean isCrashOrNetworkEvent =
         run.event(step) instanceof TraceEvent.Kill || run.lane(step) < 0;
-    return isLater || isCall || isCrashOrNetworkEvent || (manual && incoming == null) ? 1 : 0;
+    return isLater || isCall || isCrashOrNetworkEvent ? 1 : 0;
   }
 
   /** Positions a step. {@code incoming} is the message that arrives or is lost there, if any. */
@@ -206,7 +188,7 @@ public final class WhatIfColumns {
     double position = minPosition;
     if (canShareWithOrigin(step, origin(step))) {
       position = position(origin(step));
-    } else if (incoming == null || takesRoomAtReceiver(incoming)) {
+    } else if (incoming == null || !incoming.isLost()) {
       position = claimPositionOnLane(step, incoming);
     }
     positionByStepId[stepId(step)] = position;
@@ -218,14 +200,6 @@ public final class WhatIfColumns {
     if (outcome && isNumbered(step) && (hasTerms || run.isClient(run.lane(step)))) {
       minLength = Math.max(minLength, position + NUMBERED_WIDTH);
     }
-  }
-
-  /**
-   * A manual run gives no room to a node's message to itself. Other runs give none to a loss, which
-   * is drawn near the send.
-   */
-  private boolean takesRoomAtReceiver(Arrow message) {
-    return manual ? !message.loopback() : !message.isLost();
   }
 
   /** Returns the leftmost position that a step can have on its lane, and records it as taken. */
@@ -244,9 +218,9 @@ public final class WhatIfColumns {
       position += 2 * STEP_GAP; // Keep its arrow clear of the other arrows of the broadcast.
     }
     if (hasLabel) {
-      double gap = NUMBERED_WIDTH + (manual ? STEP_GAP : 0);
+
       for (double earlierLabel : lastLabelPositions.values()) {
-        position = Math.max(position, earlierLabel + gap);
+        position = Math.max(position, earlierLabel + NUMBERED_WIDTH);
       }
       lastLabelPositions.put(lane, position);
     }
@@ -269,9 +243,7 @@ public final class WhatIfColumns {
     }
     boolean isSameServer =
         cause >= 0 && run.lane(cause) == run.lane(step) && !run.isClient(run.lane(step));
-    return isSameServer
-            && !manual
-            && run.time(step) - run.time(cause) < Milestone.SIMULTANEOUS_MICROS
+    return isSameServer && run.time(step) - run.time(cause) < Milestone.SIMULTANEOUS_MICROS
         ? cause
         : step;
   }
@@ -310,7 +282,7 @@ public final class WhatIfColumns {
             sent + (delayedByUser ? MAX_DIRECT_FLIGHT + STEP_GAP : 1),
             Math.max(minPosition, receiverFree));
     if (earliest - sent > MAX_DIRECT_FLIGHT) {
-      return Math.max(earliest, rightmost + (manual ? NUMBERED_WIDTH : 1));
+      return Math.max(earliest, rightmost + 1);
     }
     return earliest;
   }

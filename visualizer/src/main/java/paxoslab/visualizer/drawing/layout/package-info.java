@@ -2,7 +2,8 @@
  * Decides which events of a run a diagram shows, in which columns, and at which step.
  *
  * <p>Imports {@code trace}, {@code visualizer.drawing.canvas}, {@code visualizer.playback}, {@code
- * visualizer.playback.file}, {@code visualizer.playback.narration}, {@code
+ * visualizer.playback.ballots}, {@code visualizer.playback.file}, {@code
+ * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
  * visualizer.playback.selection}, {@code visualizer.playback.state}.
  *
  * <pre>{@code

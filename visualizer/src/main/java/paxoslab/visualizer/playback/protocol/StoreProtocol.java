@@ -73,11 +73,6 @@ final class StoreProtocol extends PaxosProtocol {
   }
 
   @Override
-  public boolean overlapsPartitionLabel(int index) {
-    return run.event(index) instanceof TraceEvent.Drop;
-  }
-
-  @Override
   public String objectLabel(String name) {
     return Wording.key(name);
   }

@@ -20,6 +20,7 @@ import paxoslab.visualizer.playback.Arrows;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.protocol.Relevance;
@@ -87,6 +88,7 @@ public final class EventSelection {
     BitSet shown = (BitSet) effects.clone();
     shown.or(captioned);
     proofSteps().ifPresent(shown::or);
+    shown.or(Votes.of(timeline).missingFrom(shown));
     this.wholeRun =
         fixedEvents.orElseGet(
             () -> withRequests(relevance.withRounds(causes.withCauses(shown, captioned))));
@@ -185,6 +187,9 @@ public final class EventSelection {
    * involve.
    */
   public List<Integer> idleServers(BitSet events) {
+    if (Protocol.of(timeline).drawsVoteBoxes()) {
+      return new BallotEvents(timeline).omittedPeers(events);
+    }
     if (areProofSteps(events)) {
       List<Integer> idle = new ArrayList<>(bystanders(events));
       idle.removeAll(events.stream().map(timeline::lane).boxed().toList());
@@ -317,7 +322,13 @@ public final class EventSelection {
     // Cached, because a lecture calls this at each of its notes.
     List<Object> key = List.of(EventSelection.class, List.copyOf(focusEvents), last, maxColumns);
     return (BitSet)
-        timeline.cached(key, () -> selectForLecture(focusEvents, last, maxColumns)).clone();
+        timeline
+            .cached(
+                key,
+                () ->
+                    new BallotEvents(timeline)
+                        .withVotes(selectForLecture(focusEvents, last, maxColumns)))
+            .clone();
   }
 
   private BitSet selectForLecture(Collection<Integer> focusEvents, int last, int maxColumns) {

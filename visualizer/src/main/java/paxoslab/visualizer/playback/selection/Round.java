@@ -55,7 +55,7 @@ public record Round(List<Arrow> requests, List<Arrow> messages) {
     return rounds;
   }
 
-  boolean asks(int lane) {
+  public boolean asks(int lane) {
     for (Arrow request : requests) {
       if (request.to() == lane) {
         return true;

@@ -65,11 +65,26 @@ final class ViolationDiagramEvents {
     BitSet events = new BitSet();
     for (BitSet candidate : candidates) {
       events = complete(candidate);
-      if (events.stream().map(run::column).distinct().count() <= MAX_COLUMNS) {
+      if (events.stream().filter(this::needsColumn).map(run::column).distinct().count()
+          <= MAX_COLUMNS) {
         break;
       }
     }
+    BallotEvents ballots = new BallotEvents(run);
+    if (!isAboutForgetting() && ballots.fits(events)) {
+      int firstSelected = events.nextSetBit(0);
+      ballots.addBallots(events);
+      ProofEvents.withRequests(events, run);
+      addNetworkFaults(events);
+      addEarlierCrashes(events, firstSelected);
+    }
     return events;
+  }
+
+  /** A Paxos peer's own vote lines up with those of the others. */
+  private boolean needsColumn(int index) {
+    return !Protocol.of(run).drawsVoteBoxes()
+        || run.arrows().at(index).filter(Arrow::loopback).isEmpty();
   }
 
   private BitSet complete(BitSet candidate) {
@@ -88,7 +103,9 @@ final class ViolationDiagramEvents {
     new ProofRetries(run).removeMiddles(events, evidence);
     addTimedOutRequests(events);
     addProposals(events);
-    removeOwnVotes(events);
+    if (!Protocol.of(run).drawsVoteBoxes()) {
+      removeOwnVotes(events);
+    }
     if (!MissedDeadline.endsAt(run.indexOf(violation), run)) {
       events.or(EventSelection.of(run).forSelectedEvent(run.indexOf(violation)));
     }

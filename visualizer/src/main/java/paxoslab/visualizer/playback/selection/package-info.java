@@ -3,8 +3,8 @@
  * from {@link paxoslab.visualizer.playback.selection.EventSelection}.
  *
  * <p>Imports {@code rules}, {@code topology}, {@code trace}, {@code visualizer.playback}, {@code
- * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
- * visualizer.playback.state}, {@code wire}.
+ * visualizer.playback.ballots}, {@code visualizer.playback.narration}, {@code
+ * visualizer.playback.protocol}, {@code visualizer.playback.state}, {@code wire}.
  *
  * <pre>{@code
  * BitSet drawn = EventSelection.of(run).forWholeRun();

@@ -119,11 +119,18 @@ public final class Acceptors {
   /** The majorities that choose a value, as the engine counts them. */
   public static List<MajorityTracker.Reached> choices(Timeline run) {
     return run.cached(
+        MajorityTracker.Reached.class,
+        () -> majorities(run).stream().filter(majority -> majority.value() != null).toList());
+  }
+
+  /** The majorities of promises and of acceptances, as the engine counts them. */
+  public static List<MajorityTracker.Reached> majorities(Timeline run) {
+    return run.cached(
         MajorityTracker.class,
         () -> {
           MajorityTracker count = new MajorityTracker(run.trace().header(), run.peerLanes());
           run.trace().events().forEach(count::observe);
-          return count.all().stream().filter(majority -> majority.value() != null).toList();
+          return count.all();
         });
   }
 

@@ -124,6 +124,22 @@ public final class ForgettingTracker {
     return done.changes();
   }
 
+  /** True for a delivered message from which its receiver learns a higher done number. */
+  public boolean bringsNewDone(Arrow message) {
+    List<Integer> pair = List.of(message.to(), message.from());
+    return done.at(message.end(), pair) > done.at(message.end() - 1, pair);
+  }
+
+  /**
+   * The peers of which an observer doesn't know, after an event, that they are done with an
+   * instance.
+   */
+  public List<Integer> awaitedPeers(int index, int observer, int instance) {
+    return timeline.peerLanes().stream()
+        .filter(peer -> done.at(index, List.of(observer, peer)) < instance)
+        .toList();
+  }
+
   /** From each other peer, the first done message that allows a peer's min() at an event. */
   public List<Arrow> messagesAllowingMin(int index, int lane) {
     Map<Integer, Arrow> bySender = new TreeMap<>();
@@ -178,10 +194,7 @@ public final class ForgettingTracker {
   /** A peer's progress towards forgetting one instance. Other instances never change it. */
   public String describeInstance(int index, int lane, int instance) {
     List<String> missing =
-        timeline.peerLanes().stream()
-            .filter(peer -> done.at(index, List.of(lane, peer)) < instance)
-            .map(timeline::laneName)
-            .toList();
+        awaitedPeers(index, lane, instance).stream().map(timeline::laneName).toList();
     boolean isWaiting =
         !missing.isEmpty()
             && missing.size() < timeline.peerLanes().size()

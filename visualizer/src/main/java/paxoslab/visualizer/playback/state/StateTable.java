@@ -48,7 +48,7 @@ public sealed interface StateTable {
 
     @Override
     public String source() {
-      return "ballots implied by replies";
+      return "as last replied";
     }
 
     @Override
@@ -79,7 +79,7 @@ public sealed interface StateTable {
 
     @Override
     public String source() {
-      return "implied by replies";
+      return "as last replied";
     }
 
     @Override

@@ -16,14 +16,13 @@ import paxoslab.visualizer.branch.WhatIfChange;
 import paxoslab.visualizer.branch.WhatIfDiagram;
 import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.drawing.layout.Axis;
+import paxoslab.visualizer.drawing.layout.BallotAxis;
 import paxoslab.visualizer.drawing.layout.Content;
-import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.FirstDifference;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.view.run.BoxPane;
-import paxoslab.visualizer.view.run.DiagramScale;
 import paxoslab.visualizer.view.run.HeadlinePane;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.OpenRun;
@@ -172,17 +171,16 @@ final class CompareView extends BorderPane {
    * @param choice says whether that fate is still being asked, and whether the run is manual
    */
   void draw(int sendIndex, WhatIfLayout.Choice choice) {
-    int maxSteps = getScene().getWidth() < DiagramScale.MANUAL_RUN_WIDTH ? 12 : 14;
+
     WhatIfDiagram diagram =
-        WhatIfDiagram.upTo(
-            run.timeline(), run.index(), sendIndex, choice, maxSteps, showsViolation);
+        WhatIfDiagram.upTo(run.timeline(), run.index(), sendIndex, choice, showsViolation);
     lowerDiagram.showUpTo(run, diagram.last(), diagram.content());
   }
 
   /** Draws two clusters that get the same messages, each with its captioned steps. */
   void drawClusters(WhatIfLayout.Choice choice) {
-    Axis lowerAxis = axis(run.timeline(), texts.lower(), texts.upper(), choice);
-    Axis upperAxis = axis(baseline().timeline(), texts.upper(), texts.lower(), choice);
+    Axis lowerAxis = axis(run.timeline(), texts.lower(), texts.upper());
+    Axis upperAxis = axis(baseline().timeline(), texts.upper(), texts.lower());
     double length = Math.max(lowerAxis.length(), upperAxis.length());
     drawCluster(lowerDiagram, run, texts.lower(), lowerAxis.withLength(length), choice);
     drawCluster(upperDiagram, baseline(), texts.upper(), upperAxis.withLength(length), choice);
@@ -227,12 +225,10 @@ final class CompareView extends BorderPane {
    * Computes a cluster's horizontal axis, with room for its numbered events. Before the divergence,
    * it also leaves room for those of the other cluster, so that both diagrams line up.
    */
-  private Axis axis(
-      Timeline timeline, RunSummary summary, RunSummary otherSummary, WhatIfLayout.Choice choice) {
+  private Axis axis(Timeline timeline, RunSummary summary, RunSummary otherSummary) {
     Set<Integer> marked = new HashSet<>(summary.events());
     otherSummary.events().stream().filter(index -> index < divergenceIndex).forEach(marked::add);
-    return new WhatIfColumns(timeline, WhatIfDiagram.manualRunEvents(timeline), marked, choice)
-        .axis();
+    return BallotAxis.of(WhatIfDiagram.manualRunEvents(timeline), marked, List.of(), timeline);
   }
 
   /** Zooms the lower diagram. A listener applies the same zoom to the upper one. */

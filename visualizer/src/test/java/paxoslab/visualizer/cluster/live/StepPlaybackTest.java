@@ -60,11 +60,19 @@ class StepPlaybackTest {
               .filter(text -> text.matches("\\d+ in #\\d+"))
               .toList();
       DiagramLayout layout = diagram.layOut(FRAME, step.shown(), step.diagram());
-      assertThat(layout.drawing().marks(Mark.Words.class))
-          .as(step.text().sentence())
-          .filteredOn(words -> words.left().x() < layout.left() && words.text().matches("\\d+"))
-          .map(words -> words.text() + suffix)
-          .containsExactlyInAnyOrderElementsOf(onRing);
+      List<String> inTable =
+          layout.drawing().marks(Mark.Words.class).stream()
+              .filter(words -> words.left().x() < layout.left() && words.text().matches("\\d+"))
+              .map(words -> words.text() + suffix)
+              .toList();
+      if (inTable.isEmpty()) {
+        // A first page has boxes instead of a table.
+        assertThat(layout.drawing().marks(Mark.Words.class))
+            .map(words -> words.text() + suffix)
+            .containsAll(onRing);
+      } else {
+        assertThat(inTable).as(step.text().sentence()).containsExactlyInAnyOrderElementsOf(onRing);
+      }
       compared.addAll(onRing);
     }
     assertThat(compared).isNotEmpty();

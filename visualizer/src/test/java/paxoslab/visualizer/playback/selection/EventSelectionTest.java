@@ -359,7 +359,8 @@ class EventSelectionTest {
     Timeline run = run("docs/gallery/05-duel.jsonl");
     EventSelection selection = selection(run);
     List<Integer> topic = List.of(35, 50);
-    assertThat(selection.forLecture(topic, 50, 5)).isEqualTo(selection.focusedOn(topic));
+    assertThat(selection.forLecture(topic, 50, 5))
+        .isEqualTo(new BallotEvents(run).withVotes(selection.focusedOn(topic)));
     assertThat(selection.forLecture(topic, 50, 50).cardinality())
         .isGreaterThan(selection.focusedOn(topic).cardinality());
     assertThat(selection.forLecture(topic, 50, 50).length()).as("nothing later").isEqualTo(51);

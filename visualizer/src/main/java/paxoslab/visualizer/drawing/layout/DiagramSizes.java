@@ -1,27 +1,27 @@
-package paxoslab.visualizer.drawing;
+package paxoslab.visualizer.drawing.layout;
 
 /** Lengths that several parts of a diagram have to agree on, in pixels at scale 1. */
-final class DiagramSizes {
+public final class DiagramSizes {
   /** The left margin of texts. */
-  static final double LEFT_MARGIN = 24;
+  public static final double LEFT_MARGIN = 24;
 
   /** The room for labels above the lanes. */
-  static final double TOP_MARGIN = 48;
+  public static final double TOP_MARGIN = 48;
 
   /** The room for the times below the lanes. */
-  static final double RULER_HEIGHT = 30;
+  public static final double RULER_HEIGHT = 30;
 
   /** The room for an object's values below the lanes. */
-  static final double VALUE_ROW_HEIGHT = 92;
+  public static final double VALUE_ROW_HEIGHT = 92;
 
   /** The radius of a numbered disc. */
-  static final double DISC_RADIUS = 14;
+  public static final double DISC_RADIUS = 14;
 
   /** The height of an operation's bar. */
-  static final double BAR_HEIGHT = 36;
+  public static final double BAR_HEIGHT = 36;
 
   /** The distance from a client's lane at which labels clear its bars. */
-  static final double BAR_CLEARANCE = BAR_HEIGHT / 2 + 4;
+  public static final double BAR_CLEARANCE = BAR_HEIGHT / 2 + 4;
 
   private DiagramSizes() {}
 }

@@ -1,0 +1,273 @@
+package paxoslab.visualizer.drawing;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.LabelSide;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.Sketch;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.VoteBox;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.MissedDeadline;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.ballots.Proposers;
+import paxoslab.visualizer.playback.ballots.Vote;
+import paxoslab.visualizer.playback.ballots.Votes;
+import paxoslab.visualizer.playback.selection.BallotEvents;
+
+/**
+ * Draws the messages of Paxos peers. The boxes keep the past, so only the current step has arrows,
+ * except in the view of all events. Labels don't avoid these arrows, and so stay in place.
+ */
+final class BallotArrows extends DiagramPainter {
+  /** The labels of the current step yield to those that stay. */
+  static final double LABEL_RANK = 2;
+
+  private static final double OTHER_OPACITY = 0.35;
+  private static final double CROSS_ROOM = 16;
+
+  /** In columns, the least length of a message that doesn't arrive. */
+  private static final double STUMP = 0.45;
+
+  /** In lanes, how far such a message ends before its receiver. */
+  private static final double SHORTFALL = 0.42;
+
+  private final BallotEvents ballots = new BallotEvents(timeline);
+  private final int now = plan.atStep().present();
+
+  BallotArrows(Plan plan) {
+    super(plan);
+  }
+
+  /** The selected messages in sight, whether or not they have an arrow now. */
+  List<Arrow> candidates() {
+    return view.arrows().stream()
+        .filter(message -> isInDiagram(message.start()) && plan.isVisible(message.start()))
+        .filter(message -> !view.isFolded(message.from()) && !view.isFolded(message.to()))
+        .filter(message -> plan.isDrawn(message) || message.end() > now || isLostWhenSent(message))
+        .toList();
+  }
+
+  private boolean isLostWhenSent(Arrow message) {
+    return message.isLost() && areInSameStep(message.end(), message.start());
+  }
+
+  /** The messages that the step, the note, the violation or the what-if is about. */
+  List<Arrow> current() {
+    if (plan.reveal() != null) {
+      return plan.reveal().current().arrows();
+    } else if (content instanceof Content.Replay page) {
+      return page.current().arrows();
+    } else if (timeline.size() == 0) {
+      return List.of();
+    }
+    List<Arrow> candidates = candidates();
+    Set<Arrow> current = new LinkedHashSet<>();
+    boolean numbered = !(content instanceof Content.Run) && plan.evidence().containsValue(1);
+    for (int index : new TreeSet<>(content instanceof Content.Run ? Set.of() : plan.topic())) {
+      current.addAll(
+          numbered ? ballots.messagesAt(index, candidates) : ballots.phaseAt(index, candidates));
+    }
+    if (content instanceof Content.Excerpt) {
+      addContextOfProof(candidates, current);
+    } else if (plan.chosenMessage() >= 0 && !plan.isOutcome()) {
+      current.addAll(ballots.phaseAt(plan.chosenMessage(), candidates));
+    } else if (current.isEmpty()) {
+      BitSet drawn = content.events();
+      current.addAll(
+          ballots.phaseAt(
+              drawn == null ? now : Math.max(0, drawn.previousSetBit(now)), candidates));
+    }
+    return List.copyOf(current);
+  }
+
+  /** Adds the messages that leave no box, and the last phase before a stall. */
+  private void addContextOfProof(List<Arrow> candidates, Set<Arrow> current) {
+    if (!candidates.isEmpty() && (current.isEmpty() || MissedDeadline.endsAt(now, timeline))) {
+      current.addAll(ballots.phaseAt(candidates.get(candidates.size() - 1).start(), candidates));
+    }
+    candidates.stream()
+        .filter(message -> message.phase() == Phase.FORGET && message.kind() == Arrow.Kind.REQUEST)
+        .forEach(current::add);
+  }
+
+  void draw(List<Arrow> current) {
+    reserveCrosses();
+    List<Arrow> messages = new ArrayList<>();
+    if (content instanceof Content.Run || plan.lit() != null) {
+      candidates().stream()
+          .filter(message -> !current.contains(message) && plan.isLit(message.start()))
+          .forEach(messages::add);
+    }
+    messages.addAll(current);
+    // For a peer's message to itself, the box is enough.
+    messages.removeIf(message -> message.loopback() || plan.hasWhatIfArrow(message));
+    for (Route route :
+        Route.apart(messages.stream().map(this::route).toList(), sketch.px(CROSS_ROOM), plan)) {
+      boolean bright =
+          plan.lit() == null ? current.contains(route.arrow()) : plan.isLit(route.arrow().start());
+      drawArrow(route, bright ? 1 : OTHER_OPACITY);
+    }
+    labelRequests(current);
+  }
+
+  /** Equal requests share a label, but each numbered send has its own. */
+  private void labelRequests(List<Arrow> messages) {
+    Set<List<Object>> named = new HashSet<>();
+    for (Arrow message : messages) {
+      int numberedColumn = plan.hasDisc(message.start()) ? timeline.column(message.start()) : -1;
+      boolean hasOnlyABox =
+          message.loopback()
+              && message.phase().isVoting()
+              && message.isHeard()
+              && message.end() <= now
+              && !plan.isReplay()
+              && plan.reveal() == null;
+      if (message.kind() == Arrow.Kind.REQUEST
+          && !hasOnlyABox
+          && !plan.hasWhatIfArrow(message)
+          && plan.isLit(message.start())
+          && named.add(
+              List.of(message.from(), message.copy(), numberedColumn, plan.label(message)))) {
+        label(message);
+      }
+    }
+  }
+
+  boolean isInFlight(Arrow message) {
+    boolean showsFuture = content instanceof Content.Run && isInDiagram(Math.max(0, message.end()));
+    return message.end() < 0
+        || (message.end() > now
+            && !showsFuture
+            && (plan.hidesFuture() || !isLostWhenSent(message)));
+  }
+
+  /** A message's line, as far as it has come. */
+  Route route(Arrow message) {
+    return route(message, isInFlight(message));
+  }
+
+  private Route route(Arrow message, boolean inFlight) {
+    Point start = view.at(message.start(), message.from());
+    double down = Math.signum(view.y(message.to()) - start.y());
+    if (plan.isReplay() && !view.shows(message.start())) {
+      start = new Point(view.area().x(), start.y() + down * view.laneHeight() / 4);
+    }
+    double endX = view.x(inFlight ? Math.max(now, message.start()) : message.end());
+    if (message.isHeard() && !inFlight) {
+      Point end = new Point(endX, view.y(message.to()));
+      Vote vote = Votes.of(timeline).shownBy(message.end());
+      double half = VoteBox.HEIGHT / 2 * view.boxScale();
+      if (vote != null && plan.isVisible(vote.index())) {
+        // At the corner, the arrow passes the boxes of the lanes in between.
+        double across = new VoteMarks(plan).bounds(vote).height() / 2;
+        return new Route(message, List.of(start, end.plus(-0.7 * half, -down * 0.8 * across)));
+      }
+      boolean endsAtSymbol =
+          plan.hasDisc(message.end())
+              || (message.phase() == Phase.DECIDE && message.kind() == Arrow.Kind.REQUEST);
+      return new Route(message, List.of(start, end))
+          .endingAt(endsAtSymbol ? 0.7 * half : 0, /* round= */ true);
+    }
+    boolean endsAtWall = !inFlight && message.isLost() && Route.isCut(message, timeline);
+    double y =
+        endsAtWall
+            ? Route.of(message, view).end().y()
+            : view.y(message.to()) - down * SHORTFALL * view.laneHeight();
+    return new Route(
+            message,
+            List.of(start, new Point(Math.max(endX, start.x() + STUMP * view.columnWidth()), y)))
+        .beforePause(message.end(), view)
+        .beforeLater(plan);
+  }
+
+  /** Keeps labels off the crosses, including those of other steps, so that no label moves. */
+  private void reserveCrosses() {
+    for (Arrow message : view.arrows()) {
+      if (isInDiagram(message.start())
+          && message.end() >= 0
+          && !message.isHeard()
+          && !message.loopback()) {
+        labels.reserve(
+            Box.around(
+                route(message, /* inFlight= */ false).end(),
+                sketch.px(2 * CROSS_ROOM),
+                sketch.px(8)));
+      }
+    }
+  }
+
+  private void drawArrow(Route route, double opacity) {
+    Arrow message = route.arrow();
+    int ink = theme.faint(palette.arrowInk(message), opacity);
+    boolean isPending = isInFlight(message) || (message.end() > now && !isLostWhenSent(message));
+    sketch.add(
+        new Mark.Path(
+            route.points(),
+            sketch.px(message.kind() == Arrow.Kind.REQUEST ? 2 : 1.2),
+            isPending ? sketch.px(4) : SOLID,
+            ink));
+    if (route.dropped() && !isInFlight(message)) {
+      ArrowMarks.end(plan, route, ink);
+
+    } else {
+      double angle = route.start().angleTo(route.end());
+      sketch.head(
+          Sketch.back(route.end(), angle, sketch.px(2)), angle, sketch.px(9), message.kind(), ink);
+    }
+    plan.routes().add(route);
+  }
+
+  private void label(Arrow request) {
+    boolean isNamedByCall =
+        request.phase() == Phase.FORGET
+            && timeline.event(timeline.firstOfStep(request.start())) instanceof TraceEvent.Call call
+            && call.seq() == timeline.matter().instance(request.start())
+            && isInDiagram(timeline.firstOfStep(request.start()));
+    boolean isNamedByWhatIf =
+        plan.chosenMessage() >= 0
+            && Objects.equals(
+                timeline.carries(request.start()), timeline.carries(plan.chosenMessage()));
+    boolean isNamedAtNumber =
+        plan.labelsAtNumber(request.start())
+            .anyMatch(label -> label.kind() != StepLabel.Kind.OTHER);
+    boolean isNamedByAdoption =
+        request.phase() == Phase.ACCEPT
+            && Proposers.of(timeline).adopts(request.start())
+            && view.shows(request.start())
+            && areInSameStep(Proposers.of(timeline).firstAccept(request.start()), request.start());
+    int ink = theme.words(palette.arrowInk(request));
+    if (request.copy()) {
+      labels.at(
+          route(request).along(0.8),
+          0,
+          LabelSide.AFTER,
+          "duplicate",
+          plainFont(14),
+          ink,
+          LABEL_RANK);
+    } else if (!isNamedByCall && !isNamedByWhatIf && !isNamedAtNumber && !isNamedByAdoption) {
+      Point start = new Point(view.clamp(view.x(request.start())), view.y(request.from()));
+      labels.at(
+          start,
+          sketch.px(VoteBox.HEIGHT / 2),
+          LabelSide.LEFT,
+          plan.label(request),
+          plainFont(14),
+          ink,
+          LABEL_RANK);
+      if (plan.isReplay() || plan.reveal() != null) {
+        labels.requireFrom(labels.size() - 1);
+      }
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package paxoslab.visualizer.steps;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import paxoslab.visualizer.drawing.canvas.Memo;
+import paxoslab.visualizer.drawing.layout.Axis;
+import paxoslab.visualizer.drawing.layout.BallotAxis;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Gap;
+import paxoslab.visualizer.drawing.layout.Layer;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Votes;
+
+/**
+ * The pages of a Paxos instance. A page takes steps while their boxes fit a slide at full size, and
+ * is laid out as a whole, so nothing moves. The next page begins with the ballots that are still
+ * open, as far as it has room for them.
+ */
+final class BallotPages implements Pages {
+
+  /** The share of a page that may repeat the previous one. */
+  private static final double MAX_OVERLAP = 0.7;
+
+  /** The number of a page's first steps for whose ballots it reaches back. */
+  private static final int LOOKAHEAD = 4;
+
+  /** Each omission has a label, which needs room. */
+  private static final int MAX_GAPS = 3;
+
+  private final Timeline run;
+  private final Chapter chapter;
+  private final List<ActionGroup> steps;
+
+  /** The events whose boxes and symbols stay. */
+  private final NavigableSet<Integer> symbols = new TreeSet<>();
+
+  private final Map<Integer, Integer> firstSendByBallot = new HashMap<>();
+  private final NavigableMap<Integer, Page> pagesByFirstStep = new TreeMap<>();
+  private final Memo<BitSet, Axis> axes = new Memo<>();
+
+  /** The steps from {@code firstStep} to before {@code endStep}, drawn from an event on. */
+  private record Page(int firstStep, int endStep, int firstEvent) {}
+
+  BallotPages(Timeline run, Chapter chapter) {
+    this.run = run;
+    this.chapter = chapter;
+    this.steps = chapter.steps();
+    steps.forEach(step -> symbols.addAll(step.layer().points()));
+    for (Arrow message : chapter.arrows()) {
+      if (Votes.of(run).at(message.start()) != null) {
+        symbols.add(message.start());
+      }
+      if (message.phase().isVoting()) {
+        firstSendByBallot.merge(run.matter().ballot(message.start()), message.start(), Math::min);
+      }
+    }
+    pagesByFirstStep.put(0, fill(0, 0));
+  }
+
+  private Page pageOf(int number) {
+    Page last = pagesByFirstStep.lastEntry().getValue();
+    while (last.endStep <= number && last.endStep < steps.size()) {
+      last = fill(last.endStep, firstEventFor(last.endStep));
+      pagesByFirstStep.put(last.firstStep, last);
+    }
+    return pagesByFirstStep.floorEntry(number).getValue();
+  }
+
+  private Page fill(int firstStep, int firstEvent) {
+    int end = Math.min(firstStep + 1, steps.size());
+    while (end < steps.size() && fits(new Page(firstStep, end + 1, firstEvent), 1)) {
+      end++;
+    }
+    return new Page(firstStep, end, firstEvent);
+  }
+
+  private int firstEventFor(int firstStep) {
+    int turn = Math.min(chapter.indexBefore(firstStep) + 1, steps.get(firstStep).index());
+    NavigableSet<Integer> candidates = new TreeSet<>();
+    for (ActionGroup step :
+        steps.subList(firstStep, Math.min(steps.size(), firstStep + LOOKAHEAD))) {
+      if (step.last().kind() == Action.Kind.PHASE) {
+        int send = step.last().firstEvent();
+        candidates.add(send);
+        candidates.add(firstSendByBallot.getOrDefault(run.matter().ballot(send), send));
+      }
+    }
+    for (int send : candidates.headSet(turn)) {
+      double share = send == steps.get(firstStep).last().firstEvent() ? 1 : MAX_OVERLAP;
+      if (fits(new Page(firstStep, firstStep + 1, run.firstOfStep(send)), share)) {
+        return run.firstOfStep(send);
+      }
+    }
+    return run.firstOfStep(turn);
+  }
+
+  private boolean fits(Page page, double share) {
+    BitSet events = events(page);
+    List<Gap> gaps = gaps(page, events);
+    double width = share * width(page);
+    return gaps.size() <= MAX_GAPS
+        && BallotAxis.within(width, events, Set.of(), gaps, run).width() <= width;
+  }
+
+  private double width(Page page) {
+    return BallotAxis.slideWidth(BallotAxis.pageHasTable(run, chapter.instance(), page.firstEvent));
+  }
+
+  /** The events that any step of a page draws. */
+  private BitSet events(Page page) {
+    BitSet events = new BitSet();
+    symbols.subSet(page.firstEvent, chapter.indexBefore(page.endStep) + 1).forEach(events::set);
+    for (ActionGroup step : steps.subList(page.firstStep, page.endStep)) {
+      events.or(step.layer().events().get(0, step.index() + 1));
+    }
+    events.clear(0, page.firstEvent);
+    return events;
+  }
+
+  /** The last page also counts what is omitted after the last step. */
+  private List<Gap> gaps(Page page, BitSet events) {
+    BitSet bounds = (BitSet) events.clone();
+    bounds.set(run.size());
+    int end = page.endStep == steps.size() ? run.size() : chapter.indexBefore(page.endStep);
+    return Gap.of(chapter.omitted().subMap(page.firstEvent, end).values(), bounds);
+  }
+
+  @Override
+  public Content.Replay diagram(int number, int index, Layer current, int instance) {
+    Page page = pageOf(number);
+    int firstEvent = Math.min(index, page.firstEvent);
+    Layer onPage =
+        new Layer(
+            current.arrows().stream()
+                .filter(message -> message.end() < 0 || message.end() >= firstEvent)
+                .toList(),
+            current.points().stream().filter(point -> point >= firstEvent).toList());
+    BitSet placed = events(page);
+    placed.or(onPage.eventsFrom(firstEvent).get(0, index + 1));
+    List<Gap> gaps = gaps(page, placed);
+    int revealed = index >= chapter.indexBefore(steps.size()) ? run.size() : index;
+    return new Content.Replay(
+        axes.get(placed, () -> BallotAxis.within(width(page), placed, Set.of(), gaps, run).page()),
+        Set.copyOf(run.peerLanes()),
+        firstEvent,
+        gaps.stream().filter(gap -> gap.after() <= revealed).toList(),
+        lateRequests(index, onPage),
+        new Layer(
+            List.of(), symbols.subSet(firstEvent, index + 1).stream().filter(placed::get).toList()),
+        onPage,
+        Map.of(),
+        instance,
+        /* asks= */ false);
+  }
+
+  /** The slow requests in flight, whose boxes would otherwise come as a surprise. */
+  private List<Arrow> lateRequests(int index, Layer current) {
+    return chapter.arrows().stream()
+        .filter(
+            message ->
+                message.isUnderWay(index)
+                    && message.kind() == Arrow.Kind.REQUEST
+                    && message.phase().isVoting())
+        .filter(
+            request -> MessageActions.isLate(request, run) && !current.arrows().contains(request))
+        .toList();
+  }
+}

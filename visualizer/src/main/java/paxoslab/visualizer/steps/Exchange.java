@@ -1,0 +1,60 @@
+package paxoslab.visualizer.steps;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.selection.Round;
+
+/**
+ * One phase of a ballot, or one announcement: a peer's equal requests with their replies. The peer
+ * may ask the others one by one. Asking anybody a second time begins another exchange.
+ *
+ * @param isResend true if the peer has sent the same request in an earlier exchange
+ */
+record Exchange(List<Round> rounds, boolean isResend) {
+  static List<Exchange> group(List<Round> rounds, Timeline run) {
+    List<Exchange> exchanges = new ArrayList<>();
+    Map<List<Object>, Exchange> latest = new HashMap<>();
+    for (Round round : rounds) {
+      List<Object> request =
+          List.of(round.first().from(), Objects.requireNonNull(run.carries(round.start())));
+      Exchange exchange = latest.get(request);
+      if (exchange == null || !exchange.isContinuedBy(round, run)) {
+        exchange = new Exchange(new ArrayList<>(), exchange != null);
+        exchanges.add(exchange);
+        latest.put(request, exchange);
+      }
+      exchange.rounds.add(round);
+    }
+    return exchanges;
+  }
+
+  private boolean isContinuedBy(Round next, Timeline run) {
+    boolean isPrompt = run.time(next.start()) - run.time(start()) < MessageActions.LATE_MICROS;
+    return (isPrompt || !isResend)
+        && rounds.stream()
+            .flatMap(round -> round.requests().stream())
+            .noneMatch(request -> next.asks(request.to()));
+  }
+
+  int start() {
+    return rounds.get(0).start();
+  }
+
+  int sender() {
+    return rounds.get(0).first().from();
+  }
+
+  Phase phase() {
+    return rounds.get(0).first().phase();
+  }
+
+  List<Arrow> messages() {
+    return rounds.stream().flatMap(round -> round.messages().stream()).toList();
+  }
+}

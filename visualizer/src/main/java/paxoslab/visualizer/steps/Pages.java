@@ -1,0 +1,22 @@
+package paxoslab.visualizer.steps;
+
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Layer;
+import paxoslab.visualizer.playback.Timeline;
+
+/** Divides the steps of a {@link Chapter} into pages that each fit a screen. */
+sealed interface Pages permits BallotPages, StepPages {
+  static Pages of(Timeline run, Chapter chapter) {
+    return run.isPaxosAlone() ? new BallotPages(run, chapter) : new StepPages(run, chapter);
+  }
+
+  /**
+   * The diagram of a step, or of an event on a step's page.
+   *
+   * @param number the step within the chapter, from 0
+   * @param index the current event
+   * @param current the arrows and symbols to highlight
+   * @param instance the Paxos instance that the state table shows; -1 for the latest
+   */
+  Content.Replay diagram(int number, int index, Layer current, int instance);
+}
