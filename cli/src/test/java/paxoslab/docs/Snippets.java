@@ -38,11 +38,13 @@ final class Snippets {
   private static final String AROUND =
       """
       package paxoslab.student;
+      import static paxoslab.graded.Durations.seconds;
       import java.time.*;
       import java.util.*;
       import java.util.concurrent.*;
       import java.util.function.*;
       import paxoslab.api.*;
+      import paxoslab.junit.*;
       class Snippet {
         List<String> peers; int me; Env env; int seq; int n; Object value;
         String address; Request<?> request;
