@@ -253,6 +253,8 @@ final class PhaseCaptions {
   }
 
   private String label(@Nullable Object value) {
-    return Brief.asValue(ValueLabel.format(value, Wording.LABEL_VALUE, run));
+    String text = ValueLabel.format(value, Wording.LABEL_VALUE, run);
+    // At the start of a sentence, a value such as false would be capitalized.
+    return Character.isLowerCase(text.charAt(0)) ? "value " + text : Brief.asValue(text);
   }
 }
