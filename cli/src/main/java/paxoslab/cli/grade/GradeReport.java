@@ -41,6 +41,8 @@ import paxoslab.pipeline.LabGrades;
  *     are expected
  */
 record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, boolean isShard) {
+  private static final int MAX_NAME_WITH_ID = 72;
+
   /**
    * Prints the summary. Returns the exit status, which is a failure if anything needs review.
    *
@@ -51,6 +53,7 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
   int print(List<String> submissions, ScoreComparison.@Nullable Baseline oldScores)
       throws IOException {
     if (oldScores == null) {
+      printNewMaximum();
       printRaised(lab.scoreChanges(), submissions);
     } else {
       printComparison(ScoreComparison.between(oldScores, lab.grades()));
@@ -214,6 +217,17 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     printChanges(changes);
   }
 
+  private void printNewMaximum() {
+    lab.scoreChanges().stream()
+        .flatMap(change -> Stream.ofNullable(change.maximums()))
+        .distinct()
+        .forEach(
+            maximums ->
+                note(
+                    "the maximum is now %d points, not %d; check it on your platform"
+                        .formatted(maximums.after(), maximums.before())));
+  }
+
   /**
    * Lists the grades that rose without a new result. {@link LoweredGrades} lists those that fell.
    */
@@ -222,22 +236,22 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     for (ScoreChange change : changes) {
       boolean isWithoutNewResult =
           switch (change.cause()) {
-            case DATES, BY_HAND -> true;
+            case DATES, BY_HAND, RUBRIC -> true;
             // Without new submissions, a version that was graded earlier now counts.
             case VERSION -> submissions.isEmpty();
             default -> false;
           };
-      if (isWithoutNewResult && !change.isLoss()) {
+      if (isWithoutNewResult && change.isGain()) {
         raised.add(
             new ScoreComparison(
-                change.student(), change.before(), change.after(), List.of(change.why())));
+                change.student(), change.beforeText(), change.afterText(), List.of(change.why())));
       }
     }
     if (!raised.isEmpty()) {
       surroundings
           .out()
           .printf(
-              "%n%s changed because of new dates or changes by hand:%n",
+              "%n%s rose because of new dates, points or changes by hand:%n",
               Numbers.counted(raised.size(), "earlier grade"));
       printChanges(raised);
     }
@@ -248,7 +262,7 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     for (ScoreComparison change : changes) {
       out.printf(
           "  %-20s %5s → %-5s  %s%n",
-          PrintableNames.shorten(change.submission()),
+          PrintableNames.shorten(change.submission(), MAX_NAME_WITH_ID),
           Objects.requireNonNullElse(change.before(), "none"),
           Objects.requireNonNullElse(change.after(), "none"),
           String.join(", ", change.why()));

@@ -60,14 +60,14 @@ final class LoweredGrades {
         switch (change.cause()) {
           case OPEN -> "open";
           case REMOVED -> "none";
-          default -> change.after();
+          default -> change.afterText();
         };
     return PrintableNames.sanitize(
         "  %s%s: %s \u2192 %s (%s)"
             .formatted(
                 change.student(),
                 lab.isEmpty() ? "" : ", " + lab,
-                change.before(),
+                change.beforeText(),
                 after,
                 change.why()));
   }
@@ -94,6 +94,7 @@ final class LoweredGrades {
       case VERSION, REGRADED ->
           "If that is wrong, grade the earlier files with their roster and %s."
               .formatted(grades.lab().isGradedAlone() ? "--regrade" : "--lab " + lab);
+      case RUBRIC -> "If that is wrong, restore the rubric, and run this command again.";
       case DATES -> "If a date is wrong, correct the roster or the rubric, and grade again.";
       case BY_HAND ->
           "If that is wrong, correct %s, and run%n    ./lab grade %s"

@@ -80,7 +80,10 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
             .collect(Collectors.toSet());
     Set<String> regraded =
         grades.scoreChanges().stream()
-            .filter(change -> change.cause() == ScoreChange.Cause.REGRADED)
+            .filter(
+                change ->
+                    change.cause() == ScoreChange.Cause.REGRADED
+                        || change.cause() == ScoreChange.Cause.RUBRIC)
             .map(ScoreChange::submission)
             .collect(Collectors.toSet());
     List<Grade> affected =

@@ -71,10 +71,7 @@ class ReleasedResultsTest {
   /** A pair has late days, an extension and an appeal, and Cy's time was corrected. */
   @Test
   void folderOfFactsKeepsItsGradesAndTheTimeBeforeACorrection() throws IOException {
-    folder.unpack("cli/src/test/released/3db0874c1/results.zip");
-    for (String lab : List.of("labs/counter", "labs/backup")) {
-      VerdictWorkers.copy(ProjectRoot.ofProcess().resolve(lab), root.resolve(lab));
-    }
+    unpackCourse("3db0874c1");
     String before = folder.read("results/grades.csv");
 
     for (String options : List.of("", "--roster first.csv --lab counter")) {
@@ -87,5 +84,30 @@ class ReleasedResultsTest {
     folder.grade(0, "--out results --merge part");
     assertThat(folder.scores("results/labs/counter"))
         .isEqualTo("Ada Ash 7.5, Bob Birch 8, Cy Cole 6, Di Dunn 9");
+  }
+
+  @Test
+  void folderWithAuthorsAndTimesKeepsItsGradesAndKnowsItsMaximum() throws IOException {
+    unpackCourse("213036229");
+    VerdictWorkers.copy(root.resolve("results"), root.resolve("copy"));
+    String before = folder.read("results/grades.csv");
+
+    folder.grade(0, "--out results");
+    assertThat(folder.read("results/grades.csv")).isEqualTo(before);
+    folder.grade(0, "--out results --merge part --lab counter");
+    assertThat(folder.scores("results/labs/counter"))
+        .isEqualTo("Ada Ash 8, Bob Birch 8, Cy Cole 9, Di Dunn 9");
+
+    folder.write("halved.json", folder.read("rubric.json").replace(": 6}", ": 1}"));
+    assertThat(folder.grade(0, "--out copy --rubric halved.json"))
+        .containsPattern("Cy Cole.*9 of 10.*5 of 5")
+        .doesNotContain("lowered");
+  }
+
+  private void unpackCourse(String release) throws IOException {
+    folder.unpack("cli/src/test/released/" + release + "/results.zip");
+    for (String lab : List.of("labs/counter", "labs/backup")) {
+      VerdictWorkers.copy(ProjectRoot.ofProcess().resolve(lab), root.resolve(lab));
+    }
   }
 }

@@ -12,6 +12,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ public record ScoreHistory(
     if (Files.isRegularFile(root.resolve(LAST_SCORES_FILE))) {
       List<WrittenScore> last = readLastScores(results);
       if (!last.isEmpty()) {
-        return new ScoreHistory(results, last, replaced);
+        return new ScoreHistory(results, withMaximums(last, root.resolve("grades.csv")), replaced);
       }
     }
     Path history = root.resolve(HISTORY_FILE);
@@ -71,6 +72,23 @@ public record ScoreHistory(
             ? readScores(history, "student")
             : readScores(root.resolve("grades.csv"), "name"),
         replaced);
+  }
+
+  /** Earlier releases saved the maximums only in the table of grades. */
+  private static List<WrittenScore> withMaximums(List<WrittenScore> scores, Path grades)
+      throws IOException {
+    if (scores.stream().anyMatch(score -> score.points() != null)) {
+      return scores;
+    }
+    Map<String, Integer> maximums = new HashMap<>();
+    for (WrittenScore row : readScores(grades, "name")) {
+      if (row.points() != null) {
+        maximums.put(row.submission(), row.points());
+      }
+    }
+    return scores.stream()
+        .map(score -> score.withPoints(maximums.get(score.submission())))
+        .toList();
   }
 
   private static List<WrittenScore> readLastScores(ResultFolder results) throws IOException {
@@ -113,7 +131,8 @@ public record ScoreHistory(
       scores.removeIf(
           old ->
               old.submission().equals(score.submission()) && old.person().equals(score.person()));
-      scores.add(score);
+      String points = table.cell(row, "points");
+      scores.add(points.matches("\\d{1,9}") ? score.withPoints(Integer.valueOf(points)) : score);
     }
     return scores;
   }
@@ -127,7 +146,8 @@ public record ScoreHistory(
   public List<ScoreChange> append(List<Grade> grades, OffsetDateTime now, String user)
       throws IOException {
     Path file = results.root().resolve(HISTORY_FILE);
-    NewRows rows = new NewRows(now, user);
+    NewRows rows =
+        new NewRows(now, user, sharedNames(grades.stream().map(Grade::student).toList()));
     boolean hasHistory = isHistory(file);
     if (!hasHistory) {
       if (Files.exists(file)) {
@@ -161,6 +181,16 @@ public record ScoreHistory(
     return rows.changes;
   }
 
+  private static Set<String> sharedNames(List<Student> students) {
+    Map<String, Set<Integer>> peopleByName =
+        students.stream()
+            .collect(
+                Collectors.groupingBy(
+                    Student::name, Collectors.mapping(Student::person, Collectors.toSet())));
+    peopleByName.values().removeIf(people -> people.size() == 1);
+    return peopleByName.keySet();
+  }
+
   /** The rows that one export appends. */
   private static final class NewRows {
     final CsvTable table = new CsvTable();
@@ -168,17 +198,26 @@ public record ScoreHistory(
     /** The rows that change a previously exported score. */
     final List<ScoreChange> changes = new ArrayList<>();
 
+    final Set<String> sharedNames;
     private final String time;
     private final String user;
 
-    NewRows(OffsetDateTime now, String user) {
+    NewRows(OffsetDateTime now, String user, Set<String> sharedNames) {
+      this.sharedNames = sharedNames;
       time = now.truncatedTo(ChronoUnit.SECONDS).format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
       this.user = user;
     }
 
     void addNew(WrittenScore score, String why) {
       table.row(
-          List.of(time, user, score.submission(), score.studentName(), "", score.score(), why));
+          List.of(
+              time,
+              user,
+              score.submission(),
+              score.shownName(sharedNames),
+              "",
+              score.score(),
+              why));
     }
 
     void addChange(ScoreChange change) {
@@ -201,13 +240,15 @@ public record ScoreHistory(
       if (!current.isOnHold()) {
         rows.addNew(current, "first grade");
       }
-    } else if (!current.score().equals(previous.score())) {
+    } else if (!current.score().equals(previous.score())
+        || current.maximumsSince(previous) != null) {
       rows.addChange(
           new ScoreChange(
               current.submission(),
-              current.studentName(),
+              current.shownName(rows.sharedNames),
               previous.score(),
               current.score(),
+              current.maximumsSince(previous),
               current.cause(previous),
               explainChange(current, previous)));
     } else if (previous.isGone()) {
@@ -226,9 +267,10 @@ public record ScoreHistory(
     rows.addChange(
         new ScoreChange(
             previous.submission(),
-            previous.studentName(),
+            previous.shownName(rows.sharedNames),
             previous.score(),
             /* after= */ "",
+            /* maximums= */ null,
             ScoreChange.Cause.REMOVED,
             why));
   }

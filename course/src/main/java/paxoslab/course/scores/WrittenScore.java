@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Student;
@@ -22,6 +23,7 @@ import paxoslab.report.ScoredBug;
  * @param person the student's name, email, {@code id}, {@code sisId} and {@code login}
  * @param score empty while the grade is on hold
  * @param earned the points before late penalties and manual changes
+ * @param points the maximum; null if it is unknown
  * @param byHand the manual changes, each as its points, a space and the reason
  * @param personNumber the person's number in {@link paxoslab.course.people.CoursePeople}; null in a
  *     file from an earlier version
@@ -34,6 +36,7 @@ record WrittenScore(
     List<String> person,
     String score,
     int earned,
+    @Nullable Integer points,
     int daysLate,
     List<String> byHand,
     @SerializedName("who") @Nullable Integer personNumber,
@@ -46,6 +49,7 @@ record WrittenScore(
         List.of(student.name(), student.email(), student.id(), student.sisId(), student.login()),
         grade.isFinal() ? grade.scoreText() : "",
         grade.result().earned(),
+        grade.result().points(),
         grade.daysLate(),
         grade.changes().stream()
             .map(change -> change.signedPoints() + " " + change.reason())
@@ -58,7 +62,7 @@ record WrittenScore(
   /** A score from a table that has no further details. */
   static WrittenScore of(String submission, String name, String score) {
     return new WrittenScore(
-        submission, List.of(name, "", "", "", ""), score, 0, 0, List.of(), null, null, false);
+        submission, List.of(name, "", "", "", ""), score, 0, null, 0, List.of(), null, null, false);
   }
 
   String studentName() {
@@ -71,7 +75,42 @@ record WrittenScore(
 
   WrittenScore markedGone() {
     return new WrittenScore(
-        submission, person, score, earned, daysLate, byHand, personNumber, inputs, true);
+        submission, person, score, earned, points, daysLate, byHand, personNumber, inputs, true);
+  }
+
+  WrittenScore withPoints(@Nullable Integer newPoints) {
+    return new WrittenScore(
+        submission,
+        person,
+        score,
+        earned,
+        newPoints,
+        daysLate,
+        byHand,
+        personNumber,
+        inputs,
+        isGone);
+  }
+
+  /** Null unless the maximum is known to have changed. */
+  ScoreChange.@Nullable Maximums maximumsSince(WrittenScore before) {
+    return points == null || before.points == null || points.equals(before.points)
+        ? null
+        : new ScoreChange.Maximums(before.points, points);
+  }
+
+  /** The name, plus an identifier if several students have it. */
+  String shownName(Set<String> sharedNames) {
+    Student student =
+        Student.undated(
+            submission,
+            studentName(),
+            person.get(1),
+            person.get(2),
+            person.get(3),
+            person.get(4),
+            "");
+    return sharedNames.contains(studentName()) ? student.distinguishingName() : studentName();
   }
 
   /** The main reason why this score differs from the previous one. */
@@ -81,6 +120,9 @@ record WrittenScore(
       return Cause.OPEN;
     } else if (inputs == null || oldInputs == null) {
       return Cause.REGRADED;
+    } else if (maximumsSince(before) != null
+        || (earned != before.earned && !inputs.rubric().equals(oldInputs.rubric()))) {
+      return inputs.submission().equals(oldInputs.submission()) ? Cause.RUBRIC : Cause.VERSION;
     } else if (earned == before.earned && daysLate == before.daysLate) {
       return byHand.equals(before.byHand) ? Cause.DATES : Cause.BY_HAND;
     } else if (!inputs.submission().equals(oldInputs.submission())) {
@@ -136,7 +178,9 @@ record WrittenScore(
       reasons.add("open until the staff have reviewed it");
     }
     // Don't mention a new result that has the same points and the same days late.
-    if (earned != before.earned || cause(before) == Cause.VERSION) {
+    if (cause(before) == Cause.RUBRIC && maximumsSince(before) != null) {
+      reasons.add("maximum %d, before: %d".formatted(points, before.points));
+    } else if (earned != before.earned || cause(before) == Cause.VERSION) {
       reasons.add(explainRegrade(oldInputs));
     }
     if (daysLate != before.daysLate) {
