@@ -46,6 +46,36 @@ public record RosterRow(
         notes);
   }
 
+  /** True if the row names no student, and so is about all authors of its submission. */
+  public boolean namesOnlySubmission() {
+    return isNameless() && hasNoIdentifier();
+  }
+
+  public boolean hasOnlyName() {
+    return submission.isEmpty() && hasNoIdentifier();
+  }
+
+  public boolean hasDates() {
+    return submitted != null || due != null || lateDays != null;
+  }
+
+  /** This row's dates, for all authors of a submission. */
+  public RosterRow forSubmission(String newSubmission) {
+    return new RosterRow(
+        newSubmission,
+        newSubmission,
+        "",
+        "",
+        "",
+        "",
+        section,
+        submitted,
+        due,
+        lateDays,
+        replyTo,
+        dateNotes);
+  }
+
   /** The student of a saved roster's row, who hasn't been looked up in the list of people. */
   public Student toStudent() {
     return new Student(

@@ -3,9 +3,12 @@ package paxoslab.cli.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.cli.term.PreparedWorkers;
+import paxoslab.config.ProjectRoot;
 
 /** A date stays with its source, so it can be corrected, withdrawn and repeated. */
 @Tag("slow")
@@ -108,5 +112,31 @@ class StatedDatesTest {
     folder.grade(0, "--out r --in in --roster roster.csv");
 
     assertThat(folder.scores("r/labs/A")).isEqualTo("ada 1000, bob 800, cyd 1000");
+  }
+
+  @Test
+  void workedExampleOfTheManualHasTheRightGrades() throws IOException {
+    String roster = "submission,name,email,submitted,late_days|team1,Ada,a@x,%s,1|team1,Bob,b@x,,";
+    folder.upload("first/team1/", 400);
+    folder.upload("second/team1/", 500);
+    folder.table("first.csv", roster.formatted("@10-28"));
+    folder.table("second.csv", roster.formatted("@10-31"));
+    folder.table("extension.csv", "email,due|b@x,@11-01");
+    folder.table("class.csv", "name|Ada|Bob");
+    folder.grade(0, "--out r --roster class.csv");
+    String manual =
+        Files.readString(ProjectRoot.ofProcess().resolve("docs/instructor/grading-reference.md"));
+    Matcher row = Pattern.compile("\\| (\\d+) \\| (\\d+) \\|").matcher(manual);
+    String second = "--in second --roster second.csv";
+
+    for (String options :
+        List.of("--in first --roster first.csv", second, "--roster extension.csv", "", second)) {
+      if (options.isEmpty()) {
+        folder.table("r/labs/A/changes.csv", "student,points,reason|Ada,+20,Appeal");
+      }
+      folder.grade(0, "--out r --lab A " + options);
+      assertThat(row.find()).isTrue();
+      assertThat(folder.scores("r/labs/A")).isEqualTo("Ada %s, Bob %s", row.group(1), row.group(2));
+    }
   }
 }

@@ -64,6 +64,8 @@ class GeneratedTermsTest {
     try {
       if (seed % 7 == 0) {
         compareWithDirectGrading();
+      } else if (seed % 7 == 1) {
+        correctMistake();
       } else {
         takeRandomSteps();
       }
@@ -106,6 +108,17 @@ class GeneratedTermsTest {
     TermStaff staff = new TermStaff(writeCourse(1 + random.nextInt(3), false), console, random);
     for (int step = 0; step < 4; step++) {
       staff.compareWithDirectGrading(root.resolve("direct"));
+    }
+  }
+
+  private void correctMistake() throws IOException {
+    ModelledResults results = writeCourse(2, true);
+    TermStaff staff = new TermStaff(results, console, random);
+    StaffMistakes mistakes = new StaffMistakes(results, staff, console, random);
+    if (term.platform == TermPlatform.REPOSITORIES && random.nextBoolean()) {
+      mistakes.addPartnerLater();
+    } else {
+      mistakes.gradeUnderWrongLab();
     }
   }
 

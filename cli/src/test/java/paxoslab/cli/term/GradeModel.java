@@ -17,8 +17,8 @@ import paxoslab.cli.term.TermDownload.Line;
 import paxoslab.cli.term.TermDownload.Upload;
 
 /**
- * The manual's rules for grades (docs/instructor/grading-reference.md), without any class of the
- * grader.
+ * The manual's rules for grades (docs/instructor/grading-reference.md and grading-without-lab.md),
+ * without any class of the grader.
  */
 final class GradeModel {
   static final int PERCENT_PER_DAY = 10;
@@ -57,6 +57,8 @@ final class GradeModel {
   /** A personal deadline. With {@code onlyFor}, it was meant for a later lab in that upload. */
   private record Extension(int student, int lab, Instant due, @Nullable Upload onlyFor) {}
 
+  private record Team(String name, int lab) {}
+
   private enum Counts {
     YES,
     IF_IT_EARNS_MORE,
@@ -72,6 +74,8 @@ final class GradeModel {
   private final Set<Extension> extensions = new HashSet<>();
   private final Set<Extension> overruled = new HashSet<>();
   private final Map<List<Integer>, Integer> appeals = new HashMap<>();
+  private final Map<Team, Instant> waitingExtensions = new HashMap<>();
+  private final Map<List<Integer>, Integer> freeDays = new HashMap<>();
 
   /** Models one results folder, with a deadline for each of its labs. */
   GradeModel(TermFiles term, List<Instant> deadlines, boolean namesLabs) {
@@ -91,6 +95,12 @@ final class GradeModel {
     }
     for (Version version : versionsOf(upload)) {
       version.isSetAside = false;
+      Instant teamsDue = waitingExtensions.remove(new Team(names.get(upload), version.lab));
+      if (teamsDue != null) {
+        upload
+            .authors()
+            .forEach(author -> extensions.add(new Extension(author, version.lab, teamsDue, null)));
+      }
       if (namesLabs || (deadlines.size() == 1 && !term.hasTimes)) {
         setAsideNewer(version);
       }
@@ -170,6 +180,25 @@ final class GradeModel {
       }
     }
     extensions.add(new Extension(student, lab, due, null));
+  }
+
+  /** Sets the deadline of a team, now or when its first files come. */
+  void extendTeam(Delivered submission, int lab, Instant due) {
+    String name = term.platform.folder(submission);
+    if (hasFiles(name, lab)) {
+      submission.upload().authors().forEach(author -> replaceDeadline(author, lab, due));
+    } else {
+      waitingExtensions.put(new Team(name, lab), due);
+    }
+  }
+
+  boolean hasFiles(String name, int lab) {
+    return versions.stream()
+        .anyMatch(version -> version.lab == lab && names.get(version.upload).equals(name));
+  }
+
+  void setFreeDays(int student, int lab, int days) {
+    freeDays.put(List.of(student, lab), days);
   }
 
   /** Corrects the time of the version that counts, for all its authors, and returns them. */
@@ -336,8 +365,9 @@ final class GradeModel {
 
   private int afterPenalty(Version version) {
     int earned = version.files.isRejected() ? 0 : version.files.points().get(version.lab);
-    return term.hasTimes
-        ? earned * Math.max(0, 100 - PERCENT_PER_DAY * daysLate(version)) / 100
-        : earned;
+    int chargedDays =
+        Math.max(
+            0, daysLate(version) - freeDays.getOrDefault(List.of(version.student, version.lab), 0));
+    return term.hasTimes ? earned * Math.max(0, 100 - PERCENT_PER_DAY * chargedDays) / 100 : earned;
   }
 }

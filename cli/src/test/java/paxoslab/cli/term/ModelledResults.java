@@ -62,6 +62,10 @@ final class ModelledResults {
     labCount = deadlines.size();
   }
 
+  boolean isLabCertain() {
+    return namesLabs || labCount == 1;
+  }
+
   int labOf(TermDownload download) {
     return labCount == 1 ? 0 : download.assignment();
   }

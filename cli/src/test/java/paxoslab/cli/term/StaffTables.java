@@ -33,12 +33,34 @@ final class StaffTables {
   }
 
   void extend(TermDownload download, Line student) throws IOException {
-    Instant due =
-        download.sheet().due().plus(Duration.ofDays(pick(List.of(1, 2, 5, 40)))).plusSeconds(60);
+    Instant due = extendedDeadline(download);
     int lab = results.labOf(download);
     results.model.replaceDeadline(student.who(), lab, due);
     results.unchanged.bring(student.who(), lab, "extension " + console.commands.size());
-    giveTable("extension.csv", student, lab, "due", due.toString());
+    giveTable("extension.csv", term.platform.identifier(student), lab, "due", due.toString());
+  }
+
+  private Instant extendedDeadline(TermDownload download) {
+    return download.sheet().due().plus(Duration.ofDays(pick(List.of(1, 2, 5, 40)))).plusSeconds(60);
+  }
+
+  /** Extends a team's deadline under any of its names, before or after its download. */
+  void extendTeam(TermDownload download, Delivered submission) throws IOException {
+    Instant due = extendedDeadline(download);
+    int lab = results.labOf(download);
+    String folder = term.platform.folder(submission);
+    String group = submission.upload().group();
+    String name = pick(List.of(folder, group, group.replace("Group ", "group")));
+    boolean hasFiles = results.model.hasFiles(folder, lab);
+    String column =
+        pick(hasFiles ? List.of("submission", "group", "student") : List.of("submission", "group"));
+    results.model.extendTeam(submission, lab, due);
+    submission
+        .members()
+        .forEach(
+            member ->
+                results.unchanged.bring(member.who(), lab, "extension " + console.commands.size()));
+    giveTable("extension.csv", Map.entry(column, name), lab, "due", due.toString());
   }
 
   /** Corrects a time with the row of only one author. */
@@ -59,8 +81,8 @@ final class StaffTables {
   }
 
   /**
-   * Gives any of an assignment's Moodle worksheets without its download. Only its extensions may
-   * count.
+   * Gives any of an assignment's Moodle worksheets without its download, perhaps exported after the
+   * groups have changed. Only its extensions may count.
    */
   void giveWorksheet(TermDownload given) throws IOException {
     if (term.platform != TermPlatform.MOODLE || !results.isSettled) {
@@ -79,7 +101,19 @@ final class StaffTables {
         results.unchanged.bring(line.who(), lab, line.extension());
       }
     }
-    console.check(results, "--roster " + download.roster() + " --lab " + TermFiles.LABS.get(lab));
+    String roster = download.roster();
+    if (random.nextBoolean()) {
+      roster = "regrouped.csv";
+      term.writeTable(
+          roster,
+          download
+              .edited(
+                  download.folder(),
+                  line -> true,
+                  line -> line.inGroupOf(pick(download.sheet().lines())))
+              .sheet());
+    }
+    console.check(results, "--roster " + roster + " --lab " + TermFiles.LABS.get(lab));
   }
 
   /**
@@ -138,12 +172,18 @@ final class StaffTables {
       results.unchanged.bring(author, correction.lab, correction.table + time);
       results.unchanged.forgetOrder(author, correction.lab);
     }
-    giveTable(correction.table, correction.student, correction.lab, "submitted", time);
+    giveTable(
+        correction.table,
+        term.platform.identifier(correction.student),
+        correction.lab,
+        "submitted",
+        time);
   }
 
-  private void giveTable(String table, Line student, int lab, String column, String value)
+  private void giveTable(
+      String table, Map.Entry<String, String> key, int lab, String column, String value)
       throws IOException {
-    Map.Entry<String, String> key = term.platform.identifier(student);
+
     Files.writeString(
         term.root.resolve(table),
         key.getKey() + "," + column + "\n" + key.getValue() + "," + value + "\n");

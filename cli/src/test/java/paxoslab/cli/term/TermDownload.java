@@ -52,6 +52,10 @@ record TermDownload(String folder, List<Delivered> submissions, Sheet sheet) {
       @Nullable Instant time,
       @Nullable Instant extension,
       boolean isGarbled) {
+    Line inGroupOf(Line partner) {
+      return new Line(who, name, mail, id, partner.group, partner.time, extension, isGarbled);
+    }
+
     Line garbled() {
       return new Line(who, name, mail, id, group, time, extension, true);
     }

@@ -49,7 +49,7 @@ final class TermStaff {
     Delivered submission = pick(download.ownSubmissions());
     Line student = pick(submission.members());
     int lab = results.labOf(download);
-    switch (random.nextInt(11)) {
+    switch (random.nextInt(13)) {
       case 0 -> refuse(results.folder);
       case 1 -> tables.extend(download, student);
       case 2 -> tables.giveWorksheet(download);
@@ -74,9 +74,27 @@ final class TermStaff {
           grade(download, "");
         }
       }
+      case 10, 11 -> extendForAnyDownload();
       default -> grade(download, "");
     }
     tables.sometimesWithdrawCorrection();
+  }
+
+  private void extendForAnyDownload() throws IOException {
+    TermDownload download = pick(results.downloads);
+    Delivered submission = pick(download.ownSubmissions());
+    Line student = pick(submission.members());
+    boolean isListed =
+        results.given.stream()
+            .flatMap(given -> given.sheet().lines().stream())
+            .anyMatch(line -> line.mail().equals(student.mail()));
+    if (submission.upload().isTeam() && term.platform.hasExtensions() && results.isLabCertain()) {
+      tables.extendTeam(download, submission);
+    } else if (isListed && term.platform.hasTables()) {
+      tables.extend(download, student);
+    } else {
+      deliver(pickDownload());
+    }
   }
 
   private void deliver(TermDownload download) throws IOException {
@@ -203,7 +221,7 @@ final class TermStaff {
     console.check(results, "--in fresh" + roster + labOption(old));
   }
 
-  private String input(TermDownload download) {
+  String input(TermDownload download) {
     return "--in " + download.folder() + rosterAndStage(download);
   }
 
@@ -212,7 +230,7 @@ final class TermStaff {
     return term.platform.hasTables() ? " --roster " + download.roster() + stage : stage;
   }
 
-  private String labOption(TermDownload download) {
+  String labOption(TermDownload download) {
     return results.namesLabs ? " --lab " + TermFiles.LABS.get(download.assignment()) : "";
   }
 

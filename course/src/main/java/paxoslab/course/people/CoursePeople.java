@@ -20,9 +20,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.DownloadEntry;
+import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterRow;
 import paxoslab.course.Student;
 import paxoslab.course.StudentDetails;
@@ -181,22 +183,39 @@ public final class CoursePeople {
    * only some students, so it extends the class list instead.
    */
   public void updateClassList(RosterFile file) {
+    updateClassList(file, submissions.namesWithListedAuthors()::contains);
+  }
+
+  /** Likewise for a roster without files, in which an unknown submission may be a future team's. */
+  public void updateClassListWithoutFiles(RosterFile file) {
+    updateClassList(file, submission -> true);
+  }
+
+  private void updateClassList(RosterFile file, Predicate<String> isTeam) {
     List<Integer> rows = addTable(file);
     List<Integer> updated = new ArrayList<>(file.mayBePartial() ? classList : List.of());
     Set<Integer> alreadyListed = known.people(updated);
-    Set<String> submissionsWithAuthors = submissions.namesWithListedAuthors();
+
     for (int row : rows) {
       PersonMention mention = known.mentions.get(row);
-      // A row that only gives dates for a known submission is not another student.
+      // A row that only gives dates for a team is not another student.
       boolean onlyNamesSubmission =
-          file.mayBePartial()
-              && !mention.identifiesPerson()
-              && submissionsWithAuthors.contains(mention.submission());
+          file.mayBePartial() && !mention.identifiesPerson() && isTeam.test(mention.submission());
       if (!onlyNamesSubmission && !alreadyListed.contains(personOf(row))) {
         updated.add(row);
       }
     }
     classList = updated;
+  }
+
+  /** Reads a name in a table of dates as the id, login or email that it is. */
+  public RosterFile withNamesAsIdentifiers(RosterFile table) {
+    return table.withRows(known::withNameAsIdentifier);
+  }
+
+  /** See {@link KnownPeople#teamNames}. */
+  public Set<String> teamNames() {
+    return known.teamNames();
   }
 
   /** Adds a table unless it is known; returns the mention in each row. */
@@ -232,17 +251,23 @@ public final class CoursePeople {
 
   /**
    * Adds a table unless it is known, and returns its rows by person. A row that names only a
-   * submission is about all its authors.
+   * submission is about all its authors, and about nobody while that team has no files in the lab.
    */
   public Map<Integer, List<RosterRow>> rowsByPerson(String lab, RosterFile file) {
     Map<Integer, List<RosterRow>> rows = new LinkedHashMap<>();
     List<Integer> mentions = addTable(file);
+    Set<String> teamNames = teamNames();
     for (int i = 0; i < mentions.size(); i++) {
       RosterRow row = file.rows().get(i).student();
       Set<Integer> authors =
           known.isNamedInRoster(mentions.get(i))
               ? Set.of()
               : submissions.authorPeople(lab, row.submission());
+      if (authors.isEmpty()
+          && row.namesOnlySubmission()
+          && teamNames.contains(RosterColumn.normalize(row.submission()))) {
+        continue;
+      }
       for (int person : authors.isEmpty() ? Set.of(personOf(mentions.get(i))) : authors) {
         rows.computeIfAbsent(person, key -> new ArrayList<>()).add(row);
       }
@@ -318,7 +343,7 @@ public final class CoursePeople {
    * Records who made a lab's submissions.
    *
    * @param downloadEntries the students as the download names them, at least one per submission
-   * @param roster the roster given with them, or null
+   * @param roster the roster that applies to them, or null
    * @param chosen the submissions to prefer if their students submitted several
    */
   public void recordDownload(
@@ -326,7 +351,7 @@ public final class CoursePeople {
       List<DownloadEntry> downloadEntries,
       @Nullable RosterFile roster,
       Collection<String> chosen) {
-    submissions.recordDownload(lab, downloadEntries, roster);
+    new AuthorResolver(submissions, known, lab, downloadEntries, roster).recordAuthors();
     chosen.forEach(name -> submissions.choose(lab, name));
   }
 

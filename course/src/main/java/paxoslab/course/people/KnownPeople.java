@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterColumn;
+import paxoslab.course.RosterRow;
 import paxoslab.course.Student;
 import paxoslab.course.StudentDetails;
 import paxoslab.course.download.DownloadFormat;
@@ -256,6 +258,56 @@ final class KnownPeople {
     return people;
   }
 
+  /** Files a row's only name under its kind, if it is in fact one person's id, login or email. */
+  RosterRow withNameAsIdentifier(RosterRow row) {
+    if (!row.hasOnlyName() || findByNameOrId(row.name()).size() != 1) {
+      return row;
+    }
+    for (Kind kind : Kind.values()) {
+      if (!peopleWithIdentifier(kind, row.name()).isEmpty()) {
+        Function<Kind, String> cell = column -> column == kind ? row.name() : "";
+        return new RosterRow(
+            "",
+            row.name(),
+            cell.apply(Kind.EMAIL),
+            cell.apply(Kind.ID),
+            cell.apply(Kind.SIS_ID),
+            cell.apply(Kind.LOGIN),
+            row.section(),
+            row.submitted(),
+            row.due(),
+            row.lateDays(),
+            row.replyTo(),
+            row.dateNotes());
+      }
+    }
+    return row;
+  }
+
+  /**
+   * The normalized submissions and groups under which tables have listed students, except those
+   * that are somebody's name or identifier.
+   */
+  Set<String> teamNames() {
+    Set<String> names = new HashSet<>();
+    for (PersonMention mention : mentions) {
+      if (mention.isRow() && mention.identifiesPerson()) {
+        names.add(mention.submission());
+        names.addAll(mention.groups());
+      }
+    }
+    return names.stream()
+        .filter(name -> !name.isEmpty() && findByNameOrId(name).isEmpty())
+        .map(RosterColumn::normalize)
+        .collect(Collectors.toSet());
+  }
+
+  private Set<Integer> peopleWithIdentifier(Kind kind, String text) {
+    boolean isId = kind == Kind.ID || kind == Kind.SIS_ID;
+    return peopleWithIdentifier(
+        new Identifier(kind, isId ? PersonMention.normalizeId(text) : RosterColumn.foldCase(text)));
+  }
+
   private Set<Integer> peopleWithIdentifier(Identifier identifier) {
     regroupIfStale();
     return peopleByIdentifier.getOrDefault(identifier, Set.of());
@@ -286,10 +338,14 @@ final class KnownPeople {
       boolean isNew =
           seenNamesAndEmails.add(List.of(mention.name(), mention.email()))
               && !mention.name().isEmpty();
-      boolean mayRename = (mention.isRow() || !hasTableRow) && (mention.hasName() || !hasRealName);
+      boolean isRealName =
+          mention.hasName()
+              && !List.of(student.email(), student.login(), student.id(), student.sisId())
+                  .contains(mention.name());
+      boolean mayRename = (mention.isRow() || !hasTableRow) && (isRealName || !hasRealName);
       boolean replacesName = student.name().isEmpty() || (isNew && mayRename);
       hasTableRow |= mention.isRow();
-      hasRealName |= mention.hasName();
+      hasRealName |= isRealName;
       student = mention.mergeInto(student, replacesName);
     }
     return student.name().isEmpty()

@@ -9,11 +9,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DateNotes;
 import paxoslab.course.DownloadEntry;
+import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterRow;
 
 /**
@@ -26,6 +29,7 @@ public final class PendingDates {
    *
    * @param mention the row's index in {@link KnownPeople#mentions}
    * @param moodleNumber the student's number in the Moodle assignment; empty for other tables
+   * @param awaitsTeam true if the row names only a submission, and is for whoever makes that
    */
   record Entry(
       @SerializedName("line") int mention,
@@ -34,8 +38,9 @@ public final class PendingDates {
       @Nullable String submitted,
       @Nullable String due,
       @Nullable Integer lateDays,
-      DateNotes notes) {
-    static Entry from(int line, String moodleNumber, RosterRow row) {
+      DateNotes notes,
+      boolean awaitsTeam) {
+    static Entry from(int line, String moodleNumber, RosterRow row, boolean awaitsTeam) {
       return new Entry(
           line,
           row.submission(),
@@ -43,7 +48,8 @@ public final class PendingDates {
           Objects.toString(row.submitted(), null),
           Objects.toString(row.due(), null),
           row.lateDays(),
-          row.dateNotes());
+          row.dateNotes(),
+          awaitsTeam);
     }
 
     Entry withoutDeadline() {
@@ -54,7 +60,8 @@ public final class PendingDates {
           submitted,
           null,
           lateDays,
-          new DateNotes(false, notes.unreadableTime(), "", notes.platformTime()));
+          new DateNotes(false, notes.unreadableTime(), "", notes.platformTime()),
+          awaitsTeam);
     }
 
     RosterRow dates() {
@@ -78,8 +85,15 @@ public final class PendingDates {
           || moodleNumber.equals(downloadEntry.idNumber());
     }
 
+    boolean awaits(String name) {
+      return awaitsTeam
+          && List.of(RosterColumn.normalize(name), SubmissionIndex.normalizedGroup(name))
+              .contains(RosterColumn.normalize(submission));
+    }
+
     Entry withMention(int newIndex) {
-      return new Entry(newIndex, submission, moodleNumber, submitted, due, lateDays, notes);
+      return new Entry(
+          newIndex, submission, moodleNumber, submitted, due, lateDays, notes, awaitsTeam);
     }
   }
 
@@ -104,8 +118,17 @@ public final class PendingDates {
         .toList();
   }
 
-  /** Adds a table's rows. An earlier date is kept if the table has no column for it. */
-  public void add(RosterFile table) {
+  /** The dates that wait for a submission of this name, whoever its authors are. */
+  public Optional<RosterRow> teamDatesFor(String submission) {
+    return entries.stream().filter(entry -> entry.awaits(submission)).map(Entry::dates).findFirst();
+  }
+
+  /**
+   * Adds a table's rows. An earlier date is kept if the table has no column for it.
+   *
+   * @param isAwaited true for the name of a submission that has yet to come
+   */
+  public void add(RosterFile table, Predicate<String> isAwaited) {
     List<Integer> mentions = known.rows(known.addTable(table));
     boolean isFromMoodle = table.source() == RosterFile.Source.MOODLE;
     List<Entry> added = new ArrayList<>();
@@ -120,7 +143,12 @@ public final class PendingDates {
           entries.remove(old);
         }
       }
-      added.add(Entry.from(mentions.get(i), number, row));
+      added.add(
+          Entry.from(
+              mentions.get(i),
+              number,
+              row,
+              row.namesOnlySubmission() && isAwaited.test(row.submission())));
     }
     added.stream().filter(entry -> !entry.isEmpty()).forEach(entries::add);
   }
@@ -135,11 +163,12 @@ public final class PendingDates {
     List<Entry> sameName =
         matching.stream().filter(entry -> names.contains(entry.submission)).toList();
     (sameName.isEmpty() ? matching : sameName).forEach(entries::remove);
+    entries.removeIf(entry -> names.stream().anyMatch(entry::awaits));
   }
 
   /** Adds a row that an earlier release saved beside the results. */
   public void addIfAbsent(int person, RosterRow row) {
-    Entry entry = Entry.from(person, "", row).withoutDeadline();
+    Entry entry = Entry.from(person, "", row, /* awaitsTeam= */ false).withoutDeadline();
     if (!entry.isEmpty() && entriesOf(person).isEmpty()) {
       entries.add(entry);
     }
@@ -167,6 +196,21 @@ public final class PendingDates {
         .map(Entry::withoutDeadline)
         .filter(entry -> !entry.isEmpty())
         .forEach(entries::add);
+  }
+
+  /** The waiting rows that have a deadline or a time from the staff, or are for a team. */
+  public List<String> describeWaiting() {
+    List<String> names = new ArrayList<>();
+    for (Entry entry : entries) {
+      boolean hasStaffDate =
+          entry.moodleNumber.isEmpty() && (entry.due != null || entry.submitted != null);
+      if (entry.awaitsTeam) {
+        names.add(entry.submission);
+      } else if (hasStaffDate && known.isNamedInRoster(entry.mention)) {
+        names.add(known.student(known.grouping().personOf(entry.mention)).nameWithIdentifier());
+      }
+    }
+    return names;
   }
 
   /** By person, the free late days to apply to their next submission. */

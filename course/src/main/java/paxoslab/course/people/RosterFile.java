@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
@@ -57,6 +58,9 @@ public record RosterFile(
     Set<RosterColumn> givenColumns,
     Source source,
     boolean hasStaffTimes) {
+  private static final List<RosterColumn> DATE_COLUMNS =
+      List.of(RosterColumn.SUBMITTED, RosterColumn.DUE, RosterColumn.LATE_DAYS);
+
   /** The origin of a table, which determines how long its ids stay valid. */
   enum Source {
     /** The staff, who may have copied the ids from anywhere. */
@@ -75,8 +79,15 @@ public record RosterFile(
    * True for the staff's own table of dates, which may list only the students whose dates change.
    */
   public boolean mayBePartial() {
-    return Stream.of(RosterColumn.SUBMITTED, RosterColumn.DUE, RosterColumn.LATE_DAYS)
-        .anyMatch(givenColumns::contains);
+    return DATE_COLUMNS.stream().anyMatch(givenColumns::contains);
+  }
+
+  public RosterFile withRows(UnaryOperator<RosterRow> change) {
+    List<RosterEntry> changed =
+        rows.stream()
+            .map(row -> new RosterEntry(change.apply(row.student()), row.groups()))
+            .toList();
+    return new RosterFile(changed, unusedColumns, givenColumns, source, hasStaffTimes);
   }
 
   /** A roster with only students, and no information about columns or groups. */
@@ -152,10 +163,11 @@ public record RosterFile(
     for (Row row : table.rows()) {
       String location = table.file() + ":" + row.line() + ": ";
       String group = cell(row, columns, RosterColumn.GROUP);
+      RosterRow student = parseStudent(row, columns, location, zone);
+      boolean namesOnlyGroup =
+          student.namesOnlySubmission() && cell(row, columns, RosterColumn.SUBMISSION).isEmpty();
       students.add(
-          new RosterEntry(
-              parseStudent(row, columns, location, zone),
-              group.isEmpty() ? List.of() : List.of(group)));
+          new RosterEntry(student, group.isEmpty() || namesOnlyGroup ? List.of() : List.of(group)));
     }
     return new RosterFile(
         students,
@@ -222,6 +234,10 @@ public record RosterFile(
     }
     String sisId = identifiers.apply(RosterColumn.SIS_ID);
     String login = identifiers.apply(RosterColumn.LOGIN);
+    if ((submission + name + email + login + id + sisId).isEmpty()
+        && DATE_COLUMNS.stream().anyMatch(columns::containsKey)) {
+      submission = cells.apply(RosterColumn.GROUP);
+    }
     String shownName =
         Stream.of(name, submission, email, login, id, sisId)
             .filter(text -> !text.isEmpty())

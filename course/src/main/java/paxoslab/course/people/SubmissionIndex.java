@@ -18,6 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DownloadEntry;
+import paxoslab.course.RosterColumn;
 import paxoslab.course.download.DownloadFormat;
 
 /**
@@ -220,6 +221,11 @@ public final class SubmissionIndex {
             ? submission
             : submission.replaceFirst("_\\d+$", "");
     return DownloadEntry.named(submission, name, /* id= */ "");
+  }
+
+  /** A submission's name without the number that a platform adds, normalized for comparison. */
+  public static String normalizedGroup(String submission) {
+    return RosterColumn.normalize(submission.replaceFirst("_\\d+$", ""));
   }
 
   /**

@@ -12,6 +12,7 @@ import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Roster;
+import paxoslab.course.people.SubmissionIndex;
 
 /**
  * Points that the staff added or deducted manually. They are stored in a separate file beside the
@@ -106,11 +107,8 @@ public record PointChange(BigDecimal points, String reason, String by) {
     Predicate<Student> hasSimilarResult =
         student -> RosterColumn.normalize(student.submission()).equals(normalized);
     Predicate<Student> isNamed = student -> namedPeople.contains(student.person());
-    // The learning platform adds a number to a group's name.
     Predicate<Student> isInGroup =
-        student ->
-            RosterColumn.normalize(student.submission().replaceFirst("_\\d+$", ""))
-                .equals(normalized);
+        student -> SubmissionIndex.normalizedGroup(student.submission()).equals(normalized);
 
     List<Student> graded =
         roster.students().stream().filter(student -> !student.submission().isEmpty()).toList();

@@ -19,8 +19,8 @@ import paxoslab.course.people.SubmissionIndex;
 
 /**
  * Decides whose the versions of one lab are. New files get the authors with whom they come, and
- * keep them. Only a roster for this lab corrects them: one that comes with the same files, or alone
- * with {@code --lab}. Authors are mentions in {@link CoursePeople}.
+ * keep them. Only a roster for this lab corrects them: one that comes with the same files, or the
+ * staff's own table alone with {@code --lab}. Authors are mentions in {@link CoursePeople}.
  */
 final class AuthorRecorder {
   private final LabDelivery context;
@@ -148,11 +148,16 @@ final class AuthorRecorder {
         .sorted(countingLast)
         .reduce((earlier, later) -> later)
         .ifPresent(
-            described ->
-                correct(
-                    versions(name).stream().filter(described::isSameUpload).toList(),
-                    stated,
-                    /* isForThisLab= */ true));
+            described -> {
+              List<SubmittedVersion> known =
+                  versions(name).stream().filter(described::isSameUpload).toList();
+              // A worksheet has the groups of the day of its export.
+              if (context.roster != null && context.roster.isFromMoodle()) {
+                noticeIfKept(known, stated);
+              } else {
+                correct(known, stated, /* isForThisLab= */ true);
+              }
+            });
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,6 +53,24 @@ public final class CourseFacts {
 
   LabFacts lab(String lab) {
     return Objects.requireNonNull(labs.get(lab));
+  }
+
+  /** The students and teams whose deadlines in a lab apply to no submission, oldest first. */
+  public Set<String> unusedDeadlines(String lab) {
+    Set<Integer> authors = lab(lab).versionsByPerson(people).keySet();
+    Set<String> names = new LinkedHashSet<>();
+    for (PersonalDeadline deadline : lab(lab).deadlines()) {
+      int person = people.personOf(deadline.student());
+      if (deadline.isFromStaff() && !authors.contains(person)) {
+        names.add(people.student(person).nameWithIdentifier());
+      }
+    }
+    for (TeamDeadline deadline : lab(lab).teamDeadlines()) {
+      if (deadline.holders().isEmpty()) {
+        names.add(deadline.name());
+      }
+    }
+    return names;
   }
 
   /** True if any lab has a version with these files. */
@@ -229,6 +248,19 @@ public final class CourseFacts {
       for (PersonalDeadline deadline : other.lab(lab).overruled()) {
         lab(lab).overruled().add(deadline.copyFor(newIndexes.get(deadline.student())));
       }
+      for (TeamDeadline deadline : other.lab(lab).teamDeadlines()) {
+        if (lab(lab).teamDeadlines().stream()
+            .noneMatch(own -> own.name().equals(deadline.name()))) {
+          lab(lab)
+              .teamDeadlines()
+              .add(deadline.withHolders(deadline.holders().stream().map(newIndexes::get).toList()));
+        }
+      }
+      other
+          .lab(lab)
+          .freeDays()
+          .forEach(
+              kept -> lab(lab).keepFreeDays(newIndexes.get(kept.student()), kept.days(), people));
       addedByLab.put(lab, added);
     }
     return addedByLab;

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterColumn;
@@ -39,7 +40,31 @@ final class DeadlineRecorder {
 
   /** Records a row that is known to be about this lab. */
   void recordForThisLab(RosterRow row) {
-    replace(PersonalDeadline.statedIn(row, mention, table).orElse(null), earlier -> true);
+    if (context.isOtherLabsDeadline(row.due())) {
+      noticeKept(ofStudent(context.facts.lab(lab).deadlines()));
+    } else {
+      replace(PersonalDeadline.statedIn(row, mention, table).orElse(null), earlier -> true);
+    }
+  }
+
+  /** Adds a row's deadline again when its files count again, unless the staff have overruled it. */
+  void restore(RosterRow row) {
+    if (row.due() != null && !context.isOtherLabsDeadline(row.due())) {
+      replace(PersonalDeadline.statedIn(row, mention, table).orElseThrow(), earlier -> false);
+    }
+  }
+
+  /**
+   * Removes the later labs' deadlines that these tables gave, which came with the wrong {@code
+   * --lab}.
+   */
+  void withdrawThoseOfLaterLabs(Set<String> tables) {
+    List<PersonalDeadline> deadlines = context.facts.lab(lab).deadlines();
+    for (PersonalDeadline deadline : ofStudent(deadlines)) {
+      if (tables.contains(deadline.table()) && context.extendsAnyLaterLab(deadline.due())) {
+        deadlines.remove(deadline);
+      }
+    }
   }
 
   /**
@@ -52,7 +77,7 @@ final class DeadlineRecorder {
     boolean isForLaterLab =
         due == null
             ? !schedule.mayBeFor(version, lab)
-            : schedule.extendsLaterLab(due, version, lab);
+            : schedule.extendsLaterLab(due, version.labs, lab);
     if (context.isLabNamed) {
       recordForThisLab(row);
     } else if (isForLaterLab) {
@@ -61,7 +86,7 @@ final class DeadlineRecorder {
               .map(stated -> stated.limitedTo(version))
               .orElse(null);
       replace(limited, earlier -> version.upload().equals(earlier.onlyFor()));
-    } else if (due == null || !schedule.extendsEarlierLab(due, version, lab)) {
+    } else if (due == null || !schedule.extendsEarlierLab(due, version.labs, lab)) {
       recordForThisLab(row);
     }
   }

@@ -2,6 +2,7 @@ package paxoslab.course.versions;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,20 +60,30 @@ public final class DeliveryRecorder {
     this.facts = facts;
     this.people = facts.people;
     this.delivery = delivery;
-    this.roster = roster;
     this.namedLab = namedLab;
+    this.roster = roster != null && roster.mayBePartial() ? resolveNames(roster) : roster;
+  }
+
+  private RosterFile resolveNames(RosterFile dates) {
+    RosterFile table = people.withNamesAsIdentifiers(dates);
+    return namedLab != null && delivery.students().isEmpty()
+        ? new DateTableResolver(facts, namedLab, table).resolve()
+        : table;
   }
 
   public List<RecordingNotice> record() {
     List<String> labs = namedLab == null ? facts.schedule.labs() : List.of(namedLab);
     Set<Integer> unidentified = people.unidentifiedMentions();
     List<SubmissionIndex.LabSubmission> indexBefore = people.submissions().all();
-    if (roster != null) {
+    if (roster != null && delivery.students().isEmpty()) {
+      people.updateClassListWithoutFiles(roster);
+    } else if (roster != null) {
       people.updateClassList(roster);
     }
     // New mentions can renumber the people, so find all authors before looking up any rows.
     for (String lab : labs) {
-      people.recordDownload(lab, entries(lab), roster, delivery.regraded());
+      people.recordDownload(
+          lab, entries(lab), rosterAppliesTo(lab) ? roster : null, delivery.regraded());
       identifyDamagedResults(lab);
     }
     List<LabDelivery> labDeliveries =
@@ -87,7 +98,12 @@ public final class DeliveryRecorder {
                         rosterAppliesTo(lab) ? roster : null))
             .toList();
     if (roster != null && labDeliveries.stream().anyMatch(context -> context.roster != null)) {
-      people.pendingDates.add(roster);
+      people.pendingDates.add(
+          roster,
+          name ->
+              delivery.students().isEmpty()
+                  && (namedLab == null
+                      || people.submissions().authorMentions(namedLab, name).isEmpty()));
     }
     String lastLab = labs.get(0);
     for (LabDelivery context : labDeliveries) {
@@ -98,7 +114,11 @@ public final class DeliveryRecorder {
     for (LabDelivery context : labDeliveries) {
       context.lastLab = lastLab;
       rememberRoster(context);
-      recordStudents(context, new AuthorRecorder(context, unidentified, indexBefore).record());
+      Map<String, List<Integer>> authors =
+          new AuthorRecorder(context, unidentified, indexBefore).record();
+      recordStudents(context, authors);
+      new DownloadRollback(context).record(authors);
+      new TeamDeadlineRecorder(context).record();
     }
     forgetUsedDates();
     return labDeliveries.stream().flatMap(context -> context.notices.stream()).toList();
@@ -138,7 +158,10 @@ public final class DeliveryRecorder {
               .submissions()
               .rosterAppliesTo(lab, people.submissions().countingEntries(lab), roster);
     }
-    return people.submissions().rosterAppliesTo(lab, entries(lab), roster);
+    // The submissions that show the worksheet to be the download's own may lack this lab.
+    return people.submissions().rosterAppliesTo(lab, entries(lab), roster)
+        || (!entries(lab).isEmpty()
+            && people.submissions().rosterAppliesTo(lab, delivery.students(), roster));
   }
 
   /** Notes what the roster said with these files, and whether it said the same last time. */
@@ -210,7 +233,11 @@ public final class DeliveryRecorder {
       if (!context.isRepeated) {
         recordRowsWithoutFiles(context, peopleWithoutFiles, recorderOf);
       }
-      people.pendingDates.forgetDeadlines(context.rows.keySet());
+      Set<Integer> listed = new HashSet<>(context.rows.keySet());
+      if (context.roster != null) {
+        people.addTable(context.roster).forEach(row -> listed.add(people.personOf(row)));
+      }
+      people.pendingDates.forgetDeadlines(listed);
     }
   }
 

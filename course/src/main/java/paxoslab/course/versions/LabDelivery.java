@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseZone;
 import paxoslab.course.Digests;
@@ -18,6 +19,7 @@ import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterRow;
 import paxoslab.course.StudentDetails;
+import paxoslab.course.people.PendingDates;
 import paxoslab.course.people.RosterFile;
 
 /** What one command brings for one lab. The recorders of authors, times and deadlines share it. */
@@ -45,6 +47,9 @@ final class LabDelivery {
   final Map<String, Arrival> arrivals = new LinkedHashMap<>();
 
   final Set<RecordingNotice> notices = new LinkedHashSet<>();
+
+  /** The newer versions that this command has set aside. */
+  final List<SubmittedVersion> setAside = new ArrayList<>();
 
   /** True if the same files last came with the same roster, which therefore corrects nothing. */
   boolean isRepeated;
@@ -105,9 +110,12 @@ final class LabDelivery {
 
   /** The dates that an earlier roster gave for a student's files before they arrived. */
   Optional<RosterRow> pendingRow(int mention, Arrival arrival) {
-    return bestRow(
-        facts.people.pendingDates.datesFor(facts.people.personOf(mention), arrival.entries()),
-        arrival.name());
+    PendingDates pending = facts.people.pendingDates;
+    Optional<RosterRow> ofStudent =
+        bestRow(
+            pending.datesFor(facts.people.personOf(mention), arrival.entries()), arrival.name());
+    return Stream.concat(ofStudent.stream(), pending.teamDatesFor(arrival.name()).stream())
+        .reduce((own, teams) -> own.withMissingDatesFrom(teams, Set.of()));
   }
 
   private static Optional<RosterRow> bestRow(List<RosterRow> rows, String submission) {
@@ -186,6 +194,24 @@ final class LabDelivery {
         && !arrival.known().isEmpty()
         && !isForLastLab
         && !arrival.known().get(0).downloads.get(0).equals(downloadKey);
+  }
+
+  /**
+   * True if a deadline in a download's roster shows that {@code --lab} is wrong. It would shorten
+   * this lab's deadline and extends an earlier one, or it extends a later one and no submission
+   * contains this lab.
+   */
+  boolean isOtherLabsDeadline(@Nullable Instant due) {
+    return due != null
+        && isLabNamed
+        && !isRosterOnly()
+        && (facts.schedule.extendsEarlierLab(due, Set.of(), lab)
+            || (arrivals.isEmpty() && extendsAnyLaterLab(due)));
+  }
+
+  boolean extendsAnyLaterLab(@Nullable Instant due) {
+    return due != null
+        && facts.schedule.extendsLaterLab(due, facts.schedule.rubrics().keySet(), lab);
   }
 
   CourseZone zone() {

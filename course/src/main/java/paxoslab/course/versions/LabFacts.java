@@ -5,10 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.course.people.CoursePeople;
 
 /**
@@ -16,14 +19,32 @@ import paxoslab.course.people.CoursePeople;
  *
  * @param overruled the deadlines that another table has replaced
  * @param rosters by a roster's file name and a download's key, a digest of what it last said
+ * @param freeDays those of students without a version, who may be added to a team
  */
 record LabFacts(
     List<SubmittedVersion> versions,
     List<PersonalDeadline> deadlines,
     Set<PersonalDeadline> overruled,
-    Map<String, Map<String, String>> rosters) {
+    Map<String, Map<String, String>> rosters,
+    List<TeamDeadline> teamDeadlines,
+    List<FreeDays> freeDays) {
+  /** A student's mention, and their free late days; null for the course's number. */
+  record FreeDays(int student, @Nullable Integer days) {}
+
+  LabFacts {
+    // Earlier releases didn't save these.
+    teamDeadlines = Objects.requireNonNullElseGet(teamDeadlines, ArrayList::new);
+    freeDays = Objects.requireNonNullElseGet(freeDays, ArrayList::new);
+  }
+
   LabFacts() {
-    this(new ArrayList<>(), new ArrayList<>(), new LinkedHashSet<>(), new TreeMap<>());
+    this(
+        new ArrayList<>(),
+        new ArrayList<>(),
+        new LinkedHashSet<>(),
+        new TreeMap<>(),
+        new ArrayList<>(),
+        new ArrayList<>());
   }
 
   Map<Integer, List<SubmittedVersion>> versionsByPerson(CoursePeople people) {
@@ -52,19 +73,49 @@ record LabFacts(
       ofFormerAuthors.removeAll(ofAuthor);
       ofAuthors.addAll(ofAuthor);
       if (ofAuthor.isEmpty()) {
-        SubmittedVersion first = ofSubmission.get(0);
+        SubmittedVersion first =
+            ofSubmission.stream()
+                .filter(SubmittedVersion::isActive)
+                .findFirst()
+                .orElse(ofSubmission.get(0));
         SubmittedVersion copy = first.copyFor(author);
+        // The free days of an anonymous submission were given for whoever made it.
+        boolean isAnonymous =
+            people.student(people.personOf(first.author)).toRow().namesOnlySubmission();
+        if (!isAnonymous || copy.freeDays == null) {
+          copy.freeDays = freeDaysOf(people.personOf(author), people);
+          copy.statedFreeDays.clear();
+        }
         versions.add(versions.indexOf(first), copy);
         ofAuthors.add(copy);
       }
     }
     for (SubmittedVersion removed : ofFormerAuthors) {
       versions.remove(removed);
+      keepFreeDays(removed.author, removed.freeDays, people);
       // A result that no version names would be taken for a new student's.
       ofAuthors.stream()
           .filter(version -> version.resultName == null)
           .forEach(version -> version.resultName = removed.resultName);
     }
     return ofAuthors;
+  }
+
+  void keepFreeDays(int student, @Nullable Integer days, CoursePeople people) {
+    freeDays.removeIf(kept -> people.personOf(kept.student) == people.personOf(student));
+    freeDays.add(new FreeDays(student, days));
+  }
+
+  private @Nullable Integer freeDaysOf(int person, CoursePeople people) {
+    List<FreeDays> stated = new ArrayList<>(freeDays);
+    versions.forEach(version -> stated.add(new FreeDays(version.author, version.freeDays)));
+    stated.removeIf(entry -> people.personOf(entry.student) != person);
+    if (stated.isEmpty()) {
+      return people.pendingDates.freeDays().get(person);
+    }
+    return stated.stream()
+        .flatMap(entry -> Stream.ofNullable(entry.days))
+        .reduce((earlier, later) -> later)
+        .orElse(null);
   }
 }

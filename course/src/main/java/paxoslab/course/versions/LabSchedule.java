@@ -119,22 +119,21 @@ public record LabSchedule(Map<String, CourseRubric> rubrics) {
   }
 
   /** True if a personal deadline would shorten this lab's, and extends an earlier lab's instead. */
-  boolean extendsEarlierLab(Instant deadline, SubmittedVersion version, String lab) {
+  boolean extendsEarlierLab(Instant deadline, Set<String> containedLabs, String lab) {
     Instant due = due(lab);
     if (due == null || !deadline.isBefore(due)) {
       return false;
     }
     return labsBefore(lab).stream()
-        .filter(earlier -> version.labs.contains(earlier) || isNearer(due(earlier), due, deadline))
+        .filter(earlier -> containedLabs.contains(earlier) || isNearer(due(earlier), due, deadline))
         .anyMatch(earlier -> isExtendedBy(earlier, deadline));
   }
 
-  /**
-   * True if a personal deadline is after both this lab's and that of a later lab in the version.
-   */
-  boolean extendsLaterLab(Instant deadline, SubmittedVersion version, String lab) {
+  /** True if a personal deadline is after both this lab's and that of a later lab among these. */
+  boolean extendsLaterLab(Instant deadline, Set<String> containedLabs, String lab) {
     return isExtendedBy(lab, deadline)
-        && laterLabsIn(version, lab)
+        && labsAfter(lab)
+            .filter(containedLabs::contains)
             .anyMatch(later -> !areDueTogether(lab, later) && isExtendedBy(later, deadline));
   }
 

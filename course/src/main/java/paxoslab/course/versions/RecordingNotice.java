@@ -12,6 +12,7 @@ public record RecordingNotice(String lab, Kind kind, String subject, String deta
     AUTHORS_KEPT,
     FILES_REPLACED,
     TIME_KEPT,
-    DEADLINE_KEPT
+    DEADLINE_KEPT,
+    NEWER_FILES_KEPT
   }
 }

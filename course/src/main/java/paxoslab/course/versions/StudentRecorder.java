@@ -80,6 +80,10 @@ final class StudentRecorder {
       recordFreeDays(row, List.of(version));
       if (isNew || !context.isRepeated) {
         deadlines.recordWithFiles(row, version);
+      } else if (context.isLabNamed
+          && !schedule.isSingleLab()
+          && version.state == State.SET_ASIDE) {
+        deadlines.restore(row);
       }
     }
     version.state = State.ACTIVE;
@@ -221,9 +225,13 @@ final class StudentRecorder {
     List<SubmittedVersion> sorted = schedule.oldestFirst(versions, lab);
     for (SubmittedVersion newer : sorted.subList(sorted.indexOf(version) + 1, sorted.size())) {
       // GradeCalculator handles two submissions by one student in the same download.
+      Arrival namesake = context.arrivals.get(newer.files.name());
       boolean isInSameDownload =
-          !newer.files.name().equals(arrival.name())
-              && context.arrivals.containsKey(newer.files.name());
+          namesake != null
+              && !namesake.name().equals(arrival.name())
+              && (namesake.submission().id().equals(newer.files)
+                  || namesake.authors().stream()
+                      .anyMatch(author -> people.personOf(author) == people.personOf(mention)));
       if (!newer.isActive() || isInSameDownload) {
         continue;
       }
@@ -235,6 +243,7 @@ final class StudentRecorder {
               && newer.files.name().equals(arrival.name());
       if (isChosen || isGivenLast || isUndoneRepair) {
         newer.state = State.SET_ASIDE;
+        context.setAside.add(newer);
       } else if (mayBeInPlaceOf(newer, arrival) && !newer.hasSameBytes(version)) {
         rollBack(newer, version, arrival);
       }
@@ -309,6 +318,9 @@ final class StudentRecorder {
             .row(mention, counting.map(version -> version.files.name()).orElse(""))
             .orElseThrow();
     deadlines.recordForThisLab(row);
+    if (versions.isEmpty() && (row.lateDays() != null || hasCell(RosterColumn.LATE_DAYS))) {
+      context.facts.lab(lab).keepFreeDays(mention, row.lateDays(), people);
+    }
     // With several labs, a row that comes with other students' files is about a future submission.
     if (counting.isEmpty() || !(context.isRosterOnly() || schedule.isSingleLab())) {
       return List.of();

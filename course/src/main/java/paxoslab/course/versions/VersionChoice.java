@@ -101,9 +101,10 @@ final class VersionChoice {
   }
 
   /**
-   * Implements the section "Which version counts" in {@code docs/instructor/grading-reference.md}.
-   * Two kinds of version get more lenient rules: one that the staff named with {@code --regrade},
-   * and an imported one, which was inferred from a result that already counted.
+   * Implements the section "Which version counts" in {@code
+   * docs/instructor/grading-without-lab.md}. Two kinds of version get more lenient rules: one that
+   * the staff named with {@code --regrade}, and an imported one, which was inferred from a result
+   * that already counted.
    */
   private Rule rule(SubmittedVersion next) {
     Chosen previous = current;
