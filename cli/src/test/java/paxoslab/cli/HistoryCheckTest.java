@@ -163,7 +163,7 @@ class HistoryCheckTest {
   void aHistoryOfAnotherVersionIsRejected() throws IOException {
     assertRefused(
         HEADER.replace("1}", "2}"),
-        "FILE, line 1, column 40: \"version\": 2; this Paxos Lab reads version 1: update Paxos Lab");
+        "FILE, line 1, column 40: \"version\": 2; this version of Paxos Lab reads version 1: update Paxos Lab");
   }
 
   @Test

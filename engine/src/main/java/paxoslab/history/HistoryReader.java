@@ -77,7 +77,8 @@ public final class HistoryReader {
     if (version != VERSION) {
       String remedy = version > VERSION ? "update Paxos Lab" : "record the history again";
       throw line.error(
-          "version", version + "; this Paxos Lab reads version " + VERSION + ": " + remedy);
+          "version",
+          version + "; this version of Paxos Lab reads version " + VERSION + ": " + remedy);
     }
   }
 

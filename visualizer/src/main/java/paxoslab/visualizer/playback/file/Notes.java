@@ -158,7 +158,7 @@ public final class Notes {
   private Notes parse(Fields json) {
     Integer version = json.integer("version", 1);
     if (version != null && version > VERSION) {
-      String error = "version is %d, and this Paxos Lab reads %d; update it";
+      String error = "version is %d, and this version of Paxos Lab reads %d; update it";
       json.reportError("version", error.formatted(version, VERSION));
       return this;
     }
