@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import paxoslab.api.PrepareArgs;
 import paxoslab.course.grading.DiagramMaker;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.sample.Samples;
+import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Value;
 
 class SvgDiagramsTest {
@@ -34,6 +36,15 @@ class SvgDiagramsTest {
     assertThat(story)
         .contains("p1 promised ballot 5", "PaxosPeer.java", "void &lt;b&gt;prepare&lt;/b&gt; () {")
         .doesNotContain("<script", "src=", "href", "<html", "\u202E", "\u0007");
+  }
+
+  @Test
+  void aShortRunHasAStoryToo() {
+    TraceBuilder run = new TraceBuilder("A07", "A short run", 3);
+    int prepare = run.send(0, 1, new PrepareArgs(0, 3), run.start(0, 0, "a"));
+    run.finding("lesson", prepare, 0, "p0 sent too early.", List.of(prepare));
+
+    assertThat(diagrams.story(run.build(), Map.of()).orElse("")).contains("<svg ");
   }
 
   @Test
