@@ -15,6 +15,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import paxoslab.intake.Intake;
 import paxoslab.trace.files.Folders;
 
 /**
@@ -31,6 +33,8 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
       Pattern.compile(
           "(?:^|(?<=/))(?:\\.(?![ ,])|(?:__MACOSX|Thumbs\\.db|desktop\\.ini)(?:/|$)).*",
           Pattern.DOTALL);
+
+  private static final int MAX_LISTED_ZIP_BYTES = 20_000_000;
 
   interface Content {
     InputStream open() throws IOException;
@@ -107,6 +111,27 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
   /** The content of a folder, or the whole download if the name is empty. */
   Download subfolder(String folder) {
     return folder.isEmpty() ? this : new Download(source, filesUnder(folder));
+  }
+
+  /** True for a top-level folder or archive, except a zip that certainly holds no code. */
+  boolean mayBeProject(String name) {
+    if (isDirectory(name)) {
+      return true;
+    } else if (!Intake.isArchive(name)) {
+      return false;
+    }
+    try (ZipFile zip =
+        ZipFile.builder()
+            .setSeekableByteChannel(
+                new SeekableInMemoryByteChannel(file(name).bytes(MAX_LISTED_ZIP_BYTES)))
+            .get()) {
+      return Collections.list(zip.getEntries()).stream()
+          .map(ZipArchiveEntry::getName)
+          .anyMatch(path -> Intake.isSource(path) || Intake.isArchive(path));
+    } catch (IOException e) {
+      // It is a tar, or large, or damaged. Intake reads it later, and reports any damage.
+      return true;
+    }
   }
 
   boolean isDirectory(String name) {

@@ -4,11 +4,11 @@ import java.text.Normalizer;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -266,23 +266,26 @@ public enum DownloadFormat {
 
   /**
    * True for names such as {@code lab_1_1001_ada} and {@code lab_1_1002_bob}. On Canvas, they would
-   * mean that everybody has the same name or id, and that somebody uploaded several projects.
+   * mean that everybody has the same name or id, and that somebody uploaded several projects. A
+   * zipped report is no project, and only Canvas marks every file as late.
    */
   private static boolean onlyResemblesCanvas(Download download) {
     List<DownloadEntry> uploaders = new ArrayList<>();
-    Set<String> withProject = new HashSet<>();
-    boolean hasSecondProject = false;
+    Map<String, List<String>> entriesById = new HashMap<>();
     for (String name : download.names()) {
       DownloadEntry uploader = CANVAS.parse(name).map(ParsedEntry::student).orElse(null);
       if (uploader != null && !uploader.isAnonymous()) {
         uploaders.add(uploader);
-        boolean isProject = download.isDirectory(name) || Intake.isArchive(name);
-        hasSecondProject |= isProject && !withProject.add(uploader.id());
+        entriesById.computeIfAbsent(uploader.id(), id -> new ArrayList<>()).add(name);
       }
     }
-    return hasSecondProject
-        && (uploaders.stream().map(DownloadEntry::name).distinct().count() == 1
-            || uploaders.stream().map(DownloadEntry::id).distinct().count() == 1);
+    boolean isOneUploader =
+        entriesById.size() == 1
+            || uploaders.stream().map(DownloadEntry::name).distinct().count() == 1;
+    return isOneUploader
+        && !entriesById.values().stream().flatMap(List::stream).allMatch(CANVAS::isMarkedLate)
+        && entriesById.values().stream()
+            .anyMatch(names -> names.stream().filter(download::mayBeProject).limit(2).count() == 2);
   }
 
   /** True if a download with these top-level names may come from this platform. */

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DateNotes;
@@ -93,6 +94,24 @@ class DownloadSplitterTest {
               : List.of(((Intake.Refused) intake).reason()));
     }
     return sources;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "doejane_12345_678901_paxos.zip, doejane_12345_678902_report.zip, notes.txt, CANVAS",
+    "doejane_LATE_12345_678901_paxos.zip, doejane_LATE_12345_678902_more.zip, Log.java, CANVAS",
+    "lab_1_1001_ada.zip, lab_1_1002_bob.zip, PaxosPeer.java, PLAIN",
+    "lab_1_1001_ada.zip, lab_1_1002_bob.zip, inner.zip, PLAIN"
+  })
+  void oneCanvasStudentMayAttachTwoArchives(
+      String first, String second, String fileInSecond, DownloadFormat expected)
+      throws IOException {
+    Files.write(dir.resolve(first), zip(Map.of("PaxosPeer.java", new byte[1])));
+    Files.write(dir.resolve(second), zip(Map.of(fileInSecond, new byte[1])));
+
+    try (Download download = Download.open(dir, Download.Depth.TWO_LEVELS)) {
+      assertThat(DownloadFormat.detect(download)).isEqualTo(expected);
+    }
   }
 
   @Test
