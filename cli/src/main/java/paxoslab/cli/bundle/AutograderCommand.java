@@ -110,6 +110,14 @@ public final class AutograderCommand extends ZipCommand {
             ? "visible seeds only"
             : "visible and secret seeds; the secret is in the file, so keep it to yourself";
     printWrapped("grades    %d tests, with %s".formatted(tests.size(), seeds));
+    int points =
+        settings.rubric().parts(tests, secret != null).stream()
+            .mapToInt(part -> part.test().points())
+            .sum();
+    out()
+        .printf(
+            "points    %d; enter that as \"Autograder Points\", because scores aren't scaled%n",
+            points);
     if (labs.size() > 1) {
       out()
           .printf(

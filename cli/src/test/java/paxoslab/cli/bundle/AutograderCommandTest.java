@@ -154,6 +154,10 @@ class AutograderCommandTest {
     assertThat(tests(result, "number")).containsExactly("A01", "B05", "A01 secret", "B05 secret");
     assertThat(tests(result, "status")).containsExactly("passed", "failed", "passed", "failed");
     assertThat(result.get("score").getAsInt()).as("of 5, a day late").isEqualTo(3);
+    int maximum = tests(result, "max_score").stream().mapToInt(Integer::parseInt).sum();
+    assertThat(lab.out())
+        .as("Gradescope takes a score as it is")
+        .containsPattern("points +" + maximum + ";");
     try (Stream<Path> left = Files.list(base.resolve("results"))) {
       assertThat(left).hasSize(1);
     }
