@@ -134,9 +134,14 @@ final class PointsTable {
             : "%s − %s = %s"
                 .formatted(
                     formatCount(days, "day"), formatCount(freeDays, "free day"), penalizedDays);
-    int percent = Math.min(100, (days - freeDays) * late.percentPerDay());
-    return "%s, at %d%% a day: %d%% of %d is %s."
-        .formatted(calculation, late.percentPerDay(), percent, grade.result().earned(), cost);
+    String percent = late.percentLost(days - freeDays).toPlainString();
+    return "%s, at %s%% a day: %s%% of %d is %s."
+        .formatted(
+            calculation,
+            late.percentPerDay().toPlainString(),
+            percent,
+            grade.result().earned(),
+            cost);
   }
 
   private static String minus(Object points) {

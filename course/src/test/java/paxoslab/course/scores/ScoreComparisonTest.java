@@ -55,7 +55,7 @@ class ScoreComparisonTest {
         new RubricReader("rubric.json", List.of(), List.of(), List.of())
             .read(
                 "{\"due\": \"2026-10-01T00:00:00Z\", \"late\": {\"percentPerDay\": %d}}"
-                    .formatted(late.percentPerDay()),
+                    .formatted(late.percentPerDay().intValueExact()),
                 "");
     Student student =
         Student.of(result.submission()).withSubmissionAndName(result.submission(), "A student");
