@@ -20,6 +20,7 @@ import paxoslab.course.versions.AttemptDetector;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.UploadPlanner;
 import paxoslab.course.versions.UploadPlanner.Upload;
+import paxoslab.store.Assignment;
 
 /**
  * The labs that {@code ./lab grade} grades into one results folder.
@@ -32,13 +33,15 @@ import paxoslab.course.versions.UploadPlanner.Upload;
  * @param rubricFile the contents of the rubric's file; null if the defaults apply
  * @param isLabNamed true if the submissions are known to be for one lab, because the user named it
  *     with {@code --lab} or because it is graded alone
+ * @param skippedParts the parts that are not graded only because nobody listed the labs
  */
 public record Course(
     ResultFolder results,
     CourseRubric rubric,
     byte @Nullable [] rubricFile,
     List<CourseLab> labs,
-    boolean isLabNamed) {
+    boolean isLabNamed,
+    List<Assignment> skippedParts) {
 
   /** True if each lab has a subfolder, and the top folder has the total. */
   public boolean hasTotal() {

@@ -12,6 +12,7 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.SubmissionId;
+import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
 
 /**
@@ -44,7 +45,10 @@ public record CourseLab(
     /** Reads another rubric file for this lab. */
     CourseRubric readRubric(Path file) throws IOException;
 
-    /** The ids of all tests that the course could grade. */
+    /** All of this lab's tests, including those that the rubric or the command omits. */
+    List<LessonMethod> labTests();
+
+    /** The ids of all tests that the course could grade, except those that it leaves out. */
     List<String> knownTests();
 
     /** The launcher of the processes that each grade one submission. */
@@ -88,7 +92,7 @@ public record CourseLab(
    * Returns the conversion of points from the rubric that is saved in {@code folder} to this
    * command's rubric.
    */
-  Repricing repricing(ResultFolder folder, Repricing.Scope scope) throws IOException {
+  Repricing repricing(ResultFolder folder) throws IOException {
     Optional<Path> file = new SavedGradingInputs(folder, name()).rubric();
     CourseRubric oldRubric;
     try {
@@ -97,6 +101,6 @@ public record CourseLab(
       // The old rubric names something that no longer exists, so more than points has changed.
       oldRubric = rubric;
     }
-    return new Repricing(options.settings(), oldRubric, scope);
+    return new Repricing(options.settings(), oldRubric, options.labTests());
   }
 }

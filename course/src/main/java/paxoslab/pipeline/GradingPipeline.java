@@ -20,7 +20,9 @@ import paxoslab.course.grading.Repricing;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
+import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.scores.Grade;
 import paxoslab.course.versions.CourseFacts;
 import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.DeliveryRecorder;
@@ -155,14 +157,13 @@ public final class GradingPipeline implements Closeable {
    * Validates the inputs, and saves the facts and options. This happens before any test runs, so
    * that an interruption doesn't lose them.
    *
-   * @param repricingScope the saved results whose points are recomputed ("repriced") if the rubric
-   *     has changed only in its points
+   * @param runsTests true if the command goes on to grade the submissions that it has added
    */
-  void commit(Repricing.Scope repricingScope) throws IOException {
+  void commit(boolean runsTests) throws IOException {
     // Read the old rubrics before the new ones overwrite them.
     Map<CourseLab, Repricing> repricings = new LinkedHashMap<>();
     for (CourseLab lab : activeLabs()) {
-      repricings.put(lab, lab.repricing(lab.results(), repricingScope));
+      repricings.put(lab, lab.repricing(lab.results()));
     }
     checkManualChanges();
     export.checkStages(course);
@@ -186,8 +187,12 @@ public final class GradingPipeline implements Closeable {
     for (Map.Entry<CourseLab, Repricing> entry : repricings.entrySet()) {
       CourseLab lab = entry.getKey();
       Repricing repricing = entry.getValue();
-      if (repricing.changesOnlyPoints() && contents.store(lab).reprice(repricing)) {
-        listener.note(lab.title() + ": the rubric changes only points, so no test is run again");
+      List<SubmissionId> toGrade =
+          runsTests ? lab.selectSubmissions(List.copyOf(delivered.values())) : List.of();
+      if (repricing.isNeeded() && contents.store(lab).reprice(repricing, toGrade)) {
+        listener.note(
+            lab.title()
+                + ": the new rubric is applied to saved results; for that, no test is run again");
       }
       lab.options().save(lab.savedInputs());
       contents.changes(lab).save();
@@ -242,7 +247,25 @@ public final class GradingPipeline implements Closeable {
     }
     facts.save(course.results());
     listener.finished(facts.people, labs);
+    for (LabGrades grades : labs) {
+      warnAboutOldPoints(grades);
+    }
     return labs;
+  }
+
+  /** Warns about results whose points couldn't be converted to the current rubric. */
+  private void warnAboutOldPoints(LabGrades grades) throws IOException {
+    CourseLab lab = grades.lab();
+    List<GradeResult> counting =
+        Grade.bySubmission(grades.grades()).stream().map(Grade::result).toList();
+    long count =
+        new Repricing(lab.options().settings(), lab.rubric(), lab.options().labTests())
+            .countOutdated(counting);
+    if (count > 0) {
+      listener.warn(
+          "%s: %s the points of another rubric; to change them, grade their submissions again"
+              .formatted(lab.title(), count == 1 ? "1 result has" : count + " results have"));
+    }
   }
 
   @Override

@@ -13,11 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.grading.Repricing;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.PointChange;
 import paxoslab.course.scores.ScoreHistory;
 import paxoslab.course.versions.Delivery;
@@ -78,7 +76,7 @@ public final class PartMerge {
     List<MergedDownload> downloads = addShards(roster);
     checkIncoming();
 
-    pipeline.commit(Repricing.Scope.ALL);
+    pipeline.commit(/* runsTests= */ false);
     if (folders.startsCourse) {
       Files.createDirectories(course.results().root().resolve(ResultFolder.LABS));
     }
@@ -92,9 +90,6 @@ public final class PartMerge {
       pipeline.contents.store(results.lab).add(results.found);
     }
     List<LabGrades> labs = pipeline.writeGrades();
-    for (LabGrades grades : labs) {
-      warnAboutOldPoints(grades);
-    }
     for (MergedDownload download : downloads) {
       download
           .shards
@@ -279,20 +274,5 @@ public final class PartMerge {
       }
     }
     return names;
-  }
-
-  /** Warns about results whose points couldn't be converted to the current rubric. */
-  private void warnAboutOldPoints(LabGrades grades) throws IOException {
-    CourseLab lab = grades.lab();
-    List<GradeResult> counting =
-        Grade.bySubmission(grades.grades()).stream().map(Grade::result).toList();
-    long count =
-        new Repricing(lab.options().settings(), lab.rubric(), Repricing.Scope.ALL)
-            .countOutdated(counting);
-    if (count > 0) {
-      listener.warn(
-          "%s: %s the points of another rubric; to change them, grade again with this one"
-              .formatted(lab.title(), count == 1 ? "1 result has" : count + " results have"));
-    }
   }
 }

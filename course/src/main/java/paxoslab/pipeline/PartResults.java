@@ -83,8 +83,8 @@ final class PartResults {
       stored.ifPresent(result -> results.put(version, result));
     }
     if (!results.isEmpty()) {
-      Repricing repricing = lab.repricing(lab.folderIn(part.topFolder), Repricing.Scope.ALL);
-      if (repricing.changesOnlyPoints()) {
+      Repricing repricing = lab.repricing(lab.folderIn(part.topFolder));
+      if (repricing.isNeeded()) {
         results.replaceAll((version, stored) -> stored.repriced(repricing));
       }
     }

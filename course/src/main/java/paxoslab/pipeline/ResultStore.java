@@ -253,13 +253,22 @@ final class ResultStore {
   }
 
   /**
-   * Recomputes the stored results' points for a rubric that has changed only in its points. Returns
-   * true if any result was rewritten.
+   * Recomputes the stored results' points for a new rubric. Returns true if any result was
+   * rewritten.
+   *
+   * @param toGrade the versions that the command grades; their results are left alone if they have
+   *     to be replaced anyway
    */
-  boolean reprice(Repricing repricing) throws IOException {
+  boolean reprice(Repricing repricing, Collection<SubmissionId> toGrade) throws IOException {
     Map<SubmissionId, StoredResult> repriced = resultsByVersion();
     repriced.replaceAll((version, stored) -> stored.repriced(repricing));
     repriced.values().removeIf(stored -> !stored.isRepriced());
+    repriced
+        .entrySet()
+        .removeIf(
+            entry ->
+                toGrade.contains(entry.getKey())
+                    && !repricing.isUpToDate(entry.getValue().result()));
     Map<SubmissionId, String> currentNames = currentNames();
     Map<String, StoredResult> repricedCurrent = new TreeMap<>();
     for (Map.Entry<SubmissionId, StoredResult> entry : repriced.entrySet()) {

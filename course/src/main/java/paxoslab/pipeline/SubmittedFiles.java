@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.Submission;
 import paxoslab.course.download.Submissions;
-import paxoslab.course.grading.Repricing;
 import paxoslab.course.grading.Shard;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.versions.AttemptDetector;
 import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.SubmissionOrigin;
+import paxoslab.store.Assignment;
 
 /**
  * The submissions that the user named on the command line. {@link #grade} takes them through the
@@ -73,7 +74,7 @@ public record SubmittedFiles(
     DeliveryGrader workers = new DeliveryGrader(pipeline, delivery, pathsByName, jobs);
     workers.checkSettings();
 
-    pipeline.commit(Repricing.Scope.UP_TO_DATE);
+    pipeline.commit(/* runsTests= */ true);
     if (shardRecord == null) {
       PartRecord.delete(course.results());
     } else {
@@ -83,11 +84,32 @@ public record SubmittedFiles(
     boolean isFinished = shardRecord == null ? workers.gradeNeeded() : workers.gradeAll();
     if (isFinished) {
       pipeline.writeGrades();
+      reportSkippedParts(pipeline, pathsByName);
       if (shardRecord != null) {
         shardRecord.finish(course.results());
       }
     }
     return isFinished;
+  }
+
+  private static void reportSkippedParts(GradingPipeline pipeline, Map<String, Path> pathsByName) {
+    for (Assignment part : pipeline.course.skippedParts()) {
+      AttemptDetector detector = new AttemptDetector(part.name(), part.lab());
+      List<String> names =
+          pathsByName.entrySet().stream()
+              .filter(submission -> detector.isBegunIn(submission.getValue()))
+              .map(Map.Entry::getKey)
+              .toList();
+      if (!names.isEmpty()) {
+        String others = names.size() == 1 ? "" : " and %d more".formatted(names.size() - 1);
+        pipeline.listener.note(
+            "Part %s is not graded, but was submitted by %s%s."
+                .formatted(part.name(), names.get(0), others));
+        pipeline.listener.note(
+            "  To grade it, run this command with --lab %s and another --out."
+                .formatted(part.name()));
+      }
+    }
   }
 
   /**

@@ -51,7 +51,7 @@ public final class JsonFile {
   }
 
   /**
-   * Reads a JSON file, which may contain comments.
+   * Reads a JSON file, which may contain comments and trailing commas.
    *
    * @param file its name, for messages
    * @param parser converts its fields to the result; invalid fields appear as missing
@@ -65,6 +65,11 @@ public final class JsonFile {
     T parsed = parser.apply(top);
     json.source.throwIfInvalid();
     return parsed;
+  }
+
+  /** Parses a file as {@link #read} does, for a caller that edits its content. */
+  public static JsonObject readObject(String file, String text) {
+    return read(file, text, top -> top.json);
   }
 
   /** A value without the spaces around it. */

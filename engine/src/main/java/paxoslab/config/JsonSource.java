@@ -27,6 +27,17 @@ final class JsonSource {
   /** Gson exposes positions only in its messages. */
   private static final Pattern POSITION = Pattern.compile("line (\\d+) column (\\d+)");
 
+  private static final String COMMENT = "(?://|#)[^\\r\\n]*+|(?s:/\\*.*?\\*/)";
+
+  /** Matches a comma before a closing brace, and the strings and comments that may hold one. */
+  private static final Pattern TRAILING_COMMA =
+      Pattern.compile(
+          "\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'|"
+              + COMMENT
+              + "|,(?=(?:\\s++|"
+              + COMMENT
+              + ")*+})");
+
   private final String file;
 
   /** The position of each object and field, by JSON path. */
@@ -57,7 +68,7 @@ final class JsonSource {
 
   /** Parses the text, which may contain comments; throws if it is not JSON. */
   JsonElement parse(String text) {
-    JsonReader json = new LocatingReader(text);
+    JsonReader json = new LocatingReader(withoutTrailingCommas(text));
     json.setStrictness(Strictness.LENIENT);
     try {
       JsonElement root = JsonParser.parseReader(json);
@@ -75,13 +86,24 @@ final class JsonSource {
     }
   }
 
+  /**
+   * Gson allows a trailing comma only in a list. A space in its place keeps the errors' columns.
+   */
+  private static String withoutTrailingCommas(String text) {
+    return TRAILING_COMMA.matcher(text).replaceAll(match -> match.group().equals(",") ? " " : "$0");
+  }
+
   /** Records an error at a JSON path, or at the nearest enclosing one that the file has. */
   void addProblem(String path, String text) {
     addProblem(positionOf(path), text);
   }
 
   private void addProblem(Position position, String text) {
-    problems.add(new Problem(position, text));
+    // A caller may read a field twice.
+    Problem problem = new Problem(position, text);
+    if (!problems.contains(problem)) {
+      problems.add(problem);
+    }
   }
 
   int line(String path) {

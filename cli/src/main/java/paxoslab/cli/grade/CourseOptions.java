@@ -23,6 +23,7 @@ import paxoslab.course.rubric.Base;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
+import paxoslab.report.Shell;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
 import paxoslab.solution.Solution;
@@ -49,7 +50,8 @@ public final class CourseOptions {
   @Option(
       names = "--rubric",
       paramLabel = "FILE",
-      description = "A JSON file with points, seeds, limits, due dates, visibility and hints.")
+      description =
+          "A file to use instead of course.json, with points, seeds, limits, due dates, visibility and hints.")
   private @Nullable Path rubricPath;
 
   @Option(
@@ -171,7 +173,9 @@ public final class CourseOptions {
     boolean hasTrustedLocalFile =
         Files.isRegularFile(localFile) && !isWorkingDirectoryInside(submissions);
     Path file = !Files.isRegularFile(projectFile) && hasTrustedLocalFile ? localFile : projectFile;
-    if (Files.isRegularFile(file) && defaultRubricTo(file)) {
+    if (rubricPath != null) {
+      warnIfReplaced(file, surroundings().file(rubricPath));
+    } else if (Files.isRegularFile(file) && defaultRubricTo(file)) {
       PrintWriter err = surroundings().err();
       // named() shortens the path for display.
       err.println("using " + surroundings().named(file) + "; --rubric chooses another file");
@@ -180,6 +184,19 @@ public final class CourseOptions {
         err.println(
             "warning: the course.json in this folder differs, and is ignored; --rubric course.json uses it");
       }
+    }
+  }
+
+  private void warnIfReplaced(Path course, Path rubric) throws IOException {
+    if (Files.isRegularFile(course)
+        && Files.isRegularFile(rubric)
+        && Files.mismatch(course, rubric) >= 0) {
+      String name = surroundings().named(course);
+      surroundings()
+          .err()
+          .printf(
+              "warning: %s replaces %s, whose labs, tests, points and dates are ignored; --rubric %s uses them%n",
+              surroundings().named(rubric), name, Shell.ofProcess().path(name));
     }
   }
 
@@ -274,9 +291,30 @@ public final class CourseOptions {
         .toList();
   }
 
-  /** All tests that the rubric may name. Call it after {@link #rubric()}. */
+  /** The lab's tests, including those that are left out. Call it after {@link #rubric()}. */
+  List<LessonMethod> labTests() {
+    return courseFile.testsOf(assignment());
+  }
+
+  /** The tests of the lab and the course that aren't left out. Call it after {@link #rubric()}. */
   List<LessonMethod> knownTests() {
-    return courseFile.allTests();
+    CourseRubric rubric = courseFile.rubric().orElse(CourseRubric.DEFAULT);
+    return Stream.concat(labTests().stream(), courseFile.allTests().stream())
+        .filter(test -> !rubric.leavesOut(test))
+        .toList();
+  }
+
+  /**
+   * The parts that students get besides part A, if neither the user nor the course file chose what
+   * to grade. Call it after {@link #rubric()}.
+   */
+  List<Assignment> partsSkippedByDefault() {
+    if (hasLab() || selectsSomeTests() || !courseFile.listedLabs().isEmpty()) {
+      return List.of();
+    }
+    return courseFile.labs().stream()
+        .filter(part -> part.part() != Part.A && !courseFile.includedTests(part).isEmpty())
+        .toList();
   }
 
   /**
@@ -287,8 +325,7 @@ public final class CourseOptions {
    */
   public GradingSettings gradingSettings(CourseRubric rubric, @Nullable String secret)
       throws IOException {
-    List<LessonMethod> tests =
-        LessonChoice.of(rubric.selectTests(courseFile.testsOf(assignment())), testIds);
+    List<LessonMethod> tests = LessonChoice.of(rubric.selectTests(labTests()), testIds);
     String version = graderVersion(tests);
     String baseName = base == null ? baseInRubric(rubric) : base;
     if (base != null && !GradedBase.isNeeded(assignment())) {
@@ -379,9 +416,11 @@ public final class CourseOptions {
     List<String> arguments = new ArrayList<>();
     arguments.addAll(List.of("--time-limit", String.valueOf(timeLimit)));
     arguments.addAll(List.of("--memory", String.valueOf(memory)));
-    // Without --lab, a course with several labs would be graded as a whole.
+    // Without --lab, the labs that the course lists would be graded.
     String name = lab == null ? "A" : lab;
-    boolean isDefaultLab = name.equalsIgnoreCase("A") && courseFile.listedLabs().size() < 2;
+    boolean isDefaultLab =
+        name.equalsIgnoreCase("A")
+            && courseFile.listedLabs().stream().allMatch(listed -> listed.part() == Part.A);
     if (!isDefaultLab) {
       arguments.addAll(List.of("--lab", name));
     }

@@ -65,9 +65,8 @@ record CourseResolver(
     Optional<Path> namedEarlier = SavedGradingInputs.namedRubric(results);
     if (namedEarlier.isPresent() && options.defaultRubricTo(namedEarlier.get())) {
       program.surroundings().out().println(SAVED_RUBRIC_NOTICE);
-    } else {
-      options.defaultToCourseFile(submitted);
     }
+    options.defaultToCourseFile(submitted);
 
     Layout layout;
     if (results.hasLabs()) {
@@ -88,7 +87,12 @@ record CourseResolver(
     CourseLab lab =
         resolveLab(options, CourseLab.SINGLE_LAB_KEY, /* weight= */ 0, /* isChosen= */ true);
     return new Course(
-        results, lab.rubric(), options.rubricFile(), List.of(lab), /* isLabNamed= */ true);
+        results,
+        lab.rubric(),
+        options.rubricFile(),
+        List.of(lab),
+        /* isLabNamed= */ true,
+        options.partsSkippedByDefault());
   }
 
   private Course resolveWholeCourse() throws IOException {
@@ -110,7 +114,8 @@ record CourseResolver(
         file.rubric().orElse(CourseRubric.DEFAULT),
         options.rubricFile(),
         labs,
-        options.hasLab());
+        options.hasLab(),
+        /* skippedParts= */ List.of());
   }
 
   /**
@@ -268,6 +273,11 @@ record CourseResolver(
     @Override
     public CourseRubric readRubric(Path file) throws IOException {
       return labOptions.readOtherRubric(file);
+    }
+
+    @Override
+    public List<LessonMethod> labTests() {
+      return labOptions.labTests();
     }
 
     @Override

@@ -100,8 +100,8 @@ class CourseFileTest {
     CourseRubric second = course.labRubrics().get("B");
 
     assertThat(course.weights()).isEqualTo(Map.of("A", 60, "B", 40));
-    assertThat(first.late().percentPerDay()).isEqualTo(10);
-    assertThat(second.late().percentPerDay()).isEqualTo(5);
+    assertThat(first.late().percentPerDay()).isEqualByComparingTo("10");
+    assertThat(second.late().percentPerDay()).isEqualByComparingTo("5");
     assertThat(first.due()).isEqualTo("2027-01-08T00:00:00Z");
     assertThat(course.includedTests(Assignment.of(Part.A)))
         .hasSize(11)

@@ -33,6 +33,7 @@ import paxoslab.solution.SolutionCompiler;
  * @param soloReplays the number of peers that were replayed in isolation to detect cheating
  * @param parts one per test and {@link SeedKind}, in order
  * @param leaderboard performance measures, if the peer passed the tests that they come from
+ * @param leftOutTests null unless the course has dropped or put back a test since the grading
  */
 public record GradeResult(
     String submission,
@@ -45,7 +46,35 @@ public record GradeResult(
     @Nullable String sandbox,
     @SerializedName("playedAlone") int soloReplays,
     List<PartResult> parts,
-    List<Measure> leaderboard) {
+    List<Measure> leaderboard,
+    @Nullable LeftOutTests leftOutTests) {
+  public GradeResult(
+      String submission,
+      ResultInputs inputs,
+      @Nullable GradedPart graded,
+      Status status,
+      @Nullable String reason,
+      @Nullable String solutionSha256,
+      List<String> leftOut,
+      @Nullable String sandbox,
+      int soloReplays,
+      List<PartResult> parts,
+      List<Measure> leaderboard) {
+    this(
+        submission,
+        inputs,
+        graded,
+        status,
+        reason,
+        solutionSha256,
+        leftOut,
+        sandbox,
+        soloReplays,
+        parts,
+        leaderboard,
+        /* leftOutTests= */ null);
+  }
+
   /** The maximum points. */
   public int points() {
     return parts.stream().mapToInt(PartResult::points).sum();
@@ -62,6 +91,14 @@ public record GradeResult(
 
   /** This result under a different submission name. */
   public GradeResult withName(String name) {
+    return copy(name, leftOutTests);
+  }
+
+  public GradeResult withLeftOutTests(LeftOutTests tests) {
+    return copy(submission, tests);
+  }
+
+  private GradeResult copy(String name, @Nullable LeftOutTests tests) {
     return new GradeResult(
         name,
         inputs,
@@ -73,7 +110,8 @@ public record GradeResult(
         sandbox,
         soloReplays,
         parts,
-        leaderboard);
+        leaderboard,
+        tests);
   }
 
   /** This result with its points, marked as incomplete. */

@@ -33,6 +33,10 @@ public record ResultInputs(
     return new ResultInputs(lab, digest, secret, lessons, submission, base);
   }
 
+  public ResultInputs withTests(List<String> ids) {
+    return new ResultInputs(lab, rubric, secret, String.join(" ", ids), submission, base);
+  }
+
   public List<String> lessonIds() {
     return List.of(lessons.split(" "));
   }

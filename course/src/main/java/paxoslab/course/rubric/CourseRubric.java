@@ -1,7 +1,6 @@
 package paxoslab.course.rubric;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,6 +17,7 @@ import paxoslab.course.CourseZone;
 import paxoslab.course.Digests;
 import paxoslab.course.Student;
 import paxoslab.diagnose.Hints;
+import paxoslab.intake.DecodedText;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.runner.LessonMethod;
 import paxoslab.scenario.Bounds;
@@ -74,11 +74,18 @@ public record CourseRubric(
 
   /** The default rubric with an assignment name. */
   public static CourseRubric defaultFor(String assignment) {
-    return DEFAULT.withSchedule(assignment, /* newDue= */ null, /* newStages= */ List.of());
+    return DEFAULT.with(assignment, /* newDue= */ null, /* newStages= */ List.of(), Map.of());
   }
 
-  private CourseRubric withSchedule(
-      String newAssignment, @Nullable Instant newDue, List<Stage> newStages) {
+  CourseRubric withTestSettings(Map<String, TestSettings> newSettings) {
+    return with(assignment, due, stages, newSettings);
+  }
+
+  private CourseRubric with(
+      String newAssignment,
+      @Nullable Instant newDue,
+      List<Stage> newStages,
+      Map<String, TestSettings> newSettings) {
     return new CourseRubric(
         newAssignment,
         zone,
@@ -93,7 +100,7 @@ public record CourseRubric(
         laws,
         leftOut,
         newStages,
-        testSettings,
+        newSettings,
         origins,
         base);
   }
@@ -114,7 +121,7 @@ public record CourseRubric(
     for (Stage stage : stages) {
       if (stage.name().equalsIgnoreCase(name.strip())) {
         Instant stageDue = stage.due() == null ? due : stage.due();
-        return withSchedule(assignment + ", " + stage.name(), stageDue, List.of(stage));
+        return with(assignment + ", " + stage.name(), stageDue, List.of(stage), testSettings);
       }
     }
     String stageNames = String.join(", ", stages.stream().map(Stage::name).toList());
@@ -138,6 +145,7 @@ public record CourseRubric(
    * @param seeds the number of seeds in the visible part
    * @param secretSeeds the number of seeds in the secret part
    * @param partial true if passing with only some seeds earns partial credit
+   * @param topicShare its share of the points that the file gives to its topic
    */
   record TestSettings(
       @Nullable Integer points,
@@ -147,10 +155,24 @@ public record CourseRubric(
       @Nullable Boolean partial,
       Bounds.Changes bounds,
       @Nullable Visibility visibility,
-      @Nullable Visibility secretVisibility) {
+      @Nullable Visibility secretVisibility,
+      @Nullable Integer topicShare) {
     static final TestSettings DEFAULT =
         new TestSettings(
-            null, null, null, null, null, new Bounds.Changes(null, null, null), null, null);
+            null, null, null, null, null, new Bounds.Changes(null, null, null), null, null, null);
+
+    TestSettings withTopicShare(int share) {
+      return new TestSettings(
+          points,
+          secretPoints,
+          seeds,
+          secretSeeds,
+          partial,
+          bounds,
+          visibility,
+          secretVisibility,
+          share);
+    }
   }
 
   /**
@@ -178,11 +200,11 @@ public record CourseRubric(
     if (!Files.isRegularFile(file)) {
       throw new CourseException(file + ": no such rubric");
     }
-    try {
-      return Files.readString(file);
-    } catch (CharacterCodingException e) {
+    DecodedText decoded = DecodedText.decode(Files.readAllBytes(file));
+    if (decoded.guessed()) {
       throw new CourseException(file + ": not UTF-8 text; save it as UTF-8");
     }
+    return decoded.text();
   }
 
   /**
@@ -191,12 +213,17 @@ public record CourseRubric(
    */
   public List<LessonMethod> selectTests(List<LessonMethod> tests) {
     return tests.stream()
-        .filter(test -> !matchesAny(test, leftOut))
+        .filter(test -> !leavesOut(test))
         .filter(
             test ->
                 stages.isEmpty()
                     || stages.stream().anyMatch(stage -> matchesAny(test, stage.tests())))
         .toList();
+  }
+
+  /** True if the field {@code leaveOut} drops a test. */
+  public boolean leavesOut(LessonMethod test) {
+    return matchesAny(test, leftOut);
   }
 
   private boolean matchesAny(LessonMethod test, Set<String> prefixes) {
@@ -237,14 +264,14 @@ public record CourseRubric(
     return plans;
   }
 
-  private int totalPoints(LessonMethod test) {
+  int totalPoints(LessonMethod test) {
     Integer pointsInFile = settingsOf(test.id()).points();
     if (pointsInFile != null) {
       return pointsInFile;
     }
     // Points that the file gives to the original of a split-off test cover both tests.
     boolean pointsStayWithOrigin = settingsOf(origin(test.id())).points() != null;
-    return pointsStayWithOrigin ? 0 : test.points();
+    return pointsStayWithOrigin ? 0 : orDefault(settingsOf(test.id()).topicShare(), test.points());
   }
 
   private int secretPoints(LessonMethod test) {
@@ -297,7 +324,7 @@ public record CourseRubric(
     return last;
   }
 
-  private TestSettings settingsOf(String testId) {
+  TestSettings settingsOf(String testId) {
     return testSettings.getOrDefault(testId, TestSettings.DEFAULT);
   }
 

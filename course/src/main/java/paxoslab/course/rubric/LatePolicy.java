@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Student;
 
@@ -21,19 +22,28 @@ import paxoslab.course.Student;
  *     policy or the due date ambiguous
  */
 public record LatePolicy(
-    int freeDays, int percentPerDay, int maxDays, int graceMinutes, List<String> ambiguities) {
+    int freeDays,
+    BigDecimal percentPerDay,
+    int maxDays,
+    int graceMinutes,
+    List<String> ambiguities) {
   /** Lateness costs nothing. */
   public static final LatePolicy NONE = new LatePolicy(0, 0, Integer.MAX_VALUE, 0);
 
   private static final long DAY_SECONDS = 24 * 60 * 60;
+  private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
+
+  public LatePolicy {
+    percentPerDay = percentPerDay.stripTrailingZeros();
+  }
 
   public LatePolicy(int freeDays, int percentPerDay, int mostDays, int graceMinutes) {
-    this(freeDays, percentPerDay, mostDays, graceMinutes, List.of());
+    this(freeDays, BigDecimal.valueOf(percentPerDay), mostDays, graceMinutes, List.of());
   }
 
   /** True if lateness can cost points. */
   public boolean hasPenalty() {
-    return percentPerDay > 0 || maxDays < NONE.maxDays;
+    return percentPerDay.signum() > 0 || maxDays < NONE.maxDays;
   }
 
   /** Describes the policy for students; empty if lateness costs nothing. */
@@ -42,8 +52,10 @@ public record LatePolicy(
     if (freeDays > 0) {
       terms.add(freeDays == 1 ? "one day costs nothing" : freeDays + " days cost nothing");
     }
-    if (percentPerDay > 0) {
-      terms.add("each%s day costs %d %%".formatted(freeDays > 0 ? " further" : "", percentPerDay));
+    if (percentPerDay.signum() > 0) {
+      terms.add(
+          "each%s day costs %s %%"
+              .formatted(freeDays > 0 ? " further" : "", percentPerDay.toPlainString()));
     }
     if (maxDays < NONE.maxDays) {
       String days = maxDays == 1 ? "one day" : maxDays + " days";
@@ -71,8 +83,8 @@ public record LatePolicy(
    */
   Instant closingTime(Instant due, int studentFreeDays) {
     int lastEarningDay;
-    if (percentPerDay > 0) {
-      int daysToZero = (99 + percentPerDay) / percentPerDay;
+    if (percentPerDay.signum() > 0) {
+      int daysToZero = HUNDRED.divide(percentPerDay, 0, RoundingMode.CEILING).intValueExact();
       lastEarningDay = studentFreeDays + daysToZero - 1;
     } else {
       lastEarningDay = maxDays == NONE.maxDays ? studentFreeDays : maxDays;
@@ -86,10 +98,26 @@ public record LatePolicy(
     if (daysLate > maxDays) {
       return BigDecimal.ZERO;
     }
-    long percent =
-        Math.max(0, 100L - (long) percentPerDay * Math.max(0, daysLate - studentFreeDays));
-    return BigDecimal.valueOf(earned * percent)
-        .divide(BigDecimal.valueOf(100), 2, RoundingMode.HALF_UP)
+    BigDecimal percent = HUNDRED.subtract(percentLost(Math.max(0, daysLate - studentFreeDays)));
+    return percent
+        .multiply(BigDecimal.valueOf(earned))
+        .divide(HUNDRED, 2, RoundingMode.HALF_UP)
         .stripTrailingZeros();
+  }
+
+  /** The percentage that so many days beyond the free ones cost. */
+  public BigDecimal percentLost(int days) {
+    return percentPerDay.multiply(BigDecimal.valueOf(days)).min(HUNDRED).stripTrailingZeros();
+  }
+
+  /** Parses a number from 0 to 100 with at most six decimals; empty for any other text. */
+  static Optional<BigDecimal> parsePercent(String text) {
+    try {
+      return Optional.of(new BigDecimal(text))
+          .filter(percent -> percent.signum() >= 0 && percent.compareTo(HUNDRED) <= 0)
+          .filter(percent -> percent.stripTrailingZeros().scale() <= 6);
+    } catch (NumberFormatException e) {
+      return Optional.empty();
+    }
   }
 }

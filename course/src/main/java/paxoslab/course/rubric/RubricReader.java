@@ -2,6 +2,7 @@ package paxoslab.course.rubric;
 
 import static paxoslab.course.rubric.CourseRubric.orDefault;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -77,7 +78,7 @@ public final class RubricReader {
   private static final Set<String> LAB_FIELDS =
       fields(
           "lab weight on base assignment due late hints visibility secret attested solo bounds laws"
-              + " leaveOut lessons stages");
+              + " leaveOut lessons stages topics");
 
   private static final Set<String> ZONES = ZoneId.getAvailableZoneIds();
 
@@ -149,13 +150,18 @@ public final class RubricReader {
           protocols.forEach(protocol -> fields.add(protocol.name()));
           List<Fields> labs = labEntries(top.allowOnly(fields));
           labs.forEach(this::collectDueDate);
-          Fields settings =
-              labs.stream()
-                  .filter(entry -> lab.equalsIgnoreCase(entry.text("lab")))
-                  .findFirst()
-                  .map(entry -> entry.withFallback(top))
-                  .orElse(top);
-          return readRubric(settings);
+          Optional<Fields> labEntry =
+              labs.stream().filter(entry -> lab.equalsIgnoreCase(entry.text("lab"))).findFirst();
+          Fields settings = labEntry.map(entry -> entry.withFallback(top)).orElse(top);
+          boolean hasOwnTopics = labEntry.filter(entry -> entry.has("topics")).isPresent();
+          CourseRubric rubric =
+              TopicPoints.apply(
+                  readRubric(settings),
+                  settings.items("topics", "a topic"),
+                  hasOwnTopics ? suite.values() : knownTests,
+                  suite.values());
+          new TestSettingsReader(suite, knownIds).checkAttestedShare(rubric, settings);
+          return rubric;
         });
   }
 
@@ -221,10 +227,8 @@ public final class RubricReader {
     Fields attested = top.object("attested").allowOnly(Set.of("share"));
     Fields solo = top.object("solo").allowOnly(Set.of("peers"));
     Fields bounds = top.object("bounds").allowOnly(Set.of("decideSeconds", "minSeconds"));
-    TestSettingsReader testReader = new TestSettingsReader(suite, knownIds);
-    Map<String, TestSettings> lessons = testReader.read(top);
+    Map<String, TestSettings> lessons = new TestSettingsReader(suite, knownIds).read(top);
     int attestedPercent = orDefault(attested.integer("share", 0, 100), DEFAULT_ATTESTED_PERCENT);
-    testReader.checkAttestedShare(attestedPercent, lessons, attested.has("share") ? attested : top);
     Instant due = readDue(top);
     List<Fields> stageFields = top.items("stages", "a stage");
     List<Stage> stages = readStages(stageFields);
@@ -234,7 +238,12 @@ public final class RubricReader {
         due,
         new LatePolicy(
             orDefault(late.integer("freeDays", 0), 0),
-            orDefault(late.integer("percentPerDay", 0, 100), 0),
+            orDefault(
+                late.value(
+                    "percentPerDay",
+                    "use a number from 0 to 100, with at most six decimals",
+                    LatePolicy::parsePercent),
+                BigDecimal.ZERO),
             orDefault(late.integer("mostDays", 0), LatePolicy.NONE.maxDays()),
             orDefault(late.integer("graceMinutes", 0), 0),
             unclearDates(top, late, stageFields)),

@@ -48,7 +48,9 @@ final class TestSettingsReader {
     List<Fields> entries = top.items("lessons", "a test");
     for (Fields topic : top.items("topics", "a topic")) {
       entries.addAll(
-          topic.allowOnly(Set.of("topic", "stage", "lessons")).items("lessons", "a test"));
+          topic
+              .allowOnly(Set.of("topic", "stage", "points", "lessons"))
+              .items("lessons", "a test"));
     }
     return entries;
   }
@@ -93,17 +95,8 @@ final class TestSettingsReader {
         entry.flag("partial"),
         Bounds.Changes.in(entry),
         Visibility.read(entry, "visibility"),
-        Visibility.read(entry, "secretVisibility"));
-  }
-
-  /** Points that the file gives to the original of an unlisted split-off test cover both tests. */
-  private static int pointsOf(LessonMethod test, Map<String, TestSettings> settings) {
-    TestSettings listed = settings.get(test.id());
-    if (listed != null) {
-      return orDefault(listed.points(), test.points());
-    }
-    TestSettings origin = settings.getOrDefault(test.splitFrom(), TestSettings.DEFAULT);
-    return origin.points() == null ? test.points() : 0;
+        Visibility.read(entry, "secretVisibility"),
+        /* topicShare= */ null);
   }
 
   private int pointsSplitOffFrom(String id) {
@@ -114,17 +107,17 @@ final class TestSettingsReader {
   }
 
   /**
-   * Checks that attested tests have at most this percentage of all points. They rely on the
+   * Checks that attested tests have at most the rubric's percentage of all points. They rely on the
    * student's process to report its own violations, so a student could cheat in them.
-   *
-   * @param source the object at which to report an error
    */
-  void checkAttestedShare(int maxPercent, Map<String, TestSettings> settings, Fields source) {
+  void checkAttestedShare(CourseRubric rubric, Fields top) {
+    int maxPercent = rubric.attestedShare();
+    Fields source = top.object("attested").has("share") ? top.object("attested") : top;
     long totalPoints = 0;
     long attestedPoints = 0;
     List<String> attestedIds = new ArrayList<>();
     for (LessonMethod test : suite.values()) {
-      int points = pointsOf(test, settings);
+      int points = rubric.totalPoints(test);
       totalPoints += points;
       if (test.attested() && points > 0) {
         attestedPoints += points;

@@ -1,7 +1,7 @@
 /**
  * The course's rules in {@code course.json}: points, seeds, visibility and late penalties.
  *
- * <p>Imports {@code config}, {@code course}, {@code diagnose}, {@code junit}, {@code lab}, {@code
- * rules}, {@code runner}, {@code scenario}.
+ * <p>Imports {@code config}, {@code course}, {@code diagnose}, {@code intake}, {@code junit},
+ * {@code lab}, {@code rules}, {@code runner}, {@code scenario}.
  */
 package paxoslab.course.rubric;

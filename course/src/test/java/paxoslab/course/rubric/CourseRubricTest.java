@@ -15,6 +15,8 @@ import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.CourseException;
 import paxoslab.course.Student;
@@ -143,7 +145,7 @@ class CourseRubricTest {
         .contains("rubric.json:2:3: the file has no field asignment; did you mean assignment?")
         .contains("rubric.json:3:3: due is \"next Friday\"; write it with its offset, as in 2026-")
         .contains("rubric.json:3:25: zone is \"Berlin\"; write its name, as in Europe/Berlin")
-        .contains("rubric.json:4:12: percentPerDay is 110; use a whole number from 0 to 100")
+        .contains("rubric.json:4:12: percentPerDay is 110; use a number from 0 to 100")
         .contains("rubric.json:5:3: hints is \"some\"; use one of none, rule, steps, full")
         .contains("rubric.json:7:5: share is 33.3; use a whole number")
         .contains("rubric.json:8:5: visibility is \"later\"; use visible, after_due_date, ")
@@ -336,5 +338,42 @@ class CourseRubricTest {
     assertThat(CourseRubric.DEFAULT.closingTime(List.of(ill, usual)))
         .as("ada has no date")
         .isNull();
+  }
+
+  @Test
+  void topicGetsExactlyItsPoints() {
+    for (int points = 0; points < 150; points += 7) {
+      assertThat(
+              total(
+                  "{topics: [{topic: 'partitions', points: %d}], leaveOut: 'D03'}"
+                      .formatted(points)))
+          .isEqualTo(total("{leaveOut: 'D'}") + points);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{topics: [{topic: 'Partition', points: 9}]}",
+        "{topics: [{points: 9}]}",
+        "{topics: [{topic: 'D', points: 9}, {topic: 'Partitions', points: 9}]}",
+        "{topics: [{topic: 'D', points: 9}], lessons: [{id: 'D01', points: 10}]}",
+        "{topics: [{topic: 'D', points: 9}], lessons: [{id: 'D01', secretPoints: 3}]}",
+        "{topics: [{topic: 'F', points: 9000}]}",
+        "{late: {percentPerDay: 100.5}}",
+        "{late: {percentPerDay: 1e-99}}",
+        "{late: {percentPerDay: '12,5'}}"
+      })
+  void impossibleTopicPointsAndPercentagesAreRejected(String text) {
+    assertThatThrownBy(() -> read(text)).message().startsWith("rubric.json:1:").hasLineCount(1);
+  }
+
+  @Test
+  void fractionalPenaltyEndsOnTheLastDayThatEarnsPoints() {
+    LatePolicy late = read("{late: {percentPerDay: 33.30}}").late();
+
+    assertThat(late.pointsAfterPenalty(100, 3, 0)).isEqualByComparingTo("0.1");
+    assertThat(late.closingTime(Instant.EPOCH, 0)).isEqualTo("1970-01-04T00:00:00Z");
+    assertThat(late.describe()).contains("33.3 %");
   }
 }
