@@ -3,12 +3,17 @@ package paxoslab.cli.bundle;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import paxoslab.cli.common.CourseFile;
-import paxoslab.cli.common.Json;
 import paxoslab.cli.common.UserError;
 import paxoslab.config.JsonFile;
+import paxoslab.course.rubric.CourseRubric;
+import paxoslab.course.rubric.TopicPoints;
+import paxoslab.report.ResultsFile;
 import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
 
@@ -39,22 +44,98 @@ final class CourseFileRedactor {
     JsonObject copy = json.deepCopy();
     CourseFileRedactor redactor = new CourseFileRedactor(course);
     redactor.removeSecrets(copy);
+    redactor.removeWithheldIds(copy);
+    objects(copy, "labs").forEach(redactor::removeWithheldIds);
     redactor.leaveOutHiddenTests(copy);
+    redactor.subtractHiddenPoints(copy);
     redactor.nameLabsWithHiddenTests(copy);
-    return Json.text(copy);
+    redactor.liftAttestedLimit(copy);
+    // A null in a lab's entry cancels the course's setting.
+    return ResultsFile.GSON.newBuilder().serializeNulls().create().toJson(copy) + "\n";
+  }
+
+  /**
+   * Without the course's own limit or the hidden tests' points, the copy could exceed the default
+   * limit.
+   */
+  private void liftAttestedLimit(JsonObject json) {
+    boolean hasHigherLimit =
+        Stream.concat(course.rubric().stream(), course.labRubrics().values().stream())
+            .anyMatch(rubric -> rubric.attestedShare() > CourseRubric.DEFAULT.attestedShare());
+    if (hasHigherLimit || course.allTests().stream().anyMatch(this::isRemoved)) {
+      JsonObject attested = new JsonObject();
+      attested.addProperty("share", 100);
+      json.add("attested", attested);
+    }
+  }
+
+  /**
+   * Removes the ids and prefixes that match no test in a student's folder, where they would be
+   * errors.
+   */
+  private void removeWithheldIds(JsonObject settings) {
+    removeWithheldIds(settings, "leaveOut");
+    for (JsonObject stage : objects(settings, "stages")) {
+      removeWithheldIds(stage, "lessons");
+      if (textOrEmpty(stage, "lessons").isEmpty()) {
+        settings.getAsJsonArray("stages").remove(stage);
+      }
+    }
+  }
+
+  private void removeWithheldIds(JsonObject settings, String field) {
+    List<LessonMethod> handedOut =
+        course.allTests().stream().filter(test -> !test.isWithheld()).toList();
+    List<String> prefixes = new ArrayList<>(JsonFile.splitNames(textOrEmpty(settings, field)));
+    if (prefixes.removeIf(
+        prefix -> handedOut.stream().noneMatch(test -> test.id().startsWith(prefix)))) {
+      settings.addProperty(field, prefixes.isEmpty() ? null : String.join(" ", prefixes));
+    }
   }
 
   private void nameLabsWithHiddenTests(JsonObject json) {
     List<String> names = new ArrayList<>();
     for (Assignment lab : course.labs()) {
       if (course.includedTests(lab).stream()
-          .anyMatch(
-              test -> test.points() > 0 && (test.isWithheld() || hiddenIds.contains(test.id())))) {
+          .anyMatch(test -> test.points() > 0 && isRemoved(test))) {
         names.add(lab.name());
       }
     }
     if (!names.isEmpty()) {
       json.addProperty("hiddenTests", String.join(" ", names));
+    }
+  }
+
+  /** True for a test that only the grader runs. */
+  private boolean isRemoved(LessonMethod test) {
+    return test.isWithheld()
+        || hiddenIds.contains(test.id())
+        || (hiddenIds.contains(test.splitFrom()) && course.hides(test));
+  }
+
+  /** Takes the hidden tests' points off their topics, or the other tests would get them. */
+  private void subtractHiddenPoints(JsonObject json) {
+    for (Assignment lab : course.labs()) {
+      JsonObject settings =
+          objects(json, "labs").stream()
+              .filter(
+                  entry ->
+                      textOrEmpty(entry, "lab").equalsIgnoreCase(lab.name()) && entry.has("topics"))
+              .findFirst()
+              .orElse(json);
+      for (JsonObject topic : objects(settings, "topics")) {
+        String points = textOrEmpty(topic, "points");
+        if (!points.isEmpty()) {
+          int hiddenPoints =
+              course.includedTests(lab).stream()
+                  .filter(
+                      test ->
+                          isRemoved(test) && TopicPoints.covers(textOrEmpty(topic, "topic"), test))
+                  .mapToInt(LessonMethod::points)
+                  .sum();
+          topic.addProperty("points", new BigDecimal(points).intValueExact() - hiddenPoints);
+        }
+      }
     }
   }
 
@@ -69,7 +150,12 @@ final class CourseFileRedactor {
           // This test doesn't exist in a student's folder, so it needn't be left out.
           array.remove(item);
         } else if (item instanceof JsonObject test && isHidden(test)) {
-          hiddenIds.add(test.get("id").getAsString());
+          String id = textOrEmpty(test, "id");
+          // A lab's own list of tests may replace the one with this entry.
+          if (course.allTests().stream()
+              .anyMatch(known -> known.id().equals(id) && course.hides(known))) {
+            hiddenIds.add(id);
+          }
           array.remove(item);
         } else {
           removeSecrets(item);
@@ -83,14 +169,8 @@ final class CourseFileRedactor {
       return;
     }
     extendLeaveOut(json);
-    if (json.get("labs") instanceof JsonArray labs) {
-      // A lab's own list replaces the course's, so it needs the ids too.
-      for (JsonElement item : labs) {
-        if (item instanceof JsonObject lab && lab.has("leaveOut")) {
-          extendLeaveOut(lab);
-        }
-      }
-    }
+    // A lab's own list replaces the course's, so it needs the ids too.
+    objects(json, "labs").stream().filter(lab -> lab.has("leaveOut")).forEach(this::extendLeaveOut);
   }
 
   private void extendLeaveOut(JsonObject settings) {
@@ -124,6 +204,19 @@ final class CourseFileRedactor {
   }
 
   static String textOrEmpty(JsonObject object, String field) {
-    return object.has(field) ? JsonFile.strip(object.get(field).getAsString()) : "";
+    return object.get(field) instanceof JsonPrimitive value
+        ? JsonFile.strip(value.getAsString())
+        : "";
+  }
+
+  /** The objects in a list, which may be absent, or end in the null of a trailing comma. */
+  static List<JsonObject> objects(JsonObject parent, String field) {
+    if (!(parent.get(field) instanceof JsonArray list)) {
+      return List.of();
+    }
+    return list.asList().stream()
+        .filter(JsonElement::isJsonObject)
+        .map(JsonElement::getAsJsonObject)
+        .toList();
   }
 }

@@ -1,9 +1,8 @@
 package paxoslab.cli.bundle;
 
+import static paxoslab.cli.bundle.CourseFileRedactor.objects;
 import static paxoslab.cli.bundle.CourseFileRedactor.textOrEmpty;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -106,33 +105,28 @@ record HandoutAdapter(CourseFile course, JsonObject json) {
   /** Returns the sentences of {@link #dates}, each preceded by a space. */
   private String dateSentences() {
     StringBuilder text = new StringBuilder();
-    if (json.get("stages") instanceof JsonArray stages) {
-      for (JsonElement item : stages) {
-        JsonObject stage = item.getAsJsonObject();
-        String testIds =
-            JsonFile.splitNames(textOrEmpty(stage, "lessons")).stream()
-                .filter(id -> !hiddenTestIds().contains(id.toUpperCase(Locale.ROOT)))
-                .collect(Collectors.joining(" "));
-        if (!testIds.isEmpty()) {
-          text.append(
-              " %s: tests %s%s.".formatted(textOrEmpty(stage, "stage"), testIds, dueClause(stage)));
-        }
+    for (JsonObject stage : objects(json, "stages")) {
+      String testIds =
+          JsonFile.splitNames(textOrEmpty(stage, "lessons")).stream()
+              .filter(id -> !hiddenTestIds().contains(id.toUpperCase(Locale.ROOT)))
+              .collect(Collectors.joining(" "));
+      if (!testIds.isEmpty()) {
+        text.append(
+            " %s: tests %s%s.".formatted(textOrEmpty(stage, "stage"), testIds, dueClause(stage)));
       }
     }
-    if (json.get("labs") instanceof JsonArray labs) {
-      for (JsonElement item : labs) {
-        if (item instanceof JsonObject lab && lab.has("due")) {
-          String name = textOrEmpty(lab, "lab");
-          String kind = name.length() == 1 ? "Part " : "Lab ";
-          text.append(" %s%s: due %s.".formatted(kind, name, dueDate(lab)));
-        }
+    for (JsonObject lab : objects(json, "labs")) {
+      if (!textOrEmpty(lab, "due").isEmpty()) {
+        String name = textOrEmpty(lab, "lab");
+        String kind = name.length() == 1 ? "Part " : "Lab ";
+        text.append(" %s%s: due %s.".formatted(kind, name, dueDate(lab)));
       }
     }
     return text + " " + course.rubric().orElseThrow().late().describe();
   }
 
   private String dueClause(JsonObject settings) {
-    return settings.has("due") ? ", due " + dueDate(settings) : "";
+    return textOrEmpty(settings, "due").isEmpty() ? "" : ", due " + dueDate(settings);
   }
 
   private String dueDate(JsonObject settings) {
@@ -140,20 +134,37 @@ record HandoutAdapter(CourseFile course, JsonObject json) {
   }
 
   private Set<String> hiddenTestIds() {
-    return Stream.of(Part.values())
-        .flatMap(part -> course.includedTests(Assignment.of(part)).stream())
-        .filter(course::hides)
+    return course.allTests().stream()
+        .filter(this::isHidden)
         .map(LessonMethod::id)
         .collect(Collectors.toSet());
   }
 
+  private boolean isHidden(LessonMethod test) {
+    return course.hides(test) || test.isWithheld();
+  }
+
+  private List<LessonMethod> visibleTests(Assignment lab) {
+    return course.includedTests(lab).stream().filter(test -> !isHidden(test)).toList();
+  }
+
+  /** Returns the handout of a lab with its own folder, with the course's tests and points. */
+  String adaptLab(String page, Assignment lab) {
+    List<LessonMethod> visible = visibleTests(lab);
+    List<LessonMethod> defaults =
+        lab.lessons().stream().filter(test -> !test.isWithheld()).toList();
+    return pointsById(visible).equals(pointsById(defaults))
+        ? page
+        : new LabPointsTable(visible).updateIn(page);
+  }
+
+  private static Map<String, Integer> pointsById(List<LessonMethod> tests) {
+    return tests.stream().collect(Collectors.toMap(LessonMethod::id, LessonMethod::points));
+  }
+
   /** Returns a row for each topic of a part, and a row with the totals. */
   private String tableRows(Part part) {
-    Set<String> hiddenIds = hiddenTestIds();
-    List<LessonMethod> visible =
-        course.includedTests(Assignment.of(part)).stream()
-            .filter(test -> !hiddenIds.contains(test.id()))
-            .toList();
+    List<LessonMethod> visible = visibleTests(Assignment.of(part));
     Map<String, List<LessonMethod>> byTopic =
         visible.stream()
             .collect(
@@ -168,7 +179,7 @@ record HandoutAdapter(CourseFile course, JsonObject json) {
   }
 
   /** Formats the tests' ids as ranges, such as {@code A01 to A04, A06}. */
-  private static String idRanges(List<LessonMethod> tests) {
+  static String idRanges(List<LessonMethod> tests) {
     List<String> ranges = new ArrayList<>();
     int rangeStart = 0;
     for (int i = 1; i <= tests.size(); i++) {
@@ -190,7 +201,7 @@ record HandoutAdapter(CourseFile course, JsonObject json) {
                 + "%02d".formatted(Integer.parseInt(number.group()) + 1));
   }
 
-  private static int totalPoints(List<LessonMethod> tests) {
+  static int totalPoints(List<LessonMethod> tests) {
     return tests.stream().mapToInt(LessonMethod::points).sum();
   }
 }

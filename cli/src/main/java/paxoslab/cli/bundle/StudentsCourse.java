@@ -1,7 +1,6 @@
 package paxoslab.cli.bundle;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import paxoslab.cli.common.GradedBase;
 import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.LabPrerequisites;
 import paxoslab.cli.common.TaughtLabs;
+import paxoslab.config.JsonFile;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
@@ -74,7 +74,7 @@ public final class StudentsCourse {
     this.root = root;
     this.course = course;
     courseJson =
-        JsonParser.parseString(Files.readString(root.resolve(CourseFile.NAME))).getAsJsonObject();
+        JsonFile.readObject(CourseFile.NAME, FileTexts.read(root.resolve(CourseFile.NAME)));
     adapter = new HandoutAdapter(course, courseJson);
     prerequisites = LabPrerequisites.of(course.labs(), root).ungradedLabs();
     otherLabs = course.labs().stream().map(Assignment::lab).filter(Objects::nonNull).toList();
@@ -140,6 +140,13 @@ public final class StudentsCourse {
       }
     }
     files.putAll(StudentLabs.files(labs, root));
+    for (Assignment lab : course.labs()) {
+      String path = Labs.FOLDER + "/" + lab.name() + "/" + HANDOUT;
+      byte[] page = files.get(path);
+      if (page != null) {
+        putText(path, adapter.adaptLab(new String(page, StandardCharsets.UTF_8), lab));
+      }
+    }
   }
 
   /** Adds a jar for each consensus protocol whose reference solution the course hands out. */
