@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.bundle.ZipFile;
 import paxoslab.course.RosterRow;
 import paxoslab.course.Student;
 import paxoslab.course.people.Worksheet;
@@ -49,6 +49,8 @@ import paxoslab.intake.Intake;
  * @param partlyHidden the grades that include results which students may not see yet
  * @param uploads the assignments in Moodle or Canvas, each with the labs whose points it gets
  * @param personLookup maps a student in a worksheet to their {@link Student#person} number
+ * @param groupLookup finds the groups of a Moodle assignment
+ * @param labBooks the exported labs, by name
  */
 public record CourseBook(
     ResultFolder results,
@@ -56,7 +58,9 @@ public record CourseBook(
     CourseTotal total,
     Set<Grade> partlyHidden,
     List<Upload> uploads,
-    ToIntFunction<RosterRow> personLookup) {
+    ToIntFunction<RosterRow> personLookup,
+    Function<Worksheet, MoodleGroups> groupLookup,
+    Map<String, Gradebook> labBooks) {
   private static final String HTML_FOLDER = "html";
   private static final String NOT_SUBMITTED = "nothing handed in";
 
@@ -81,7 +85,15 @@ public record CourseBook(
       if (upload.labs().size() != 1) {
         CourseTotal sum = upload.isTotal() ? total : total.restrictedTo(upload.labs());
         written.addAll(
-            new CourseBook(results, assignment, sum, partlyHidden, uploads, personLookup)
+            new CourseBook(
+                    results,
+                    assignment,
+                    sum,
+                    partlyHidden,
+                    uploads,
+                    personLookup,
+                    groupLookup,
+                    labBooks)
                 .writeUpload(files, upload));
       }
     }
@@ -140,12 +152,12 @@ public record CourseBook(
   /** For each lab, the grades by the name of their result. */
   private List<Map<String, List<Grade>>> teamsByLab() {
     return IntStream.range(0, total.labs().size())
-        .mapToObj(
-            lab ->
-                total.rows().stream()
-                    .flatMap(row -> Stream.ofNullable(row.grades().get(lab)))
-                    .collect(Collectors.groupingBy(Grade::name)))
+        .mapToObj(lab -> gradesIn(lab).stream().collect(Collectors.groupingBy(Grade::name)))
         .toList();
+  }
+
+  private List<Grade> gradesIn(int lab) {
+    return total.rows().stream().flatMap(row -> Stream.ofNullable(row.grades().get(lab))).toList();
   }
 
   /** A student's pages by file name: the total, and a copy of their page for each lab. */
@@ -286,9 +298,8 @@ public record CourseBook(
    */
   private List<Path> writeUpload(ExportFiles files, Upload upload) throws IOException {
     Worksheet sheet = upload.sheet();
-    List<Map<String, List<Grade>>> teams = teamsByLab();
     Map<String, FilledWorksheet.Entry> entries = new HashMap<>();
-    SortedMap<String, byte[]> feedback = new TreeMap<>();
+    Map<RosterRow, Row> graded = new LinkedHashMap<>();
     Map<Integer, Row> rowsByPerson = new HashMap<>();
     total.rows().forEach(row -> rowsByPerson.put(row.student().person(), row));
     for (RosterRow student : sheet.people()) {
@@ -297,20 +308,44 @@ public record CourseBook(
         entries.put(
             student.id(),
             new FilledWorksheet.Entry(total.total(row), total.maxPoints(), worksheetComment(row)));
-        for (Map.Entry<String, byte[]> page : studentPages(row, teams).entrySet()) {
-          feedback.put(ExportFiles.moodleFeedbackName(student, page.getKey()), page.getValue());
-        }
+        graded.put(student, row);
       }
     }
     List<Path> written =
         new ArrayList<>(
             files.writeTable(upload.file() + ".csv", new FilledWorksheet(sheet, entries).bytes()));
     // Canvas accepts feedback files only for a submission, and a total has none.
-    if (sheet.isFromMoodle() && !feedback.isEmpty()) {
-      written.add(
-          files.writeFile(upload.file() + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
+    if (sheet.isFromMoodle()) {
+      MoodleGroups groups = groupLookup.apply(sheet);
+      FeedbackZip feedback =
+          groups.addressesGroups() ? groupFeedback(groups) : personalFeedback(graded);
+      feedback.write(files, upload.file() + "-feedback.zip").ifPresent(written::add);
     }
     return written;
+  }
+
+  private FeedbackZip personalFeedback(Map<RosterRow, Row> graded) throws IOException {
+    FeedbackZip feedback = new FeedbackZip();
+    List<Map<String, List<Grade>>> teams = teamsByLab();
+    for (Map.Entry<RosterRow, Row> entry : graded.entrySet()) {
+      RosterRow student = entry.getKey();
+      studentPages(entry.getValue(), teams)
+          .forEach((file, page) -> feedback.addForMoodle(student.name(), student.id(), file, page));
+    }
+    return feedback;
+  }
+
+  /** A group gets the page of each lab that it did together. A total is personal. */
+  private FeedbackZip groupFeedback(MoodleGroups groups) throws IOException {
+    FeedbackZip feedback = new FeedbackZip();
+    for (int lab = 0; lab < total.labs().size(); lab++) {
+      String name = total.labs().get(lab).name();
+      Gradebook book = labBooks.get(name);
+      if (book != null) {
+        feedback.addForMoodleGroups(groups, gradesIn(lab), book.studentPage(), name + ".html");
+      }
+    }
+    return feedback;
   }
 
   /** The feedback beside a total, such as {@code A: 17.5 of 20; B: nothing handed in}. */

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import paxoslab.course.StudentDetails;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.os.HeldFiles;
 import paxoslab.trace.files.Folders;
@@ -26,11 +25,6 @@ record ExportFiles(ResultFolder results) {
   /** Makes a person's name safe for a file name on every system, and removes underscores. */
   static String safeFileName(String name) {
     return name.replaceAll("[_\\\\/:*?\"<>|\\p{Cntrl}]", " ").strip();
-  }
-
-  /** The file name by which Moodle finds a page's student: the id follows the first underscore. */
-  static String moodleFeedbackName(StudentDetails student, String page) {
-    return safeFileName(student.name()) + "_" + student.idNumber() + "_assignfeedback_file_" + page;
   }
 
   /** Opens the manifest of an exported file or folder, converting a legacy copy if there is one. */
@@ -97,6 +91,14 @@ record ExportFiles(ResultFolder results) {
         manifest(name).keepOnly(List.of());
         manifest(name.replace(".csv", "-feedback.zip")).keepOnly(List.of());
       }
+    }
+  }
+
+  /** Deletes an exported file. One that was edited, or has no manifest, is set aside instead. */
+  void removeFile(String name) throws IOException {
+    manifest(name).keepOnly(List.of());
+    if (Files.exists(results.root().resolve(name))) {
+      results.userFiles().setAside(results.root().resolve(name));
     }
   }
 

@@ -52,9 +52,8 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
         if (commentColumn >= 0) {
           cells.set(commentColumn, MoodleComment.merge(cells.get(commentColumn), entry.comment()));
         }
-      } else if (sheet.isFromMoodle()) {
-        // Omit the row, because importing it would reset the grade and comment to the exported
-        // ones.
+      } else if (!sheet.describesColumns(row)) {
+        // An import would restore the exported grade or comment, even an empty one.
         continue;
       }
       // CsvTable guards against spreadsheet formulas with an apostrophe. Exempt the comments,

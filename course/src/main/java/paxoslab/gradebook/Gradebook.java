@@ -6,17 +6,15 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import paxoslab.bundle.ZipFile;
-import paxoslab.course.Student;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
 import paxoslab.course.results.ResultFolder;
@@ -31,6 +29,7 @@ import paxoslab.course.scores.Grade;
  * @param published true if the staff have released the results that the rubric hides at first
  * @param closes the time after which nobody can submit, or null if unknown
  * @param worksheets the learning platforms' worksheets to fill in
+ * @param moodleGroups the groups of the lab's assignment in Moodle
  */
 public record Gradebook(
     ResultFolder results,
@@ -38,7 +37,8 @@ public record Gradebook(
     Instant now,
     boolean published,
     @Nullable Instant closes,
-    List<Worksheet> worksheets) {
+    List<Worksheet> worksheets,
+    MoodleGroups moodleGroups) {
   /** The file name suffix for the kept copy of a manually edited table. */
   public static final String EDITED_COPY_SUFFIX = "-changed.csv";
 
@@ -100,18 +100,35 @@ public record Gradebook(
       throws IOException {
     byte[] table = uploadTable(platform, grades);
     List<Path> written = new ArrayList<>(files().writeTable(format.target(), table));
-    SortedMap<String, byte[]> feedback = new TreeMap<>();
+    FeedbackZip feedback = new FeedbackZip();
+    if (platform == Platform.CANVAS) {
+      feedback.addForCanvas(grades, studentPage());
+    } else if (moodleGroups.addressesGroups()) {
+      feedback.addForMoodleGroups(moodleGroups, grades, studentPage(), "feedback.html");
+    } else {
+      addParticipantPages(feedback, grades);
+    }
+    feedback.write(files(), format + "-feedback.zip").ifPresent(written::add);
+    return written;
+  }
+
+  private void addParticipantPages(FeedbackZip feedback, List<Grade> grades) throws IOException {
+    Optional<Worksheet> sheet = worksheets.stream().filter(Worksheet::isFromMoodle).findFirst();
+    // A student without a row may have another kind of id, which is a stranger's number in Moodle.
+    Map<String, String> namesById = new HashMap<>();
+    if (sheet.isPresent()) {
+      sheet.get().people().forEach(row -> namesById.put(row.id(), row.name()));
+    } else {
+      grades.forEach(grade -> namesById.put(grade.student().idNumber(), grade.student().name()));
+    }
     for (Grade grade : grades) {
-      String name = feedbackName(platform, grade.student());
-      if (name != null && grade.isFinal()) {
-        feedback.put(
-            name, page(studentAudience(), List.of(grade)).getBytes(StandardCharsets.UTF_8));
+      String id = grade.student().idNumber();
+      String name = namesById.get(id);
+      if (name != null && !id.isEmpty() && grade.isFinal()) {
+        byte[] page = studentPage().render(List.of(grade)).getBytes(StandardCharsets.UTF_8);
+        feedback.addForMoodle(name, id, "feedback.html", page);
       }
     }
-    if (!feedback.isEmpty()) {
-      written.add(files().writeFile(format + "-feedback.zip", ZipFile.pack(feedback, Set.of())));
-    }
-    return written;
   }
 
   /**
@@ -129,17 +146,8 @@ public record Gradebook(
     return platform == Platform.MOODLE ? csv.moodle(grades, studentAudience()) : csv.canvas(grades);
   }
 
-  /**
-   * The file name by which a platform routes feedback to a student; null if unknown. Canvas
-   * identifies the student by a file that they submitted.
-   */
-  private static @Nullable String feedbackName(Platform platform, Student student) {
-    if (platform == Platform.CANVAS) {
-      return student.replyTo().isEmpty() ? null : student.replyTo() + "_feedback.html";
-    }
-    return student.idNumber().isEmpty()
-        ? null
-        : ExportFiles.moodleFeedbackName(student, "feedback.html");
+  StudentPage studentPage() {
+    return new StudentPage(rubric, studentAudience(), results);
   }
 
   private ExportFiles files() {
@@ -193,8 +201,7 @@ public record Gradebook(
       return Map.of(sharedPath, page(studentAudience(), members));
     }
     Map<String, String> pages = new LinkedHashMap<>();
-    pages.put(
-        sharedPath, new StudentPage(rubric, studentAudience(), results).renderTestsOnly(members));
+    pages.put(sharedPath, studentPage().renderTestsOnly(members));
     for (Grade member : members) {
       pages.put(team.pathOf(member), page(studentAudience(), List.of(member)));
     }

@@ -71,6 +71,11 @@ record GradesCsv(CourseRubric rubric) {
     return grade.isFinal() ? grade.scoreText() : "";
   }
 
+  /** A row without a score would remove a grade in Canvas, and replace a comment in Moodle. */
+  private static List<Grade> finalGrades(List<Grade> grades) {
+    return grades.stream().filter(Grade::isFinal).toList();
+  }
+
   /** A table for importing into Canvas's gradebook. */
   byte[] canvas(List<Grade> grades) {
     String points = grades.isEmpty() ? "0" : String.valueOf(grades.get(0).result().points());
@@ -78,7 +83,7 @@ record GradesCsv(CourseRubric rubric) {
     table.row(
         List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section", rubric.assignment()));
     table.row(List.of("    Points Possible", "", "", "", "", points));
-    for (Grade grade : grades) {
+    for (Grade grade : finalGrades(grades)) {
       Student student = grade.student();
       table.row(
           List.of(
@@ -87,7 +92,7 @@ record GradesCsv(CourseRubric rubric) {
               student.sisId(),
               student.login(),
               student.section(),
-              score(grade)));
+              grade.scoreText()));
     }
     return table.bytes();
   }
@@ -102,7 +107,7 @@ record GradesCsv(CourseRubric rubric) {
         "Identifier,Full name,Email address,Status,Grade,Maximum Grade,Grade can be changed,"
             + "Last modified (submission),Last modified (grade),Feedback comments";
     CsvTable table = new CsvTable().row(List.of(header.split(",")));
-    for (Grade grade : grades) {
+    for (Grade grade : finalGrades(grades)) {
       Student student = grade.student();
       table.row(
           List.of(
@@ -111,7 +116,7 @@ record GradesCsv(CourseRubric rubric) {
               student.name(),
               student.email(),
               "Submitted for grading",
-              score(grade),
+              grade.scoreText(),
               String.valueOf(grade.result().points()),
               "Yes",
               "",

@@ -44,6 +44,13 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
         members, onHoldNotice(members), "points", audience.staff() ? "Points" : "Your points");
   }
 
+  /** Renders a page that a platform gives to a whole group, perhaps with members unknown here. */
+  String renderForGroup(List<Grade> members) throws IOException {
+    boolean isPersonal =
+        members.stream().anyMatch(member -> member.daysLate() > 0 || !member.changes().isEmpty());
+    return isPersonal ? renderTestsOnly(members) : render(members);
+  }
+
   /** Renders what a team has in common, without anybody's late days or manual changes. */
   String renderTestsOnly(List<Grade> members) throws IOException {
     Grade team = Grade.bySubmission(members).get(0);
@@ -55,7 +62,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
             List.of());
     return render(
         List.of(tests),
-        "<p><b>This is not a grade: each member has their own page, with any late days and changes by the staff.</b></p>\n",
+        "<p><b>This is not a grade: a team shares this page, so it leaves out any late days and changes by the staff.</b></p>\n",
         "points from the tests",
         "Points from the tests");
   }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.Student;
@@ -30,6 +31,7 @@ import paxoslab.gradebook.CourseBook;
 import paxoslab.gradebook.CourseTotal;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
+import paxoslab.gradebook.MoodleGroups;
 import paxoslab.gradebook.StageSum;
 
 /**
@@ -82,7 +84,8 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
             now,
             isPublished,
             lab.rubric().closingTime(roster.students()),
-            sheets);
+            sheets,
+            moodleGroups(lab, sheets, roster, contents.facts.people));
     List<Path> files = book.write(allFormats, grades);
     List<ScoreChange> scoreChanges =
         history.append(
@@ -98,6 +101,16 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
         files,
         scoreChanges,
         backups);
+  }
+
+  private static MoodleGroups moodleGroups(
+      CourseLab lab, List<Worksheet> sheets, Roster roster, CoursePeople people) {
+    for (Worksheet sheet : sheets) {
+      if (sheet.isFromMoodle()) {
+        return MoodleGroups.of(sheet, people);
+      }
+    }
+    return MoodleGroups.withoutWorksheet(lab.key(), roster.students(), people);
   }
 
   /** The requested formats, plus those exported earlier and those of the worksheets' platforms. */
@@ -213,6 +226,8 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
         new CourseTotal(columns, rows),
         partlyHidden,
         uploads,
-        people::findPerson);
+        people::findPerson,
+        sheet -> MoodleGroups.of(sheet, people),
+        labs.stream().collect(Collectors.toMap(lab -> lab.lab().name(), LabGrades::book)));
   }
 }

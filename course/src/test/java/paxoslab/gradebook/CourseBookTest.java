@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -43,7 +44,9 @@ class CourseBookTest {
                 total,
                 Set.of(),
                 worksheets.stream().map(sheet -> new Upload(sheet, List.of())).toList(),
-                row -> Student.NOBODY)
+                row -> Student.NOBODY,
+                sheet -> MoodleGroups.NONE,
+                Map.of())
             .write();
   }
 
@@ -76,7 +79,15 @@ class CourseBookTest {
             List.of(new CourseTotal.Row(ada.student(), grades)));
 
     var unused =
-        new CourseBook(new ResultFolder(folder), "Course", total, Set.of(), List.of(), s -> -1)
+        new CourseBook(
+                new ResultFolder(folder),
+                "Course",
+                total,
+                Set.of(),
+                List.of(),
+                s -> -1,
+                sheet -> MoodleGroups.NONE,
+                Map.of())
             .write();
 
     assertThat(folder.resolve("html/students/Ada/total.html"))

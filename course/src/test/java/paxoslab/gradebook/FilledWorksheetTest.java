@@ -186,8 +186,7 @@ class FilledWorksheetTest {
             "Student,ID,SIS User ID,SIS Login ID,Section,Paxos (4711)",
             "\"\",,,,,Manual Posting",
             "\"    Points Possible\",,,,,20",
-            "\"Lovelace, Ada\",17,S1,al,B,4.5",
-            "\"Bee, Bob\",18,S2,bb,B,12");
+            "\"Lovelace, Ada\",17,S1,al,B,4.5");
   }
 
   @Test

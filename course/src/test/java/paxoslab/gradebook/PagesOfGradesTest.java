@@ -51,7 +51,14 @@ class PagesOfGradesTest {
         List.of(
             Graded.grade(Graded.result(NAME), rubric, null),
             Graded.grade(Graded.refused("bob"), rubric, null));
-    new Gradebook(results, rubric, now, published, rubric.closingTime(List.of()), List.of())
+    new Gradebook(
+            results,
+            rubric,
+            now,
+            published,
+            rubric.closingTime(List.of()),
+            List.of(),
+            MoodleGroups.NONE)
         .write(Set.of(ExportFormat.HTML), grades);
   }
 
@@ -101,7 +108,14 @@ class PagesOfGradesTest {
             Graded.grade(Graded.result(NAME), rubric, late),
             Graded.grade(Graded.outOfTime("zoe"), rubric, null),
             Graded.grade(Graded.refused("bob"), rubric, late));
-    new Gradebook(results, rubric, before(), false, rubric.closingTime(List.of()), List.of())
+    new Gradebook(
+            results,
+            rubric,
+            before(),
+            false,
+            rubric.closingTime(List.of()),
+            List.of(),
+            MoodleGroups.NONE)
         .write(Set.of(ExportFormat.HTML), grades);
 
     for (String name : List.of(NAME, "zoe", "bob")) {
@@ -153,7 +167,7 @@ class PagesOfGradesTest {
     CourseRubric rubric =
         CourseRubric.read(
             file, GradedSuite.lessons(), GradedSuite.lessons(), ProjectRoot.ofProcess());
-    new Gradebook(results, rubric, before(), false, null, List.of())
+    new Gradebook(results, rubric, before(), false, null, List.of(), MoodleGroups.NONE)
         .write(Set.of(ExportFormat.HTML), List.of(Graded.grade(Graded.alike(NAME), rubric, null)));
 
     assertThat(page("students", NAME))
@@ -253,7 +267,7 @@ class PagesOfGradesTest {
   void unverifiableViolationIsMarkedAsAttested() throws IOException {
     CourseRubric rubric = Graded.rubric(Hints.FULL);
     List<Grade> grades = List.of(Graded.grade(Graded.attested("eve"), rubric, null));
-    new Gradebook(results, rubric, before(), false, null, List.of())
+    new Gradebook(results, rubric, before(), false, null, List.of(), MoodleGroups.NONE)
         .write(Set.of(ExportFormat.HTML), grades);
 
     for (String page : List.of(page("students", "eve"), page("staff", "eve"))) {
@@ -288,7 +302,7 @@ class PagesOfGradesTest {
               NAME, "Free " + free, "", "", "", "", "", Graded.DUE.plusSeconds(9), null, free, "");
       grades.add(Grade.of(Graded.result(NAME), student, rubric, List.of()));
     }
-    new Gradebook(results, rubric, before(), true, null, List.of())
+    new Gradebook(results, rubric, before(), true, null, List.of(), MoodleGroups.NONE)
         .write(Set.of(ExportFormat.HTML), grades);
 
     assertThat(page("students/" + NAME, "Free 0"))
@@ -324,7 +338,7 @@ class PagesOfGradesTest {
     Grade other = Graded.grade(Graded.attested("eve"), rubric, null);
     assertThat(Grade.median(List.of(some))).contains("5 of 20 points");
     assertThat(Grade.median(List.of(some, other))).contains("12.5 % of the possible points");
-    new Gradebook(results, rubric, before(), false, null, List.of())
+    new Gradebook(results, rubric, before(), false, null, List.of(), MoodleGroups.NONE)
         .write(Set.of(ExportFormat.HTML), List.of(some, other));
     assertThat(Files.readString(root.resolve("html/index.html")))
         .contains("median 12.5 % of the possible points");

@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import paxoslab.course.RosterRow;
 import paxoslab.course.people.Worksheet;
+import paxoslab.gradebook.FeedbackZip;
 
 /**
  * Tells the staff how to upload an exported file to Moodle or Canvas, and what to check afterwards.
@@ -32,16 +34,16 @@ final class UploadAdvice {
   }
 
   /**
-   * Compares an exported table with the worksheet that it was made from, and warns about zeros and
-   * overwritten grades. Returns no lines for any other file.
+   * Compares an exported table with the worksheet that it was made from, and warns about zeros,
+   * overwritten grades and missing feedback pages. Returns no lines for any other file.
    *
    * @param isTotal true for a course total, which is expected to change with each lab
    */
   static List<String> thingsToCheck(Worksheet sheet, Path file, boolean isTotal)
       throws IOException {
     boolean isTable = menuFor(file).isPresent() && file.toString().endsWith(".csv");
-    Worksheet filled = isTable ? Worksheet.read(file).orElse(sheet) : sheet;
-    if (filled.platform() != sheet.platform()) {
+    Worksheet filled = isTable ? Worksheet.read(file).orElse(null) : null;
+    if (filled == null || filled.platform() != sheet.platform()) {
       return List.of();
     }
     List<String> lines = new ArrayList<>();
@@ -53,6 +55,18 @@ final class UploadAdvice {
     if (!replaced.isEmpty() && !isTotal) {
       lines.add("it replaces the grade of " + String.join("; ", replaced));
       lines.add("to keep a grade that a teacher gave, write the difference into changes.csv");
+    }
+    if (sheet.isFromMoodle()) {
+      Path zip =
+          file.resolveSibling(file.getFileName().toString().replace(".csv", "-feedback.zip"));
+      List<String> withoutPage =
+          FeedbackZip.studentsWithoutPage(filled, zip).stream()
+              .map(RosterRow::distinguishingName)
+              .toList();
+      if (!withoutPage.isEmpty()) {
+        lines.add("no page to upload for " + String.join("; ", withoutPage));
+        lines.add("Moodle could show it to others, so send them theirs from html/students");
+      }
     }
     return lines.stream().map(PrintableNames::sanitize).toList();
   }

@@ -152,7 +152,11 @@ final class ExportCheck {
               .isBetween(
                   expected - 0.01, Math.max(expected, ModelledResults.number(points)) + 0.01);
           if (isMoodle && isAllPublished()) {
-            assertThat(feedbackHeadline(upload.getKey(), id)).isEqualTo(points);
+            Optional<String> shown = feedbackHeadline(upload.getKey(), id);
+            // A group's page has the group's id instead, which UploadsTest checks.
+            if (shown.isPresent() || !sheet.hasGroups()) {
+              assertThat(shown).as("the page of %s", line).contains(points);
+            }
           }
         } else if (isMoodle
             && sheet.lines().stream()
@@ -212,20 +216,22 @@ final class ExportCheck {
           row.get(isMoodle ? 0 : 1).replaceFirst("\\D+", ""),
           isMoodle ? row.get("Grade") : row.get(5));
     }
-    grades.values().removeIf(String::isEmpty);
+    assertThat(grades).as("an empty cell in %s can remove a grade", table).doesNotContainValue("");
     return grades;
   }
 
-  private static String feedbackHeadline(Path table, String id) throws IOException {
-    try (FileSystem zip =
-            FileSystems.newFileSystem(
-                Path.of(table.toString().replaceFirst("\\.csv$", "-feedback.zip")));
+  private static Optional<String> feedbackHeadline(Path table, String id) throws IOException {
+    Path file = Path.of(table.toString().replaceFirst("\\.csv$", "-feedback.zip"));
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    try (FileSystem zip = FileSystems.newFileSystem(file);
         Stream<Path> pages = Files.walk(zip.getPath("/"))) {
-      return headline(
+      Optional<Path> own =
           pages
               .filter(page -> page.toString().matches(".*_" + id + "_.*_(feedback|total)\\.html"))
-              .findFirst()
-              .orElseThrow());
+              .findFirst();
+      return own.isPresent() ? Optional.of(headline(own.get())) : Optional.empty();
     }
   }
 

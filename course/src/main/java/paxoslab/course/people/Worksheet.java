@@ -287,10 +287,27 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
   /** Canvas gives the maximums in an extra row, labelled "Points Possible". */
   private String canvasMaximumCell() {
     return table.rows().stream()
-        .filter(row -> RosterColumn.normalize(row.cells().toString()).contains("pointspossible"))
+        .filter(Worksheet::hasMaximums)
         .map(row -> row.cells().get(gradeColumn))
         .findFirst()
         .orElse("");
+  }
+
+  private static boolean hasMaximums(Row row) {
+    return RosterColumn.normalize(row.cells().toString()).contains("pointspossible");
+  }
+
+  /** True for Canvas's rows with the maximums and the posting policies, which name no student. */
+  public boolean describesColumns(Row row) {
+    return !isFromMoodle()
+        && id(row).isEmpty()
+        && (hasMaximums(row)
+            || CANVAS_COLUMNS.stream().allMatch(column -> table.cell(row, column).isEmpty()));
+  }
+
+  /** The students of a Moodle worksheet with their groups, but without dates. */
+  public List<RosterEntry> peopleWithGroups() {
+    return withGroups(people());
   }
 
   /** The id of a row's student; empty if the row is not a student's. */
@@ -332,9 +349,10 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
   }
 
   private List<RosterEntry> moodleStudents(CourseZone zone) {
-    List<RosterRow> students =
-        new MoodleTimes(table, gradeColumn)
-            .addDates(table.rows().stream().map(this::moodleStudent).toList(), zone);
+    return withGroups(new MoodleTimes(table, gradeColumn).addDates(people(), zone));
+  }
+
+  private List<RosterEntry> withGroups(List<RosterRow> students) {
     List<RosterEntry> entries = new ArrayList<>();
     for (Row row : table.rows()) {
       List<String> groups = candidateCells(row, RosterColumn.GROUP, MOODLE_GROUP_INDEX);
