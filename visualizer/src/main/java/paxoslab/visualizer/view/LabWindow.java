@@ -1,7 +1,6 @@
 package paxoslab.visualizer.view;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +19,6 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.course.CourseException;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.diagnose.Hints;
-import paxoslab.store.Part;
 import paxoslab.trace.Trace;
 import paxoslab.trace.files.OutputFolder;
 import paxoslab.visualizer.branch.WhatIf;
@@ -91,10 +89,7 @@ public final class LabWindow extends Application {
 
   /** The name of the assignment, as {@code course.json} beside the project's pom gives it. */
   static String course(Path root) throws IOException {
-    Path file = root.resolve("course.json");
-    return Files.isRegularFile(file)
-        ? CourseRubric.read(file, Part.all(), Part.all(), root).assignment()
-        : LAB;
+    return CourseFile.ofProject(root).rubric().map(CourseRubric::assignment).orElse(LAB);
   }
 
   /** A course file that can't be read is reported when the window opens. */
@@ -149,7 +144,6 @@ public final class LabWindow extends Application {
     String problem = "";
     try {
       course = course(root);
-      CourseFile.ofProject(root);
     } catch (IOException | CourseException | UserError e) {
       problem = String.valueOf(e.getMessage());
     }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.cli.common.VerdictWorkers;
+import paxoslab.config.ProjectRoot;
 import paxoslab.course.CourseException;
 
 class LabWindowTest {
@@ -30,6 +32,17 @@ class LabWindowTest {
     assertThatThrownBy(() -> LabWindow.course(directory))
         .isInstanceOf(CourseException.class)
         .hasMessageContaining("assignments");
+  }
+
+  @Test
+  void courseFileMayNameTheTestsOfAnyLab() throws IOException {
+    VerdictWorkers.copy(
+        ProjectRoot.ofProcess().resolve("labs/counter"), directory.resolve("labs/counter"));
+    Files.writeString(
+        directory.resolve("course.json"),
+        "{\"assignment\": \"Systems\", \"labs\": \"counter\", \"leaveOut\": \"Z09\"}");
+
+    assertThat(LabWindow.course(directory)).isEqualTo("Systems");
   }
 
   @ParameterizedTest
