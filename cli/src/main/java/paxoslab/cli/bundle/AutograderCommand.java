@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  ./lab autograder autograder.zip",
-      "  ./lab autograder auto.zip --rubric rubric.json --secret-file secret.txt",
+      "  ./lab autograder auto.zip --secret-file secret.txt",
       "  ./lab autograder --force autograder.zip --only A,B    the first two topics",
       "",
       "Upload the file under \"Configure Autograder\". It grades one lab: without --lab,",
@@ -83,7 +83,8 @@ public final class AutograderCommand extends ZipCommand {
     GradingSettings settings = options.gradingSettings(options.rubric(), secret);
     List<LessonMethod> tests = settings.lessons();
     settings.rubric().late().ambiguities().forEach(field -> printNotice("warning: " + field));
-    boolean hasOwnTests = tests.stream().anyMatch(LessonMethod::isOwn);
+    // The course file must stay readable, although it may name tests of other labs.
+    boolean hasOwnTests = !options.readCourseFile().gradedOwnTests().isEmpty();
     Autograder autograder =
         Autograder.of(
                 surroundings().classPath(),
