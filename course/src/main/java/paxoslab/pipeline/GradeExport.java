@@ -89,7 +89,10 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     List<Path> files = book.write(allFormats, grades);
     List<ScoreChange> scoreChanges =
         history.append(
-            grades, lab.rubric().zone().toLocalTime(now), System.getProperty("user.name"));
+            grades,
+            roster.students(),
+            lab.rubric().zone().toLocalTime(now),
+            System.getProperty("user.name"));
     folder.earlier().closeRecent();
     return new LabGrades(
         lab,

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -246,11 +247,24 @@ public final class GradingPipeline implements Closeable {
       export.writeStageSum(course, facts.people).ifPresent(listener::stageSumWritten);
     }
     facts.save(course.results());
+    listener.datesUnused(unusedDates());
     listener.finished(facts.people, labs);
     for (LabGrades grades : labs) {
       warnAboutOldPoints(grades);
     }
     return labs;
+  }
+
+  private List<String> unusedDates() {
+    List<String> names = new ArrayList<>(contents.facts.people.pendingDates.describeWaiting());
+    for (CourseLab lab : course.labs()) {
+      if (lab.isChosen()) {
+        String suffix = course.isLabNamed() ? "" : ", " + lab.name();
+        contents.facts.unusedDeadlines(lab.key()).forEach(name -> names.add(name + suffix));
+      }
+    }
+    Collections.reverse(names);
+    return names.stream().distinct().toList();
   }
 
   /** Warns about results whose points couldn't be converted to the current rubric. */

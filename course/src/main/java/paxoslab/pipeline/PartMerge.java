@@ -118,9 +118,6 @@ public final class PartMerge {
     if (!newNames.isEmpty()) {
       listener.newStudents(roster, newNames);
     }
-    if (!course.isLabNamed()) {
-      listener.warn("the dates in " + roster + " change no grade; name their lab with --lab");
-    }
   }
 
   private void addUnrecordedParts(@Nullable Path roster) throws IOException {

@@ -43,6 +43,9 @@ public interface PipelineListener {
   /** The command's authors and dates were saved. */
   default void recorded(List<RecordingNotice> notices) {}
 
+  /** The dates of these students and teams apply to no submission. The newest come first. */
+  default void datesUnused(List<String> names) {}
+
   default void testsBegin(CourseLab lab) {}
 
   /** Returns a listener for the progress of the next batch of submissions. */

@@ -72,7 +72,7 @@ public final class CourseOptions {
       names = {"--base", "--paxos", "--raft"},
       paramLabel = "WHICH",
       description =
-          "For a lab built on Paxos or another consensus protocol: whose implementation of it to grade on. One of own, reference, better (whichever of the two earns more), or a solution's path. Later runs into the same results folder keep this choice. Default: \"base\" in course.json.")
+          "For a lab built on Paxos or another consensus protocol: whose implementation of it to grade on. One of own, reference, better (whichever of the two earns more), or a solution's path. Default: \"base\" in course.json.")
   private @Nullable String base;
 
   @Option(

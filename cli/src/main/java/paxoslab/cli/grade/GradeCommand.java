@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Without submissions, it runs no test, and writes the tables and pages again.",
       "With only --roster, it starts a folder for all labs; then give each download",
-      "with its --lab.",
+      "with its --lab. Later runs into the same folder keep --rubric and --base.",
       "",
       "Examples:",
       "  ./lab grade --in download.zip --roster worksheet.csv --out results",
@@ -86,7 +86,7 @@ public final class GradeCommand extends LabCommand {
       names = "--out",
       required = true,
       paramLabel = "RESULTS",
-      description = "The folder for results; it may hold earlier results of the same lab.")
+      description = "The folder for results; it may hold earlier results of this course.")
   @SuppressWarnings("NullAway.Init") // required, so picocli sets it
   private Path out;
 

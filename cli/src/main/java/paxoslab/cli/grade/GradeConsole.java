@@ -126,6 +126,12 @@ final class GradeConsole implements PipelineListener {
     if (!roster.unusedColumns().isEmpty()) {
       note(name + ": not used: " + String.join(", ", roster.unusedColumns()));
     }
+    if (submitters.isEmpty()
+        && !course.isLabNamed()
+        && roster.rows().stream().anyMatch(row -> row.student().hasDates())
+        && course.hasResults(course.results())) {
+      warn("the dates in " + name + " change no grade; name their lab with --lab");
+    }
     Optional<String> timeZoneNotice = course.rubric().zone().assumedZoneNotice();
     if (timeZoneNotice.isPresent()
         && Worksheet.read(file).filter(Worksheet::isFromMoodle).isPresent()) {
@@ -159,6 +165,17 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
+  public void datesUnused(List<String> names) {
+    // The other shards have the rest of the roster's submissions.
+    if (!isShard) {
+      PeopleReport.printList(
+          surroundings.out(),
+          "The dates for these names apply to no submission yet; check their spelling:",
+          names);
+    }
+  }
+
+  @Override
   public void testsBegin(CourseLab lab) {
     printHeading(lab);
   }
@@ -187,7 +204,8 @@ final class GradeConsole implements PipelineListener {
     VersionReport versions = new VersionReport(surroundings, grades, delivered);
     versions.print();
 
-    GradeReport report = new GradeReport(surroundings, grades, course.hasTotal(), isShard);
+    GradeReport report =
+        new GradeReport(surroundings, course.results(), grades, course.hasTotal(), isShard);
     int labStatus =
         report.print(versions.deliveredResults(), oldScoresByLab.get(grades.lab().key()));
     status = Math.max(status, labStatus);
@@ -200,6 +218,8 @@ final class GradeConsole implements PipelineListener {
       boolean needsReview = !submission.whyUnclear().isEmpty();
       if (needsReview) {
         note("look at %s: %s".formatted(submission.name(), submission.whyUnclear()));
+        GradeReport.repairAdvice(surroundings, course.results(), submission.name())
+            .ifPresent(this::note);
         status = ExitStatus.FAILED;
       } else if (!submission.hasSolution()) {
         stubsOnly.add(submission.name());

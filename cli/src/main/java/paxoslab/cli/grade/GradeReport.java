@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Surroundings;
+import paxoslab.course.download.HandedInFolder;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Status;
@@ -26,6 +28,7 @@ import paxoslab.course.results.ResultInputs;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreComparison;
+import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
 import paxoslab.pipeline.LabGrades;
@@ -40,7 +43,12 @@ import paxoslab.pipeline.LabGrades;
  * @param isShard true if this machine graded only a share of the class, so that missing students
  *     are expected
  */
-record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, boolean isShard) {
+record GradeReport(
+    Surroundings surroundings,
+    ResultFolder topFolder,
+    LabGrades lab,
+    boolean inCourse,
+    boolean isShard) {
   private static final int MAX_NAME_WITH_ID = 72;
 
   /**
@@ -78,6 +86,10 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     } else if (!newGrades.isEmpty()) {
       // Don't repeat this lab's warnings when only other labs were graded.
       warnings.print(lab.grades(), book.worksheets(), book.closes());
+    }
+    if (lab.formats().contains(ExportFormat.CANVAS)
+        && !(newGrades.isEmpty() && lab.scoreChanges().isEmpty())) {
+      warnings.warnAboutUnequalMembers(lab.grades());
     }
     for (ResultFolder backup : lab.backups()) {
       String folder = surroundings.named(backup.root());
@@ -140,6 +152,10 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
   private void printReviewNotes(List<Grade> toReview, List<String> damaged) {
     for (Grade grade : toReview) {
       printReviewNote(grade.name(), PrintableNames.sanitize(grade.remark()));
+      SubmissionId files = lab.outcome().counting().get(grade.name());
+      if (files != null && grade.result().status() == Status.NEEDS_A_LOOK) {
+        repairAdvice(surroundings, topFolder, files.name()).ifPresent(surroundings.out()::println);
+      }
     }
     for (String name : damaged) {
       String file = surroundings.named(lab.book().results().resultFile(name));
@@ -148,6 +164,18 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
           "%s is damaged, so the files above lack this submission; grade it again with --regrade %s"
               .formatted(file, PrintableNames.shorten(name)));
     }
+  }
+
+  /** Says where to repair an upload; empty for a submission that is graded where it lies. */
+  static Optional<String> repairAdvice(
+      Surroundings surroundings, ResultFolder topFolder, String submission) {
+    return new HandedInFolder(topFolder)
+        .archive(submission)
+        .map(archive -> surroundings.named(archive.resolveSibling(submission)))
+        .map(
+            folder ->
+                PrintableNames.sanitize(
+                    "  put the repaired files into " + folder + ", and repeat this command"));
   }
 
   /** Describes the sandboxes that the submissions ran in, or why there was none. */

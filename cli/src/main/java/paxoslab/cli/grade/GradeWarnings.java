@@ -137,6 +137,24 @@ record GradeWarnings(
     }
   }
 
+  /** Canvas copies one member's grade to the whole group by default. */
+  void warnAboutUnequalMembers(List<Grade> grades) {
+    Map<String, Set<String>> scoresByGroup = new TreeMap<>();
+    for (Grade grade : grades) {
+      if (!grade.student().replyTo().isEmpty()) {
+        scoresByGroup
+            .computeIfAbsent(grade.name(), group -> new HashSet<>())
+            .add(grade.isFinal() ? grade.scoreText() : "");
+      }
+    }
+    scoresByGroup.values().removeIf(scores -> scores.size() == 1);
+    if (!scoresByGroup.isEmpty()) {
+      warn(
+          "the members of %s have different grades; in Canvas, tick \"Assign Grades to Each Student Individually\" before you import",
+          PrintableNames.firstFew(List.copyOf(scoresByGroup.keySet())));
+    }
+  }
+
   /**
    * Warns that only one member of a group gets a grade, because Canvas's download names only one.
    */

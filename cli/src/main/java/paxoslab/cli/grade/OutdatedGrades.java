@@ -58,9 +58,12 @@ record OutdatedGrades(Surroundings surroundings, Course course) {
                 "  "
                     + PrintableNames.sanitize(
                         UngradedList.describe(version, lab.rubric().zone()))));
-    out.println(
-        "  Grade their download: ./lab grade --in DOWNLOAD --out "
-            + shellArgument(course.results().root()));
+    // For a download that came without --lab, that option would change which versions count.
+    boolean namesLab =
+        lab.isGradedAlone() || ungraded.stream().anyMatch(VersionDecision::wasGivenWithLab);
+    out.printf(
+        "  Grade their download: ./lab grade %s--in DOWNLOAD --out %s%n",
+        namesLab ? "--lab " + lab.name() + " " : "", shellArgument(course.results().root()));
     out.println(
         "  To drop them instead, delete "
             + surroundings.named(new UngradedList(lab.results()).file()));

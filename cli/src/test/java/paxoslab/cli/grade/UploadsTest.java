@@ -39,10 +39,10 @@ class UploadsTest {
     return root.resolve("r/labs/A").resolve(file);
   }
 
-  private void appeal(String student) throws IOException {
+  private String appeal(String student) throws IOException {
     folder.table(
         "r/labs/A/changes.csv", "student,points,reason,by|" + student + ",50,In hospital,Ray");
-    folder.grade(0, "--out r");
+    return folder.grade(0, "--out r");
   }
 
   /** A late student's grade stays open while the penalty is unclear. */
@@ -106,7 +106,7 @@ class UploadsTest {
     folder.table("sheet.csv", "name,id,group|Ada Ash,101,Red|Bob Birch,102,Red");
     folder.grade(0, GRADE_A);
 
-    appeal("Bob Birch");
+    assertThat(appeal("Bob Birch")).containsPattern("red_101.*Individually");
     canvas.importGrades(inLabA("canvas.csv"));
     canvas.importFeedback(inLabA("canvas-feedback.zip"));
     assertThat(canvas.grades(PART_A)).isEqualTo(Map.of("101", "800", "102", "850", "103", "600"));

@@ -99,6 +99,29 @@ class VersionFactsTest {
     assertThat(folder.grade(0, "--out r")).doesNotContain("bob");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "--lab A "})
+  void suggestedCommandNamesTheLabIfTheUnfinishedOneDid(String option) throws IOException {
+    folder.handIn("in", "ada", "bob");
+    folder.table("class.csv", "login|ada|bob");
+    folder.grade(0, "--roster class.csv --out r");
+    folder.grade(0, "--in in --out part --shard 1/2");
+    folder.grade(1, option + "--merge part --out r");
+
+    assertThat(folder.grade(1, "--out r")).contains("grade " + option + "--in");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "--lab A "})
+  void unusableUploadIsNamedWithTheFolderForItsRepair(String option) throws IOException {
+    folder.write("in/Ann Lee_12_assignsubmission_file/peer.zip", "not a zip");
+
+    assertThat(folder.grade(1, option + "--in in --out r"))
+        .containsPattern("handed-in.Ann Lee_12,");
+    folder.handIn("r/handed-in", "Ann Lee_12");
+    folder.grade(0, option + "--in in --out r");
+  }
+
   @Test
   void correctedTimeSurvivesTheOriginalRoster() throws IOException {
     folder.handIn("in", "ada");

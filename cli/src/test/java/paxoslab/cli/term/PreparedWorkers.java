@@ -23,6 +23,9 @@ public final class PreparedWorkers implements WorkerCommands.Factory {
   /** The number of results after which the workers are interrupted. */
   int resultsLeft = Integer.MAX_VALUE;
 
+  /** The possible points of a result. */
+  int maximum = 1000;
+
   @Override
   public WorkerLauncher make(Surroundings surroundings, WorkerHeaps memory, List<String> options) {
     return (submission, resultFile, slot) -> {
@@ -41,7 +44,11 @@ public final class PreparedWorkers implements WorkerCommands.Factory {
                 .notRun(submission, GradeResult.Status.REFUSED, "forbidden")
                 .with(result.inputs(), List.of(result.parts().get(0).with(1000, 0, null)));
       }
-      ResultFolder.write(resultFile, result);
+      ResultFolder.write(
+          resultFile,
+          result.with(
+              result.inputs(),
+              List.of(result.parts().get(0).with(maximum, result.earned(), null))));
       return EndedProcess.doing(secret -> {});
     };
   }

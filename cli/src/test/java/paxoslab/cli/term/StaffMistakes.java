@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -45,13 +48,22 @@ record StaffMistakes(ModelledResults results, TermStaff staff, TermConsole conso
    */
   void addPartnerLater() throws IOException {
     TermDownload download = lastDownload(0);
-    Line partner = pick(pick(download.submissions()).members());
+    Line partner =
+        pick(
+            Collections.max(
+                    download.submissions(), Comparator.comparing(team -> team.members().size()))
+                .members());
     boolean isAlone =
         download.sheet().lines().stream()
                 .filter(line -> line.group().equals(partner.group()))
                 .count()
             == 1;
-    Line misplaced = isAlone ? partner : partner.inGroupOf(pick(download.sheet().lines()));
+    List<Line> otherTeams =
+        download.sheet().lines().stream()
+            .filter(line -> !line.group().equals(partner.group()))
+            .toList();
+    Line misplaced =
+        isAlone || otherTeams.isEmpty() ? partner : partner.inGroupOf(pick(otherTeams));
     TermPlatform platform = results.term.platform;
     List<String> roster = new ArrayList<>(List.of(platform.head(download.sheet()) + ",late_days"));
     List<String> teams = new ArrayList<>(List.of("submission,email"));
@@ -67,6 +79,45 @@ record StaffMistakes(ModelledResults results, TermStaff staff, TermConsole conso
     runUnchecked("--in " + download.folder() + " --roster misplaced.csv --lab A");
     results.add(download);
     console.check(results, "--roster teams.csv --lab A");
+  }
+
+  /**
+   * Grants an appeal, and then halves or doubles the maximum. The scores stay, but not their worth.
+   */
+  void changeRubricAfterAppeal() throws IOException {
+    TermDownload download = lastDownload(0);
+    staff.grade(download, "");
+    Delivered submission = pick(download.submissions());
+    Line student = pick(submission.members());
+    new StaffTables(results, console, random).appeal(submission, student, 0);
+
+    int maximum = pick(List.of(500, 2000));
+    console.workers.maximum = maximum;
+    Path course = results.term.root.resolve("course.json");
+    String test =
+        "{'lessons': [{'id': 'A01', 'seeds': 7, 'points': %d}], "
+            .formatted(maximum)
+            .replace('\'', '"');
+    Files.writeString(course, test + Files.readString(course).substring(1));
+    runUnchecked(staff.input(download) + staff.labOption(download));
+
+    assertThat(console.output())
+        .contains("changes.csv")
+        .containsPattern("\\+7.* " + results.expected(student.who(), 0) + " of " + maximum);
+    assertThat(console.output().contains("lowered")).isEqualTo(maximum > 1000);
+    for (Line line : download.sheet().lines()) {
+      String score = results.expected(line.who(), 0);
+      assertThat(results.score(line.who(), 0)).isEqualTo(score);
+      boolean isListed =
+          console
+              .output()
+              .lines()
+              .anyMatch(
+                  text ->
+                      results.term.people.isNamedIn(text, line.who())
+                          && text.contains(" " + score + " of 1000 "));
+      assertThat(isListed).as("%s is listed", line).isEqualTo(ModelledResults.number(score) > 0);
+    }
   }
 
   private void runUnchecked(String options) throws IOException {

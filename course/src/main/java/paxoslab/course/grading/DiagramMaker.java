@@ -15,7 +15,7 @@ public interface DiagramMaker {
 
   /**
    * Explains the violation in a few steps with the student's lines, as an HTML fragment with its
-   * own style and no scripts. Empty if there would be only one or two steps.
+   * own style and no scripts. Empty if the run has no step to show.
    *
    * @param sources the student's sources by file name, never the reference's
    */

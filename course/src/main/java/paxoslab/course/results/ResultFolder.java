@@ -184,7 +184,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
       int version = json.get("version").getAsInt();
       if (version > VERSION) {
         throw new CourseException(
-            "%s has version %d of its format, and this Paxos Lab reads version %d; update it"
+            "%s has version %d of its format, and this version of Paxos Lab reads version %d; update it"
                 .formatted(file, version, VERSION));
       }
       // Take the name from the folder, so that a copied folder counts as a separate result.

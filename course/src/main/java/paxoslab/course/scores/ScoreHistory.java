@@ -143,11 +143,11 @@ public record ScoreHistory(
    *
    * @return the changes to previously exported scores
    */
-  public List<ScoreChange> append(List<Grade> grades, OffsetDateTime now, String user)
+  public List<ScoreChange> append(
+      List<Grade> grades, List<Student> wholeClass, OffsetDateTime now, String user)
       throws IOException {
     Path file = results.root().resolve(HISTORY_FILE);
-    NewRows rows =
-        new NewRows(now, user, sharedNames(grades.stream().map(Grade::student).toList()));
+    NewRows rows = new NewRows(now, user, sharedNames(wholeClass));
     boolean hasHistory = isHistory(file);
     if (!hasHistory) {
       if (Files.exists(file)) {

@@ -33,6 +33,10 @@ public final class VersionDecision {
     this.isDraft = isDraft;
   }
 
+  public boolean wasGivenWithLab() {
+    return version.acceptance == SubmittedVersion.Acceptance.FOR_THIS_LAB;
+  }
+
   public SubmissionId files() {
     return version.files;
   }

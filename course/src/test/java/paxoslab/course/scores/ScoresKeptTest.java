@@ -49,7 +49,7 @@ class ScoresKeptTest {
   /** Writes grades, and returns the reasons that the history has now. */
   private List<String> history(Grade... grades) throws IOException {
     ScoreHistory.open(results(), null)
-        .append(List.of(grades), Instant.EPOCH.atOffset(ZoneOffset.ofHours(2)), "me");
+        .append(List.of(grades), List.of(), Instant.EPOCH.atOffset(ZoneOffset.ofHours(2)), "me");
     return Files.readAllLines(root.resolve("history.csv")).stream()
         .skip(1)
         .map(row -> row.replaceFirst("^1970-01-01T02:00:00\\+02:00,me,ada,", ""))
