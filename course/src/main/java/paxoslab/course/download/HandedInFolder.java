@@ -172,10 +172,9 @@ public final class HandedInFolder implements Closeable {
     if (repairedCopy(name).isEmpty() || incoming.equals(repaired.get(name))) {
       return;
     }
-    Path aside =
-        Files.createDirectories(
-                waitingFolder(repaired.getOrDefault(name, archive(name).orElse(null))))
-            .resolve(name);
+    Path waiting = waitingFolder(repaired.getOrDefault(name, archive(name).orElse(null)));
+    Files.createDirectories(waiting);
+    Path aside = waiting.resolve(name);
     if (Files.exists(aside)) {
       WrittenFiles.renameAsKept(aside);
     }
