@@ -76,6 +76,22 @@ public record RosterRow(
         dateNotes);
   }
 
+  public RosterRow withSubmission(String newSubmission) {
+    return new RosterRow(
+        newSubmission,
+        isNameless() ? newSubmission : name,
+        email,
+        id,
+        sisId,
+        login,
+        section,
+        submitted,
+        due,
+        lateDays,
+        replyTo,
+        dateNotes);
+  }
+
   /** The student of a saved roster's row, who hasn't been looked up in the list of people. */
   public Student toStudent() {
     return new Student(

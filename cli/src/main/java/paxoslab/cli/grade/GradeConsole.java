@@ -167,11 +167,10 @@ final class GradeConsole implements PipelineListener {
   @Override
   public void datesUnused(List<String> names) {
     // The other shards have the rest of the roster's submissions.
-    if (!isShard) {
+    if (!isShard && !names.isEmpty()) {
       PeopleReport.printList(
-          surroundings.out(),
-          "The dates for these names apply to no submission yet; check their spelling:",
-          names);
+          surroundings.out(), "The dates for these names apply to no submission yet:", names);
+      note("To remove a misspelled name, give its row again with an empty date.");
     }
   }
 

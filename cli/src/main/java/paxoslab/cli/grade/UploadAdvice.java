@@ -64,7 +64,7 @@ final class UploadAdvice {
               .map(RosterRow::distinguishingName)
               .toList();
       if (!withoutPage.isEmpty()) {
-        lines.add("no page to upload for " + String.join("; ", withoutPage));
+        lines.add("no feedback page to upload for " + String.join("; ", withoutPage));
         lines.add("Moodle could show it to others, so send them theirs from html/students");
       }
     }

@@ -63,9 +63,11 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
           .out()
           .println("  to make an older version count, grade just its files with " + option);
     }
-    if (printIfAny(
-        grades.outcome().decisions(VersionVerdict.SET_ASIDE),
-        "You have set aside a version of %s")) {
+    List<VersionDecision> setAside =
+        grades.outcome().decisions(VersionVerdict.SET_ASIDE).stream()
+            .filter(version -> !delivered.isEmpty() || version.previousVerdict != version.verdict)
+            .toList();
+    if (printIfAny(setAside, "You have set aside a version of %s")) {
       surroundings.out().println("  to change that, grade the files again with --regrade NAME");
     }
   }

@@ -135,4 +135,13 @@ class TeamDatesTest {
     assertThat(folder.grade(0, "--out r --roster class.csv")).doesNotContain("--lab");
     assertThat(give("login,due|a1,@11-01", "")).contains("--lab");
   }
+
+  @Test
+  void partnerCanBeAddedUnderTheGroupsName() throws IOException {
+    gradeLatePair();
+
+    give("submission,login|Pair 1,a1|Pair 1,b2|Pair 1,c3", "--lab A");
+
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 800, Bob 800, Cyd 800");
+  }
 }

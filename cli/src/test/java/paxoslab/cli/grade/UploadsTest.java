@@ -212,7 +212,7 @@ class UploadsTest {
     exportWorksheet("Red", "Blue", "Blue", "Blue");
     String output = folder.grade(0, "--out r --roster sheet.csv");
     assertThat(moodlePages()).containsOnlyKeys("13");
-    assertThat(output).containsPattern("no page.*Bob Birch.*Cy Cedar.*Di Dogwood");
+    assertThat(output).containsPattern("no feedback page.*Bob Birch.*Cy Cedar.*Di Dogwood");
 
     exportWorksheet("Red", "Blue", "Red", "Blue");
     folder.grade(0, "--out r --roster sheet.csv");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,5 +73,18 @@ class WrongLabTest {
     grade("B", "two");
 
     assertThat(folder.scores("r/labs/B")).isEqualTo("Ann 1000, Bob 500, Cyd 1000, Dee 400");
+  }
+
+  @Test
+  void worksheetOfAnotherAssignmentIsReported() throws IOException {
+    String sheet =
+        "Identifier,Full name,Status,Group,Grade,Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade),Feedback comments|Participant %d,Ann,Submitted,Red,,1000,Yes,2020-%<d-28 10:00,-,";
+    for (int month : List.of(10, 11)) {
+      folder.upload(month + "/Red_51_assignsubmission_file/", month);
+      folder.table("of-" + month + "/roster.csv", sheet.formatted(month));
+    }
+
+    assertThat(grade("A", "10")).doesNotContain("--lab");
+    assertThat(grade("A", "11")).contains("--lab", "A, roster.csv");
   }
 }

@@ -213,6 +213,10 @@ public final class CoursePeople {
     return table.withRows(known::withNameAsIdentifier);
   }
 
+  public Set<String> groupNames() {
+    return PersonMention.groupNames(known.mentions);
+  }
+
   /** See {@link KnownPeople#teamNames}. */
   public Set<String> teamNames() {
     return known.teamNames();

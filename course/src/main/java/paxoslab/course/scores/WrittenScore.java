@@ -180,6 +180,8 @@ record WrittenScore(
     // Don't mention a new result that has the same points and the same days late.
     if (cause(before) == Cause.RUBRIC && maximumsSince(before) != null) {
       reasons.add("maximum %d, before: %d".formatted(points, before.points));
+    } else if (cause(before) == Cause.RUBRIC && inputs.lab().equals(oldInputs.lab())) {
+      reasons.add("the rubric changed");
     } else if (earned != before.earned || cause(before) == Cause.VERSION) {
       reasons.add(explainRegrade(oldInputs));
     }
@@ -195,6 +197,8 @@ record WrittenScore(
     } else if (byHand.size() < before.byHand.size()) {
       reasons.add("a change by hand was undone");
     }
-    return reasons.isEmpty() ? "the late policy changed" : String.join("; ", reasons);
+    return reasons.isEmpty()
+        ? "the late policy or the free days changed"
+        : String.join("; ", reasons);
   }
 }

@@ -61,13 +61,13 @@ public final class DeliveryRecorder {
     this.people = facts.people;
     this.delivery = delivery;
     this.namedLab = namedLab;
-    this.roster = roster != null && roster.mayBePartial() ? resolveNames(roster) : roster;
+    this.roster = roster == null ? null : resolveNames(roster);
   }
 
-  private RosterFile resolveNames(RosterFile dates) {
-    RosterFile table = people.withNamesAsIdentifiers(dates);
+  private RosterFile resolveNames(RosterFile written) {
+    RosterFile table = written.mayBePartial() ? people.withNamesAsIdentifiers(written) : written;
     return namedLab != null && delivery.students().isEmpty()
-        ? new DateTableResolver(facts, namedLab, table).resolve()
+        ? new TeamRowResolver(facts, namedLab, table).resolve()
         : table;
   }
 
@@ -113,6 +113,7 @@ public final class DeliveryRecorder {
     }
     for (LabDelivery context : labDeliveries) {
       context.lastLab = lastLab;
+      noticeIgnoredWorksheet(context);
       rememberRoster(context);
       Map<String, List<Integer>> authors =
           new AuthorRecorder(context, unidentified, indexBefore).record();
@@ -162,6 +163,17 @@ public final class DeliveryRecorder {
     return people.submissions().rosterAppliesTo(lab, entries(lab), roster)
         || (!entries(lab).isEmpty()
             && people.submissions().rosterAppliesTo(lab, delivery.students(), roster));
+  }
+
+  private void noticeIgnoredWorksheet(LabDelivery context) {
+    boolean hasNewFiles =
+        context.arrivals.values().stream().anyMatch(arrival -> arrival.known().isEmpty());
+    if (roster != null && context.roster == null && context.isLabNamed && hasNewFiles) {
+      context.notice(
+          RecordingNotice.Kind.WORKSHEET_IGNORED,
+          context.table,
+          "its groups and times are ignored");
+    }
   }
 
   /** Notes what the roster said with these files, and whether it said the same last time. */

@@ -8,6 +8,7 @@ package paxoslab.course.versions;
 public record RecordingNotice(String lab, Kind kind, String subject, String detail) {
   /** What happened. */
   public enum Kind {
+    WORKSHEET_IGNORED,
     AUTHORS_CORRECTED,
     AUTHORS_KEPT,
     FILES_REPLACED,

@@ -93,7 +93,7 @@ class ScoresKeptTest {
     assertThat(written(10, "2").explainChange(first)).isEqualTo("a change by hand was undone");
     assertThat(written(12, "1", "+5 talked").explainChange(first)).isEqualTo("graded again");
     assertThat(written(10, "1", "+5 talked").explainChange(first))
-        .isEqualTo("the late policy changed");
+        .isEqualTo("the late policy or the free days changed");
   }
 
   @Test

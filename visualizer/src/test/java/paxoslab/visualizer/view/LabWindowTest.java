@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.CourseException;
+import paxoslab.trace.files.Folders;
 
 class LabWindowTest {
   @TempDir private Path directory;
@@ -36,8 +36,12 @@ class LabWindowTest {
 
   @Test
   void courseFileMayNameTheTestsOfAnyLab() throws IOException {
-    VerdictWorkers.copy(
-        ProjectRoot.ofProcess().resolve("labs/counter"), directory.resolve("labs/counter"));
+    Path project = ProjectRoot.ofProcess();
+    for (Path file : Folders.files(project.resolve("labs/counter"))) {
+      Path copy = directory.resolve(project.relativize(file));
+      Files.createDirectories(copy.getParent());
+      Files.copy(file, copy);
+    }
     Files.writeString(
         directory.resolve("course.json"),
         "{\"assignment\": \"Systems\", \"labs\": \"counter\", \"leaveOut\": \"Z09\"}");
