@@ -18,6 +18,7 @@ import paxoslab.course.Digests;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.download.HandedInFolder;
 import paxoslab.course.grading.Repricing;
+import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
@@ -256,7 +257,8 @@ public final class GradingPipeline implements Closeable {
   }
 
   private List<String> unusedDates() {
-    List<String> names = new ArrayList<>(contents.facts.people.pendingDates.describeWaiting());
+    CoursePeople people = contents.facts.people;
+    List<String> names = new ArrayList<>(people.pendingDates.describeWaiting(people.submissions()));
     for (CourseLab lab : course.labs()) {
       if (lab.isChosen()) {
         String suffix = course.isLabNamed() ? "" : ", " + lab.name();

@@ -144,4 +144,25 @@ class TeamDatesTest {
 
     assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 800, Bob 800, Cyd 800");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"login,late_days|a1,2", "submission,late_days|Pair 1,2"})
+  void earlyFreeDaysOutlastARepetitionOfThePreviousLab(String table) throws IOException {
+    gradeLatePair();
+    give(table, "--lab B");
+    gradeLatePair();
+    folder.upload("two/Pair 1/", 1000, 1000);
+
+    give("submission,login,submitted|Pair 1,a1,@12-02", "--lab B --in two");
+
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 800, Bob 800");
+    assertThat(folder.scores("r/labs/B")).isEqualTo("Ann 1000");
+  }
+
+  @Test
+  void misspelledSubmissionInADownloadsRosterIsReported() throws IOException {
+    folder.upload("in/pair1/", 1000);
+
+    assertThat(give("submission,due|piar1,@11-01", "--in in")).contains("piar1");
+  }
 }

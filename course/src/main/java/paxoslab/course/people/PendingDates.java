@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DateNotes;
 import paxoslab.course.DownloadEntry;
@@ -163,7 +164,10 @@ public final class PendingDates {
     List<Entry> sameName =
         matching.stream().filter(entry -> names.contains(entry.submission)).toList();
     (sameName.isEmpty() ? matching : sameName).forEach(entries::remove);
-    entries.removeIf(entry -> names.stream().anyMatch(entry::awaits));
+  }
+
+  public void forgetTeamDates(String submission) {
+    entries.removeIf(entry -> entry.awaits(submission));
   }
 
   /** Adds a row that an earlier release saved beside the results. */
@@ -199,14 +203,17 @@ public final class PendingDates {
   }
 
   /** The waiting rows that have a deadline or a time from the staff, or are for a team. */
-  public List<String> describeWaiting() {
+  public List<String> describeWaiting(SubmissionIndex index) {
+    Set<String> arrived =
+        index.all().stream().map(SubmissionIndex.LabSubmission::name).collect(Collectors.toSet());
     List<String> names = new ArrayList<>();
     for (Entry entry : entries) {
       boolean hasStaffDate =
           entry.moodleNumber.isEmpty() && (entry.due != null || entry.submitted != null);
       if (entry.awaitsTeam) {
         names.add(entry.submission);
-      } else if (hasStaffDate && known.isNamedInRoster(entry.mention)) {
+      } else if (hasStaffDate
+          && (known.isNamedInRoster(entry.mention) || !arrived.contains(entry.submission))) {
         names.add(known.student(known.grouping().personOf(entry.mention)).nameWithIdentifier());
       }
     }

@@ -121,7 +121,7 @@ public final class DeliveryRecorder {
       new DownloadRollback(context).record(authors);
       new TeamDeadlineRecorder(context).record();
     }
-    forgetUsedDates();
+    forgetUsedDates(labDeliveries);
     return labDeliveries.stream().flatMap(context -> context.notices.stream()).toList();
   }
 
@@ -286,7 +286,12 @@ public final class DeliveryRecorder {
    * Drops the pending dates that have been used, so that they don't also apply to a student's next
    * version.
    */
-  private void forgetUsedDates() {
+  private void forgetUsedDates(List<LabDelivery> labDeliveries) {
+    labDeliveries.stream()
+        .flatMap(context -> context.arrivals.values().stream())
+        .filter(arrival -> arrival.known().isEmpty())
+        .map(Arrival::name)
+        .forEach(people.pendingDates::forgetTeamDates);
     arrivedEntries.forEach(people.pendingDates::forgetArrived);
     for (String lab : facts.schedule.labs()) {
       Map<Integer, List<SubmittedVersion>> byPerson = facts.lab(lab).versionsByPerson(people);

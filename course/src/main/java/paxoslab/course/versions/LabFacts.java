@@ -19,7 +19,7 @@ import paxoslab.course.people.CoursePeople;
  *
  * @param overruled the deadlines that another table has replaced
  * @param rosters by a roster's file name and a download's key, a digest of what it last said
- * @param freeDays those of students without a version, who may be added to a team
+ * @param freeDays those of students without a version, who may yet submit or join a team
  */
 record LabFacts(
     List<SubmittedVersion> versions,
@@ -104,6 +104,14 @@ record LabFacts(
   void keepFreeDays(int student, @Nullable Integer days, CoursePeople people) {
     freeDays.removeIf(kept -> people.personOf(kept.student) == people.personOf(student));
     freeDays.add(new FreeDays(student, days));
+  }
+
+  @Nullable Integer keptFreeDays(int student, CoursePeople people) {
+    return freeDays.stream()
+        .filter(kept -> people.personOf(kept.student) == people.personOf(student))
+        .findFirst()
+        .map(FreeDays::days)
+        .orElse(null);
   }
 
   private @Nullable Integer freeDaysOf(int person, CoursePeople people) {

@@ -157,6 +157,9 @@ final class StudentRecorder {
 
   private SubmittedVersion addVersion(Arrival arrival, SubmissionTime time) {
     SubmittedVersion added = newVersion(arrival, context.delivery.firstSeen(), time);
+    if (versions.isEmpty()) {
+      added.freeDays = context.facts.lab(lab).keptFreeDays(mention, people);
+    }
     versions.add(added);
     context.facts.lab(lab).versions().add(added);
     return added;
