@@ -195,7 +195,7 @@ public final class CourseOptions {
       surroundings()
           .err()
           .printf(
-              "warning: %s replaces %s, whose labs, tests, points and dates are ignored; --rubric %s uses them%n",
+              "warning: %s replaces %s, whose settings are all ignored%n  to use them, give --rubric %s%n",
               surroundings().named(rubric), name, Shell.ofProcess().path(name));
     }
   }
