@@ -118,6 +118,27 @@ class TeamDatesTest {
     assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 1000, Bob 500, Cyd 700, Dee 900");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"Red_12,Blue_13", "Red-Ann_1,Red-Bob_2,Blue-Cyd_3,Blue-Dee_4"})
+  void freshWorksheetGivesNobodyTheTimeOfTheirNewGroup(String submissions) throws IOException {
+    for (String name : submissions.split(",", -1)) {
+      folder.upload("in/" + name + "_assignsubmission_file/", 1000);
+    }
+    give("group,name|Red,Ann|Red,Bob|Blue,Cyd|Blue,Dee", "--lab A --in in");
+    String row = "|Participant %d,%s,Submitted,%s,,1000,Yes,2020-%s 10:00,-,";
+
+    give(
+        "Identifier,Full name,Status,Group,Grade,Maximum grade,Grade can be changed,"
+            + "Last modified (submission),Last modified (grade),Feedback comments"
+            + row.formatted(1, "Ann", "Red", "10-31")
+            + row.formatted(2, "Bob", "Blue", "10-28")
+            + row.formatted(3, "Cyd", "Red", "10-31")
+            + row.formatted(4, "Dee", "Blue", "10-28"),
+        "--lab A");
+
+    assertThat(folder.scores("r/labs/A")).contains("Ann 800", "Cyd 1000", "Dee 1000");
+  }
+
   @Test
   void loginInTheStudentColumnRenamesNobody() throws IOException {
     gradeLatePair();

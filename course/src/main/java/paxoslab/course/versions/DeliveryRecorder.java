@@ -263,6 +263,7 @@ public final class DeliveryRecorder {
       Function<Integer, StudentRecorder> recorderOf) {
     Map<SubmissionId, List<SubmittedVersion>> byFiles =
         facts.lab(context.lab).versionsBy(version -> version.files);
+    GroupChanges groupChanges = new GroupChanges(people, context.roster);
     // A person's number is also the index of their first mention.
     for (int person : peopleWithoutFiles) {
       for (SubmittedVersion described : recorderOf.apply(person).recordRowWithoutFiles()) {
@@ -270,6 +271,7 @@ public final class DeliveryRecorder {
         List<RosterRow> rows =
             team.stream()
                 .flatMap(version -> context.row(version.author, version.files.name()).stream())
+                .filter(row -> !groupChanges.hasOtherGroupsTime(row, described.files.name()))
                 .toList();
         for (SubmittedVersion version : team) {
           recorderOf
