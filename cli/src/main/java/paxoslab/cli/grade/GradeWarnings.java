@@ -48,7 +48,7 @@ record GradeWarnings(
     // Skip students whose identity the staff must confirm first.
     List<Grade> confirmed =
         grades.stream().filter(grade -> isIdentityClear(grade.student())).toList();
-    warnAboutMissingIds(confirmed);
+    warnAboutMissingIds(confirmed.stream().filter(Grade::isFinal).toList(), worksheets);
     warnAboutMissingTimes(confirmed);
     for (Worksheet sheet : worksheets) {
       warnAboutMissingRows(sheet, confirmed);
@@ -278,16 +278,20 @@ record GradeWarnings(
     }
   }
 
-  /** Warns about rows that a gradebook's import will skip because it can't identify the student. */
-  private void warnAboutMissingIds(List<Grade> grades) {
-    if (formats.contains(ExportFormat.CANVAS)) {
+  /**
+   * Warns about rows that a gradebook's import will skip because it can't identify the student. A
+   * platform's own table has no such rows.
+   */
+  private void warnAboutMissingIds(List<Grade> grades, List<Worksheet> worksheets) {
+    List<Platform> withOwnTable = worksheets.stream().map(Worksheet::platform).toList();
+    if (formats.contains(ExportFormat.CANVAS) && !withOwnTable.contains(Platform.CANVAS)) {
       warnAboutMissingIds(
           "canvas.csv",
           "id, sis_id or login",
           grades,
           student -> student.id() + student.sisId() + student.login());
     }
-    if (formats.contains(ExportFormat.MOODLE)) {
+    if (formats.contains(ExportFormat.MOODLE) && !withOwnTable.contains(Platform.MOODLE)) {
       warnAboutMissingIds("moodle.csv", "id", grades, Student::id);
     }
   }

@@ -163,6 +163,26 @@ class UploadsTest {
     assertThat(moodlePages()).containsOnlyKeys("13");
   }
 
+  @Test
+  void warningAboutMissingIdsCountsOnlyTheRowsThatAreUploaded() throws IOException {
+    folder.upload("in/ada/", 800);
+    folder.upload("in/bob/", 400);
+    holdLateGrades();
+    folder.table("sheet.csv", "submission,name,submitted|ada,Ada,@10-28|bob,Bob,@10-30");
+
+    assertThat(folder.grade(1, GRADE_A + " --format moodle")).contains("moodle.csv: 1 of 1 ");
+  }
+
+  @Test
+  void studentWhomTheWorksheetLacksIsNotCountedAsOneOfItsRows() throws IOException {
+    submitMoodleGroups();
+    folder.upload("in/Gold_19_assignsubmission_file/", 500);
+
+    assertThat(folder.grade(0, GRADE_A))
+        .containsPattern("no row .*Gold")
+        .doesNotContain("moodle.csv: ");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"Group", "Gruppe"})
   void moodleGroupSharesAPageWithoutAppealsOrLateDays(String groupHeader) throws IOException {
