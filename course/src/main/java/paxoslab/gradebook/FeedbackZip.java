@@ -18,6 +18,7 @@ import java.util.zip.ZipInputStream;
 import paxoslab.bundle.ZipFile;
 import paxoslab.course.RosterRow;
 import paxoslab.course.Student;
+import paxoslab.course.people.GroupIndex;
 import paxoslab.course.people.RosterEntry;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.scores.Grade;
@@ -88,7 +89,8 @@ public final class FeedbackZip {
   public static List<RosterRow> studentsWithoutPage(Worksheet filled, Path zip) throws IOException {
     List<RosterRow> students = new ArrayList<>(filled.people());
     if (Files.isRegularFile(zip)) {
-      List<RosterEntry> rows = filled.peopleWithGroups();
+      GroupIndex<RosterEntry> rows =
+          new GroupIndex<>(filled.peopleWithGroups(), RosterEntry::groups);
       try (ZipInputStream in = new ZipInputStream(Files.newInputStream(zip))) {
         List<String> files = new ArrayList<>();
         for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
@@ -99,8 +101,8 @@ public final class FeedbackZip {
               String prefix = moodlePrefix(student.name(), student.id());
               return files.stream().anyMatch(file -> file.startsWith(prefix));
             });
-        for (int i = 0; i < files.size() && !students.isEmpty(); i++) {
-          students.removeAll(MoodleGroups.rowsOfGroup(files.get(i).split("_", 2)[0], rows));
+        for (String file : files) {
+          rows.find(file.split("_", 2)[0]).forEach(row -> students.remove(row.student()));
         }
       }
     }

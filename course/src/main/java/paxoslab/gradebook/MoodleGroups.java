@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import paxoslab.course.RosterColumn;
-import paxoslab.course.RosterRow;
 import paxoslab.course.Student;
 import paxoslab.course.StudentDetails;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.GroupIndex;
 import paxoslab.course.people.RosterEntry;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
 import paxoslab.course.people.Worksheet;
@@ -38,12 +38,12 @@ public record MoodleGroups(boolean addressesGroups, List<Group> groups) {
   public static MoodleGroups of(Worksheet sheet, CoursePeople people) {
     List<Group> folders =
         numberedFolders(people.submissions().inMoodleAssignment(sheet.studentIds()), people);
-    List<RosterEntry> rows = sheet.peopleWithGroups();
+    GroupIndex<RosterEntry> rows = new GroupIndex<>(sheet.peopleWithGroups(), RosterEntry::groups);
     boolean hasGroupFolder = false;
     List<Group> groups = new ArrayList<>();
     for (Group folder : folders) {
       Set<Integer> members = new HashSet<>();
-      rowsOfGroup(folder.name(), rows).forEach(row -> members.add(people.findPerson(row)));
+      rows.find(folder.name()).forEach(row -> members.add(people.findPerson(row.student())));
       hasGroupFolder |= !members.isEmpty();
       boolean hasOneId =
           folders.stream()
@@ -65,21 +65,6 @@ public record MoodleGroups(boolean addressesGroups, List<Group> groups) {
     List<Group> folders = numberedFolders(people.submissions().inLab(lab), people);
     boolean hasTeams = folders.stream().anyMatch(folder -> folder.members().size() > 1);
     return new MoodleGroups(hasTeams && !hasParticipantFolder(folders, students), List.of());
-  }
-
-  /** A file name lacks some characters of a group's name, but "1.1" and "11" can be two groups. */
-  static List<RosterRow> rowsOfGroup(String name, List<RosterEntry> rows) {
-    List<RosterRow> exact =
-        rows.stream().filter(row -> row.groups().contains(name)).map(RosterEntry::student).toList();
-    String normalized = RosterColumn.normalize(name);
-    if (!exact.isEmpty() || normalized.isEmpty()) {
-      return exact;
-    }
-    return rows.stream()
-        .filter(
-            row -> row.groups().stream().map(RosterColumn::normalize).anyMatch(normalized::equals))
-        .map(RosterEntry::student)
-        .toList();
   }
 
   private static List<Group> numberedFolders(List<LabSubmission> submissions, CoursePeople people) {

@@ -119,21 +119,32 @@ class TeamDatesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Red_12,Blue_13", "Red-Ann_1,Red-Bob_2,Blue-Cyd_3,Blue-Dee_4"})
-  void freshWorksheetGivesNobodyTheTimeOfTheirNewGroup(String submissions) throws IOException {
-    for (String name : submissions.split(",", -1)) {
+  @CsvSource({
+    "Red, Blue, Red_12|Blue_13",
+    "Red, Blue, Red-Ann_1|Red-Bob_2|Blue-Cyd_3|Blue-Dee_4",
+    "1.1, 11, 1.1_12|11_13",
+    "1.1, 11, 1.1-Ann_1|1.1-Bob_2|11-Cyd_3|11-Dee_4",
+    "R&D, Q/A, RD_12|QA_13"
+  })
+  void freshWorksheetGivesNobodyTheTimeOfTheirNewGroup(
+      String lateGroup, String earlyGroup, String submissions) throws IOException {
+    for (String name : submissions.split("\\|", -1)) {
       folder.upload("in/" + name + "_assignsubmission_file/", 1000);
     }
-    give("group,name|Red,Ann|Red,Bob|Blue,Cyd|Blue,Dee", "--lab A --in in");
+    // The staff may copy a group's name from its folder, which lacks some characters.
+    String copiedName = lateGroup.replace("&", "");
+    give(
+        "group,name|%1$s,Ann|%1$s,Bob|%2$s,Cyd|%2$s,Dee".formatted(copiedName, earlyGroup),
+        "--lab A --in in");
     String row = "|Participant %d,%s,Submitted,%s,,1000,Yes,2020-%s 10:00,-,";
 
     give(
         "Identifier,Full name,Status,Group,Grade,Maximum grade,Grade can be changed,"
             + "Last modified (submission),Last modified (grade),Feedback comments"
-            + row.formatted(1, "Ann", "Red", "10-31")
-            + row.formatted(2, "Bob", "Blue", "10-28")
-            + row.formatted(3, "Cyd", "Red", "10-31")
-            + row.formatted(4, "Dee", "Blue", "10-28"),
+            + row.formatted(1, "Ann", lateGroup, "10-31")
+            + row.formatted(2, "Bob", earlyGroup, "10-28")
+            + row.formatted(3, "Cyd", lateGroup, "10-31")
+            + row.formatted(4, "Dee", earlyGroup, "10-28"),
         "--lab A");
 
     assertThat(folder.scores("r/labs/A")).contains("Ann 800", "Cyd 1000", "Dee 1000");

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import paxoslab.course.RosterColumn;
 
 /**
  * Looks up a submission's authors in one roster, by its submission column or by its group column.
@@ -18,29 +17,17 @@ final class RosterAuthors {
   private final Set<String> downloadedNames;
 
   private final Map<String, List<Integer>> rowsByNormalizedSubmission = new HashMap<>();
-  private final Map<String, List<Integer>> rowsByNormalizedGroup = new HashMap<>();
-
-  /** Takes precedence, because "Team 1.1" and "Team 11" normalize to the same string. */
-  private final Map<String, List<Integer>> rowsByExactGroup = new HashMap<>();
+  private final GroupIndex<Integer> rowsByGroup;
 
   RosterAuthors(KnownPeople known, List<Integer> rows, Set<String> downloadedNames) {
     this.known = known;
     this.downloadedNames = downloadedNames;
-
+    rowsByGroup = new GroupIndex<>(rows, row -> known.mentions.get(row).groups());
     for (int row : rows) {
-
-      PersonMention mention = known.mentions.get(row);
-      addRow(rowsByNormalizedSubmission, PersonMention.normalizeId(mention.submission()), row);
-      for (String group : mention.groups()) {
-        addRow(rowsByNormalizedGroup, RosterColumn.normalize(group), row);
-        addRow(rowsByExactGroup, group, row);
+      String submission = PersonMention.normalizeId(known.mentions.get(row).submission());
+      if (!submission.isEmpty()) {
+        rowsByNormalizedSubmission.computeIfAbsent(submission, key -> new ArrayList<>()).add(row);
       }
-    }
-  }
-
-  private static void addRow(Map<String, List<Integer>> rowsByName, String name, int row) {
-    if (!name.isEmpty()) {
-      rowsByName.computeIfAbsent(name, key -> new ArrayList<>()).add(row);
     }
   }
 
@@ -72,7 +59,6 @@ final class RosterAuthors {
 
   /** A group's rows; empty if the roster has no such group. */
   List<Integer> byGroupName(String group) {
-    return rowsByExactGroup.getOrDefault(
-        group, rowsByNormalizedGroup.getOrDefault(RosterColumn.normalize(group), List.of()));
+    return rowsByGroup.find(group);
   }
 }

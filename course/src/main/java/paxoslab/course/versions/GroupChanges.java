@@ -1,15 +1,14 @@
 package paxoslab.course.versions;
 
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterRow;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.GroupIndex;
+import paxoslab.course.people.RosterEntry;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SubmissionIndex;
 
@@ -18,36 +17,40 @@ import paxoslab.course.people.SubmissionIndex;
  * student the submission time of their present group.
  */
 final class GroupChanges {
-  private final Set<String> knownGroups = new HashSet<>();
-  private final Map<RosterRow, List<String>> presentGroups = new HashMap<>();
+  private final GroupIndex<String> knownGroups;
+  private final GroupIndex<RosterEntry> presentMembers;
+  private final Set<RosterRow> rowsWithGroup = new HashSet<>();
 
   GroupChanges(CoursePeople people, @Nullable RosterFile roster) {
-    if (roster != null && roster.isFromMoodle()) {
-      people.groupNames().forEach(group -> knownGroups.add(RosterColumn.normalize(group)));
-      roster.rows().forEach(row -> presentGroups.put(row.student(), row.groups()));
+    List<RosterEntry> rows = roster != null && roster.isFromMoodle() ? roster.rows() : List.of();
+    knownGroups = new GroupIndex<>(people.groupNames(), List::of);
+    presentMembers = new GroupIndex<>(rows, RosterEntry::groups);
+    for (RosterEntry row : rows) {
+      if (!row.groups().isEmpty()) {
+        rowsWithGroup.add(row.student());
+      }
     }
   }
 
   /** True if the row's time is that of another group than the one that made this submission. */
   boolean hasOtherGroupsTime(RosterRow row, String submission) {
-    List<String> present =
-        presentGroups.getOrDefault(row, List.of()).stream().map(RosterColumn::normalize).toList();
     boolean hasStaffTime = row.submitted() != null && row.dateNotes().platformTime().isEmpty();
-    Set<String> submitters = groupsNamedBy(submission);
-    return !hasStaffTime
-        && !present.isEmpty()
-        && !submitters.isEmpty()
-        && Collections.disjoint(present, submitters);
+    List<String> groups = groupsNamedBy(submission);
+    boolean isStillMember =
+        groups.stream()
+            .flatMap(group -> presentMembers.find(group).stream())
+            .anyMatch(member -> member.student().equals(row));
+    return !hasStaffTime && rowsWithGroup.contains(row) && !groups.isEmpty() && !isStillMember;
   }
 
   /** A group's submission is called {@code Red_12}, or {@code Red-Ada Ash_13} in older versions. */
-  private Set<String> groupsNamedBy(String submission) {
-    Set<String> groups = new HashSet<>();
-    groups.add(SubmissionIndex.normalizedGroup(submission));
+  private List<String> groupsNamedBy(String submission) {
+    List<String> names = new ArrayList<>();
+    names.add(SubmissionIndex.inferEntry(submission).name());
     for (int dash = submission.indexOf('-'); dash > 0; dash = submission.indexOf('-', dash + 1)) {
-      groups.add(RosterColumn.normalize(submission.substring(0, dash)));
+      names.add(submission.substring(0, dash));
     }
-    groups.retainAll(knownGroups);
-    return groups;
+    names.removeIf(name -> knownGroups.find(name).isEmpty());
+    return names;
   }
 }
