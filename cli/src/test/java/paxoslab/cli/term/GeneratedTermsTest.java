@@ -117,6 +117,8 @@ class GeneratedTermsTest {
     StaffMistakes mistakes = new StaffMistakes(results, staff, console, random);
     if (term.platform == TermPlatform.REPOSITORIES && random.nextBoolean()) {
       mistakes.addPartnerLater();
+    } else if (term.platform == TermPlatform.MOODLE && random.nextBoolean()) {
+      mistakes.supplyTimesLater();
     } else if (random.nextInt(3) == 0) {
       mistakes.changeRubricAfterAppeal();
     } else {

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import paxoslab.cli.term.TermDownload.Delivered;
 import paxoslab.cli.term.TermDownload.Line;
 
@@ -58,12 +59,7 @@ record StaffMistakes(ModelledResults results, TermStaff staff, TermConsole conso
                 .filter(line -> line.group().equals(partner.group()))
                 .count()
             == 1;
-    List<Line> otherTeams =
-        download.sheet().lines().stream()
-            .filter(line -> !line.group().equals(partner.group()))
-            .toList();
-    Line misplaced =
-        isAlone || otherTeams.isEmpty() ? partner : partner.inGroupOf(pick(otherTeams));
+    Line misplaced = isAlone ? partner : inOtherGroup(partner, download);
     TermPlatform platform = results.term.platform;
     List<String> roster = new ArrayList<>(List.of(platform.head(download.sheet()) + ",late_days"));
     List<String> teams = new ArrayList<>(List.of("submission,email"));
@@ -79,6 +75,36 @@ record StaffMistakes(ModelledResults results, TermStaff staff, TermConsole conso
     runUnchecked("--in " + download.folder() + " --roster misplaced.csv --lab A");
     results.add(download);
     console.check(results, "--roster teams.csv --lab A");
+  }
+
+  /**
+   * Grades a Moodle download with a worksheet from before anybody submitted. The staff then give
+   * one from after the groups have changed, and at last the download's own.
+   */
+  void supplyTimesLater() throws IOException {
+    TermDownload download = lastDownload(0);
+    writeWorksheet("early.csv", download, Line::beforeSubmitting);
+    runUnchecked("--in " + download.folder() + " --roster early.csv --lab A");
+    if (download.submissions().get(0).upload().isTeam()) {
+      writeWorksheet("regrouped.csv", download, line -> inOtherGroup(line, download));
+      runUnchecked("--roster regrouped.csv --lab A");
+    }
+    results.add(download);
+    console.check(results, "--roster " + download.roster() + " --lab A");
+  }
+
+  /** A student's line after a move to another group, if there is one. */
+  private Line inOtherGroup(Line student, TermDownload download) {
+    List<Line> others =
+        download.sheet().lines().stream()
+            .filter(line -> !line.group().equals(student.group()))
+            .toList();
+    return others.isEmpty() ? student : student.inGroupOf(pick(others));
+  }
+
+  private void writeWorksheet(String file, TermDownload download, UnaryOperator<Line> edit)
+      throws IOException {
+    results.term.writeTable(file, download.edited(download.folder(), line -> true, edit).sheet());
   }
 
   /**

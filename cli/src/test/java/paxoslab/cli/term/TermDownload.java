@@ -56,6 +56,10 @@ record TermDownload(String folder, List<Delivered> submissions, Sheet sheet) {
       return new Line(who, name, mail, id, partner.group, partner.time, extension, isGarbled);
     }
 
+    Line beforeSubmitting() {
+      return new Line(who, name, mail, id, group, /* time= */ null, extension, isGarbled);
+    }
+
     Line garbled() {
       return new Line(who, name, mail, id, group, time, extension, true);
     }
