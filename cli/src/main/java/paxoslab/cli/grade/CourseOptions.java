@@ -193,10 +193,10 @@ public final class CourseOptions {
         && Files.mismatch(course, rubric) >= 0) {
       String name = surroundings().named(course);
       surroundings()
-          .err()
-          .printf(
-              "warning: %s replaces %s, whose settings are all ignored%n  to use them, give --rubric %s%n",
-              surroundings().named(rubric), name, Shell.ofProcess().path(name));
+          .tell(
+              "warning: %s replaces %s, whose settings are all ignored"
+                  .formatted(surroundings().named(rubric), name));
+      surroundings().err().println("  to use them, give --rubric " + Shell.ofProcess().path(name));
     }
   }
 
