@@ -37,7 +37,10 @@ record Block(Explanation told) {
 
   /** The quotes name events of the run, so lower hint levels have none. */
   private String breach(boolean withQuotes) {
-    String broke = headline() + paragraph("What broke", told.hints.redact(told.finding));
+    String broke =
+        headline()
+            + paragraph("Scenario", told.trace.scenarioOf(told.finding).orElse(""))
+            + paragraph("What broke", told.hints.redact(told.finding));
     return told.hints == Hints.NONE
         ? broke
         : broke

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -90,6 +91,9 @@ public final class Shrinker {
   /** The original run's violation, which every candidate must reproduce. */
   private final Finding violation;
 
+  /** The scenario of that violation. A run that fails in another would mislead about the test. */
+  private final Optional<String> scenario;
+
   /** The shortest failing run so far. */
   private RunResult best;
 
@@ -101,6 +105,7 @@ public final class Shrinker {
     this.budget = budget;
     this.experiment = experiment;
     this.violation = violation;
+    this.scenario = failing.trace().scenarioOf(violation);
     this.best = failing;
   }
 
@@ -358,13 +363,18 @@ public final class Shrinker {
     return choices;
   }
 
-  /** True if the run violates the same rule. A missed limit must also have the same cause. */
+  /**
+   * True if the run violates the same rule in the same scenario. A missed limit must also have the
+   * same cause.
+   */
   private boolean failsTheSameWay(RunResult attempt) {
     if (!attempt.violates(violation.rule())) {
       return false;
     }
-    return violation.severity() != Severity.BOUND
-        || Objects.equals(attempt.failure().orElseThrow().cause(), violation.cause());
+    Finding failure = attempt.failure().orElseThrow();
+    return attempt.trace().scenarioOf(failure).equals(scenario)
+        && (violation.severity() != Severity.BOUND
+            || Objects.equals(failure.cause(), violation.cause()));
   }
 
   private boolean tryCandidate(Map<String, Long> choices) {

@@ -214,6 +214,24 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
   }
 
   /**
+   * Runs steps under a title, where a test goes on to a situation that its own title doesn't cover.
+   * The report and the replay of a failure name the scenario in which it happened.
+   */
+  public void scenario(String title, Runnable steps) {
+    player.scenario(title, steps);
+  }
+
+  /**
+   * As {@link #scenario(String, Runnable)}, for steps that were added after the test's release.
+   *
+   * @param key traces record it, as with {@link #added}; those that lack it replay without the
+   *     steps
+   */
+  public void scenario(String title, String key, Runnable steps) {
+    added(key, () -> scenario(title, steps));
+  }
+
+  /**
    * Runs the steps, like a plain call. It marks them as added after the test's release: a new trace
    * records the choice {@code added/NAME}, and older traces, which lack it, replay without them.
    */

@@ -251,9 +251,13 @@ record BugList(
       out.append('\n').append(indent).append(String.join("\n" + indent, shown));
     }
     out.append('\n');
-    bug.notes(notes)
-        .forEach(
-            note -> out.append(indent).append(LineWrap.hangingIndent(MARGIN, note)).append('\n'));
+    List<String> remarks = new ArrayList<>();
+    if (!bug.isBrief()) {
+      bug.told().scenarioOf(bug.finding()).ifPresent(title -> remarks.add("Scenario: " + title));
+    }
+    remarks.addAll(bug.notes(notes));
+    remarks.forEach(
+        note -> out.append(indent).append(LineWrap.hangingIndent(MARGIN, note)).append('\n'));
     sourceLocation(bug).forEach(line -> out.append(indent).append(line).append('\n'));
   }
 

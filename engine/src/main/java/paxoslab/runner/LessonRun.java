@@ -32,7 +32,6 @@ import paxoslab.junit.LessonInvocation;
 import paxoslab.localize.replay.ReplayableRun;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
-import paxoslab.scenario.AddedEnding;
 import paxoslab.scenario.LessonFailed;
 import paxoslab.scenario.RunAbandoned;
 import paxoslab.scenario.ScriptPlayer;
@@ -48,6 +47,7 @@ import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
+import paxoslab.trace.ScenarioSpan;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TruncatedTrace;
@@ -92,6 +92,7 @@ final class LessonRun implements ReplayableRun {
   private @Nullable LessonInvocation invocation;
   private List<String> steps = List.of();
   private List<List<String>> parts = List.of();
+  private List<ScenarioSpan> scenarioSpans = List.of();
   private boolean randomized;
   private FailureStack stack = FailureStack.NONE;
 
@@ -286,7 +287,9 @@ final class LessonRun implements ReplayableRun {
   }
 
   private SeedRun buildResult(World world, Supervisor supervisor, List<Finding> findings) {
-    Trace trace = new Trace(header, choices.made(), supervisor.events(), findings);
+    Trace trace =
+        new Trace(
+            header.withScenarios(scenarioSpans), choices.made(), supervisor.events(), findings);
     boolean hasOutput = world.nextEvent() != world.length(); // length() doesn't count output.
     int printed = hasOutput ? printedLines(supervisor.events()) : 0;
     return new SeedRun(
@@ -312,7 +315,8 @@ final class LessonRun implements ReplayableRun {
     try {
       world.begin();
       supervisor.check();
-      invokeTest(world, supervisor, player);
+      invocation = new LessonInvocation(world, supervisor, player);
+      invocation.invoke(lesson.method(), lesson.lab(), solution);
       // A replay may have to outlast the test, so that a delayed message still arrives.
       long remainingMicros = choices.lastsUntil() - world.now();
       if (remainingMicros > 0) {
@@ -331,19 +335,8 @@ final class LessonRun implements ReplayableRun {
       Reference.reachabilityFence(loopLimit);
       steps = player.omitKeys();
       parts = player.parts();
+      scenarioSpans = player.scenarioSpans();
       randomized = player.isRandomized();
-    }
-  }
-
-  private void invokeTest(World world, Supervisor supervisor, ScriptPlayer player) {
-    if (!lesson.isOwn()) {
-      AddedEnding.of(labOf(lesson), lesson.id()).ifPresent(player::setEnding);
-    }
-    invocation = new LessonInvocation(world, supervisor, player);
-    try {
-      invocation.invoke(lesson.method(), lesson.lab(), solution);
-    } catch (AddedEnding.ReachedException e) {
-      // This isn't a failure, and the checks at the end of the run still follow.
     }
   }
 

@@ -3,11 +3,13 @@ package paxoslab.scenario;
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.sim.Channel;
 import paxoslab.sim.World;
+import paxoslab.trace.ScenarioSpan;
 import paxoslab.wire.Encoder;
 
 /**
@@ -40,6 +42,7 @@ public final class ScriptPlayer {
   private final StepSelector script;
   private final Bounds bounds;
   private final boolean testMayBeWrong;
+  private final List<ScenarioSpan> scenarioSpans = new ArrayList<>();
 
   /** True if there are deferred calls of {@code start}. */
   private boolean hasDeferredStarts;
@@ -48,9 +51,6 @@ public final class ScriptPlayer {
   private boolean startsImmediately;
 
   private boolean randomized;
-
-  /** The test's added ending, until the test reaches it. */
-  private @Nullable AddedEnding ending;
 
   /** The network's channel if it was set by {@link #setLossyChannel}; else null. */
   private @Nullable Channel lossyChannel;
@@ -75,7 +75,6 @@ public final class ScriptPlayer {
 
   /** True unless this run leaves the step out; the caller then executes it. */
   public boolean takeStep(String stepName) {
-    stopAtUnrecordedEnding();
     return script.takeStep(stepName);
   }
 
@@ -191,24 +190,24 @@ public final class ScriptPlayer {
     return world.choices().drawn("added/" + name, uniform -> 1) != 0;
   }
 
-  /** Makes the test end before these steps, if it replays a trace that is older than they are. */
-  public void setEnding(AddedEnding added) {
-    ending = added;
+  /** Runs steps as a named scenario. It stays unfinished if they end the run. */
+  public void scenario(String title, Runnable steps) {
+    runDeferredStarts();
+    int index = scenarioSpans.size();
+    int firstEvent = world.nextEvent();
+    scenarioSpans.add(new ScenarioSpan(title, firstEvent, ScenarioSpan.UNFINISHED));
+    steps.run();
+    runDeferredStarts();
+    scenarioSpans.set(index, new ScenarioSpan(title, firstEvent, world.nextEvent()));
   }
 
-  private void stopAtUnrecordedEnding() {
-    AddedEnding added = ending;
-    if (added != null && added.isRunning()) {
-      ending = null;
-      if (!hasAddition(added.name())) {
-        throw new AddedEnding.ReachedException();
-      }
-    }
+  /** The scenarios so far, in the order in which they began. */
+  public List<ScenarioSpan> scenarioSpans() {
+    return List.copyOf(scenarioSpans);
   }
 
   /** Makes a peer propose a value for instance {@code seq}, unless this run omits that step. */
   public void start(int peer, int seq, Object value) {
-    stopAtUnrecordedEnding();
     // A scripted peer proposes its value regardless of the steps that shrinking omits.
     if (world.isPlayed(peer) || script.takeStep("start/" + peer + '/' + seq)) {
       world.planStart(peer, seq, Encoder.proposal(value));
@@ -246,6 +245,5 @@ public final class ScriptPlayer {
       world.catchUp();
       supervisor.check();
     }
-    stopAtUnrecordedEnding();
   }
 }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param rpcTimeoutMicros after how much virtual time a call without reply fails
  * @param version that of the format: {@link #SIMULATED}, {@link #REAL} or {@link #DISKS}
  * @param omitted what the trace lacks because of a size limit
+ * @param scenarioSpans the test's named scenarios, in the order in which they began
  */
 public record Header(
     String scenario,
@@ -33,7 +34,8 @@ public record Header(
     @Nullable String solutionSha256,
     long rpcTimeoutMicros,
     int version,
-    Omitted omitted) {
+    Omitted omitted,
+    List<ScenarioSpan> scenarioSpans) {
   /** After how much virtual time a call without reply fails in the lab's own runs. */
   public static final long RPC_TIMEOUT_MICROS = 500_000;
 
@@ -84,7 +86,8 @@ public record Header(
             solutionSha256,
             rpcTimeoutMicros,
             needed,
-            omitted);
+            omitted,
+            scenarioSpans);
   }
 
   /** The same header for other nodes. */
@@ -99,7 +102,8 @@ public record Header(
         solutionSha256,
         rpcTimeoutMicros,
         version,
-        omitted);
+        omitted,
+        scenarioSpans);
   }
 
   /** The same header with another title and other parameters. */
@@ -114,7 +118,8 @@ public record Header(
         solutionSha256,
         rpcTimeoutMicros,
         version,
-        omitted);
+        omitted,
+        scenarioSpans);
   }
 
   Header with(Omitted other) {
@@ -128,7 +133,29 @@ public record Header(
         solutionSha256,
         rpcTimeoutMicros,
         version,
-        other);
+        other,
+        scenarioSpans);
+  }
+
+  /** The same header for a run that executed these scenarios. */
+  public Header withScenarios(List<ScenarioSpan> spans) {
+    return new Header(
+        scenario,
+        title,
+        seed,
+        params,
+        nodes,
+        solution,
+        solutionSha256,
+        rpcTimeoutMicros,
+        version,
+        omitted,
+        spans);
+  }
+
+  /** True if the headers differ at most in their scenarios, as those of a run's what-ifs do. */
+  public boolean hasSameOrigin(Header other) {
+    return withScenarios(other.scenarioSpans).equals(other);
   }
 
   /** The header of a whole run. */
@@ -152,7 +179,8 @@ public record Header(
         solutionSha256,
         rpcTimeoutMicros,
         version,
-        Omitted.NOTHING);
+        Omitted.NOTHING,
+        List.of());
   }
 
   /** The header of a run in virtual time. */
@@ -180,6 +208,7 @@ public record Header(
   public Header {
     params = Collections.unmodifiableMap(new LinkedHashMap<>(params));
     nodes = List.copyOf(nodes);
+    scenarioSpans = List.copyOf(scenarioSpans);
   }
 
   /**

@@ -79,7 +79,23 @@ final class LineDecoder {
         version,
         line.has("omitted")
             ? readOmitted(line.get("omitted").requireObject())
-            : Header.Omitted.NOTHING);
+            : Header.Omitted.NOTHING,
+        readScenarioSpans(line));
+  }
+
+  private static List<ScenarioSpan> readScenarioSpans(JsonValue line) throws TraceFormatException {
+    List<ScenarioSpan> spans = new ArrayList<>();
+    if (line.has("scenarioSpans")) {
+      for (JsonValue item : line.get("scenarioSpans").items()) {
+        JsonValue span = item.requireObject();
+        spans.add(
+            new ScenarioSpan(
+                span.string("title"),
+                span.intOrDefault("from", 0),
+                span.intOrDefault("to", ScenarioSpan.UNFINISHED)));
+      }
+    }
+    return spans;
   }
 
   private static int readSupportedVersion(JsonValue line) throws TraceFormatException {

@@ -64,7 +64,23 @@ final class LineEncoder {
       number("limit", omitted.limit()).flag("diskValues", omitted.diskValues());
       numberUnlessZero("events", omitted.events()).end();
     }
+    if (!comparable && !header.scenarioSpans().isEmpty()) {
+      scenarioSpans(header.scenarioSpans());
+    }
     return end();
+  }
+
+  private void scenarioSpans(List<ScenarioSpan> spans) {
+    key("scenarioSpans").append('[');
+    for (ScenarioSpan span : spans) {
+      JsonText.next(out).append('{');
+      text("title", span.title()).number("from", span.from());
+      if (span.to() != ScenarioSpan.UNFINISHED) {
+        number("to", span.to());
+      }
+      end();
+    }
+    out.append(']');
   }
 
   StringBuilder choice(Choice choice) {

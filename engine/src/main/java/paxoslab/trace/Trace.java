@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import paxoslab.rules.Severity;
 import paxoslab.wire.Value;
 
@@ -38,6 +39,28 @@ public record Trace(
   /** The first finding that is not advice: it made the run fail. Empty if the run passed. */
   public Optional<Finding> failure() {
     return findings.stream().filter(each -> each.severity() != Severity.ADVICE).findFirst();
+  }
+
+  /** The title of the innermost scenario that has this event; empty if it is outside of all. */
+  public Optional<String> scenarioAt(int eventId) {
+    return innermostScenario(span -> span.contains(eventId));
+  }
+
+  /**
+   * The title of the scenario in which a violation or warning happened. A violation that is found
+   * only after the test's last step belongs to the scenario of its event.
+   */
+  public Optional<String> scenarioOf(Finding finding) {
+    boolean endedTheRun = finding.severity() != Severity.ADVICE;
+    return innermostScenario(span -> endedTheRun && span.to() == ScenarioSpan.UNFINISHED)
+        .or(() -> scenarioAt(finding.at()));
+  }
+
+  private Optional<String> innermostScenario(Predicate<ScenarioSpan> filter) {
+    return header.scenarioSpans().stream()
+        .filter(filter)
+        .reduce((outer, inner) -> inner)
+        .map(ScenarioSpan::title);
   }
 
   /** Such as {@code The test acts as s1, s2}; empty if all servers run the student's code. */

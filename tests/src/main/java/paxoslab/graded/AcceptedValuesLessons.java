@@ -57,13 +57,17 @@ public class AcceptedValuesLessons {
     cluster.peer(4).start(0, "far too late");
     cluster.run(millis(50));
     clearFaultsAndDecide(cluster, 0);
-    // p4 has accepted neither value, and the promise with the older one arrives last.
-    acceptAnOlderAndANewer(cluster, 1);
-    deliverOnly(cluster, PrepareArgs.class, /* from= */ 4, Set.of(0, 1));
-    cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).from(0).to(4).late(millis(20)));
-    cluster.peer(4).start(1, "too late");
-    cluster.run(millis(50));
-    clearFaultsAndDecide(cluster, 1);
+    cluster.scenario(
+        "The promise with the older value arrives last",
+        () -> {
+          // p4 has accepted neither value, and the promise with the older one arrives last.
+          acceptAnOlderAndANewer(cluster, 1);
+          deliverOnly(cluster, PrepareArgs.class, /* from= */ 4, Set.of(0, 1));
+          cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).from(0).to(4).late(millis(20)));
+          cluster.peer(4).start(1, "too late");
+          cluster.run(millis(50));
+          clearFaultsAndDecide(cluster, 1);
+        });
   }
 
   @Lesson(id = "B25", title = "A rejection carries no value", points = 5, seeds = 1)
@@ -79,25 +83,36 @@ public class AcceptedValuesLessons {
     cluster.peer(2).start(0, "far too late");
     cluster.run(millis(50));
     clearFaultsAndDecide(cluster, 0);
-    rejectionBetweenTwoPromises(cluster);
+    cluster.scenario(
+        "A rejection arrives between two promises", () -> rejectionBetweenTwoPromises(cluster));
   }
 
   /**
-   * Makes a rejection arrive between two promises even for a proposer that calls one peer after
-   * another, in either direction. That proposer is p4. The rejection comes from p2, which has the
-   * older value but has promised the highest ballot. The newer value, from p0, is at p1 in instance
-   * 1, and at p3 in instance 2.
+   * Repeats the test for a proposer that calls one peer after another, because delays can't reorder
+   * its replies. The proposer p4 finds these acceptors:
+   *
+   * <pre>
+   *             p1            p2                       p3
+   * instance 1  has "newer"   has "older", rejects p4  has nothing
+   * instance 2  has nothing   has "older", rejects p4  has "newer"
+   * </pre>
+   *
+   * <p>Whether p4 asks from p1 upwards or from p3 downwards, in one instance it first adopts
+   * "newer", then gets the rejection, and then the promise that completes its majority.
    */
   private static void rejectionBetweenTwoPromises(Cluster cluster) {
+    // Step 1: only p2 accepts "older".
     deliverOnly(cluster, AcceptArgs.class, /* from= */ 2, Set.of());
     cluster.peer(2).start(1, "older");
     cluster.peer(2).start(2, "older");
     cluster.run(seconds(3));
-    // From now on p2 retries alone, so only its own acceptor sees its ballots rise.
+    // Step 2: p2 keeps retrying alone, so its own acceptor promises ever higher ballots.
     deliverOnly(cluster, PrepareArgs.class, /* from= */ 2, Set.of());
     cluster.rule(MessageFilter.requests().from(0).to(2).lost());
-    // p4 first has to outbid p0. A rejection from p2 in those rounds would let it outbid p2 too.
+    // p2 must reject the very round in which p1 and p3 promise. An earlier rejection would tell p4
+    // how to outbid p2, so p2 hears only ballots that are high enough for the other two.
     cluster.rule(lostUntilAbove(/* rival= */ 0, /* proposer= */ 4, /* acceptor= */ 2));
+    // Step 3: p0 gets "newer" accepted by p1 or by p3, and dies.
     onlyAcceptedBy(cluster, /* seq= */ 1, /* proposer= */ 0, /* acceptor= */ 1);
     onlyAcceptedBy(cluster, /* seq= */ 2, /* proposer= */ 0, /* acceptor= */ 3);
     cluster.peer(0).start(1, "newer");
@@ -105,7 +120,7 @@ public class AcceptedValuesLessons {
     cluster.run(seconds(6));
     cluster.peer(0).kill();
     cluster.run(seconds(10));
-    // One instance at a time, because a proposer may use one counter for the ballots of both.
+    // Step 4: p4 proposes, one instance at a time, because it may use one counter for all ballots.
     for (int seq = 1; seq <= 2; seq++) {
       cluster.peer(4).start(seq, "newest");
       cluster.run(seconds(10));

@@ -32,7 +32,10 @@ class CompetingProposersLessons {
   @Lesson(id = "B02", title = "All propose different values", points = 10, seeds = 5)
   void differentValues(@Peers(3) Cluster cluster) {
     contend(cluster, 10);
-    proposeBeforeTheAnnouncement(cluster, 10);
+    cluster.scenario(
+        "Rivals propose before the decision is announced",
+        "late-rivals",
+        () -> proposeBeforeTheAnnouncement(cluster, 10));
   }
 
   /** Of the last three peers, one gets its value chosen. Only promises can tell the other two. */
@@ -70,7 +73,10 @@ class CompetingProposersLessons {
     cluster.channel(new Channel(Latency.uniform(1_000, 20_000), List.of()));
     PeerGroup.startEverywhere(cluster, 5);
     cluster.awaitAllDecided(5, 5);
-    duelInLockstep(cluster);
+    cluster.scenario(
+        "With equal latencies, only backoff ends a duel",
+        "lockstep",
+        () -> duelInLockstep(cluster));
   }
 
   /** Random latencies end a duel by themselves. With equal ones, only the backoff does. */
@@ -119,20 +125,24 @@ class CompetingProposersLessons {
     cluster.run(seconds(6));
     cluster.clearRules();
     cluster.awaitAllDecided(10, 3);
-    // Now p1 needs the vote of p2, for p0's gets lost, except if p1 doesn't ask p2.
-    Set<Integer> askedOfP2 = new HashSet<>();
-    cluster.rule(MessageFilter.requests(PrepareArgs.class).from(1).to(2).lost());
-    cluster.rule(
-        (m, choices) -> {
-          if (m.request() instanceof AcceptArgs && m.to() == 2) {
-            askedOfP2.add(m.ballot());
-          }
-          return askedOfP2.contains(m.ballot())
-              ? MessageFilter.repliesTo(AcceptArgs.class).from(0).lost().judge(m, choices)
-              : Verdict.PASS;
+    cluster.scenario(
+        "A majority needs the vote of a peer that missed the prepare",
+        () -> {
+          // Now p1 needs the vote of p2, for p0's gets lost, except if p1 doesn't ask p2.
+          Set<Integer> askedOfP2 = new HashSet<>();
+          cluster.rule(MessageFilter.requests(PrepareArgs.class).from(1).to(2).lost());
+          cluster.rule(
+              (m, choices) -> {
+                if (m.request() instanceof AcceptArgs && m.to() == 2) {
+                  askedOfP2.add(m.ballot());
+                }
+                return askedOfP2.contains(m.ballot())
+                    ? MessageFilter.repliesTo(AcceptArgs.class).from(0).lost().judge(m, choices)
+                    : Verdict.PASS;
+              });
+          cluster.peer(1).start(10, "only one");
+          cluster.awaitDecided(10, 1);
         });
-    cluster.peer(1).start(10, "only one");
-    cluster.awaitDecided(10, 1);
   }
 
   @Lesson(id = "B07", title = "Half of the peers are not a majority", points = 10, seeds = 2)
@@ -153,25 +163,35 @@ class CompetingProposersLessons {
   @Lesson(id = "B09", title = "Two competing proposers", points = 5, seeds = 3)
   void twoPeersDuel(@Peers(2) Cluster cluster) {
     contend(cluster, 10);
-    // Each prepare overtakes the rival's slow accept, forever if both pause equally long.
-    cluster.channel(Channel.reliable());
-    cluster.rule(MessageFilter.requests(AcceptArgs.class).late(millis(450)));
-    cluster.peer(0).start(10, "first");
-    cluster.run(millis(400));
-    cluster.peer(1).start(10, "second");
-    cluster.awaitDecided(10, 2);
+    cluster.scenario(
+        "With slow accepts, only random backoff ends a duel",
+        () -> {
+          // Each prepare overtakes the rival's slow accept, forever if both pause equally long.
+          cluster.channel(Channel.reliable());
+          cluster.rule(MessageFilter.requests(AcceptArgs.class).late(millis(450)));
+          cluster.peer(0).start(10, "first");
+          cluster.run(millis(400));
+          cluster.peer(1).start(10, "second");
+          cluster.awaitDecided(10, 2);
+        });
   }
 
   @Lesson(id = "B10", title = "Seven competing proposers", points = 5, seeds = 2)
   void sevenContend(@Peers(7) Cluster cluster) {
     contend(cluster, 3);
-    overtakeAccepts(cluster, 3);
+    cluster.scenario(
+        "Prepares overtake a rival's accepts",
+        "overtaken-accepts",
+        () -> overtakeAccepts(cluster, 3));
   }
 
   @Lesson(id = "B11", title = "Nine competing proposers", points = 5, seeds = 2)
   void nineContend(@Peers(9) Cluster cluster) {
     contend(cluster, 2);
-    overtakeAccepts(cluster, 2);
+    cluster.scenario(
+        "Prepares overtake a rival's accepts",
+        "overtaken-accepts",
+        () -> overtakeAccepts(cluster, 2));
   }
 
   /** p0's accepts arrive after the last peer's prepares, and before that peer's accepts. */
@@ -226,7 +246,9 @@ class CompetingProposersLessons {
       cluster.peer(4).start(seq, "late too");
       cluster.awaitDecided(seq, 5);
     }
-    AcceptedValuesLessons.highestAtEveryPeer(cluster, 4);
+    cluster.scenario(
+        "The value with the highest ballot is at each peer in turn",
+        () -> AcceptedValuesLessons.highestAtEveryPeer(cluster, 4));
   }
 
   /** Only the proposer accepts; long enough that calls to all others may fail one after another. */
@@ -250,16 +272,20 @@ class CompetingProposersLessons {
     cluster.peer(0).start(0, "one");
     cluster.peer(0).start(0, "two");
     cluster.awaitDecided(0, 3);
-    cluster.clearRules();
-    cluster.channel(PeerGroup.quick());
-    for (int seq = 1; seq <= 40; seq++) {
-      cluster.peer(0).start(seq, "one");
-      cluster.peer(1).start(seq, "rival");
-      cluster.peer(0).start(seq, "two");
-      cluster.run(millis(cluster.random().nextInt(4)));
-      cluster.peer(0).start(seq, "three");
-    }
-    cluster.awaitAllDecided(41, 3);
+    cluster.scenario(
+        "Repeated starts compete with a rival",
+        () -> {
+          cluster.clearRules();
+          cluster.channel(PeerGroup.quick());
+          for (int seq = 1; seq <= 40; seq++) {
+            cluster.peer(0).start(seq, "one");
+            cluster.peer(1).start(seq, "rival");
+            cluster.peer(0).start(seq, "two");
+            cluster.run(millis(cluster.random().nextInt(4)));
+            cluster.peer(0).start(seq, "three");
+          }
+          cluster.awaitAllDecided(41, 3);
+        });
   }
 
   @Lesson(id = "B16", title = "A proposer crashes in the middle of a round", points = 5, seeds = 6)
@@ -273,13 +299,20 @@ class CompetingProposersLessons {
       cluster.peer(4).start(seq, "other heir");
       cluster.awaitDecided(seq, 4 - seq);
     }
-    proposeBeforeTheAnnouncement(cluster, 2);
+    cluster.scenario(
+        "Rivals propose before the decision is announced",
+        "late-rivals",
+        () -> proposeBeforeTheAnnouncement(cluster, 2));
   }
 
   @Lesson(id = "B17", title = "A value stays chosen if no peer learns it", points = 15, seeds = 2)
   void chosenButUnheard(@Peers(3) Cluster cluster) {
-    chosenByTheNextBallot(cluster, 3, 2);
-    chosenByTheNextBallot(cluster, 4, 0);
+    cluster.scenario(
+        "The next ballot chooses another value, unannounced",
+        () -> {
+          chosenByTheNextBallot(cluster, 3, 2);
+          chosenByTheNextBallot(cluster, 4, 0);
+        });
     PeerGroup.acceptAMinuteLate(cluster, 5);
     // p0 and p1 may have accepted p0's value: then it is chosen, although nobody knows.
     for (int seq = 0; seq < 3; seq++) {

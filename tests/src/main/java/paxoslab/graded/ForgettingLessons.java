@@ -96,7 +96,10 @@ class ForgettingLessons {
     PeerGroup.expectMinStays(cluster, 3);
     PeerGroup.expectForgotten(cluster, 1, 2);
     PeerGroup.expectChosen(cluster, 1, 3);
-    doneInOneStep(cluster);
+    cluster.scenario(
+        "Several calls of done come before any task runs",
+        "one-step",
+        () -> doneInOneStep(cluster));
   }
 
   private static void doneInOneStep(Cluster cluster) {
@@ -265,10 +268,13 @@ class ForgettingLessons {
     cluster.run(seconds(30));
     cluster.expectValuesReleased();
     PeerGroup.expectForgotten(cluster, 1, 4);
-    // The last instance goes too, although none comes after it.
-    PeerGroup.doneEverywhere(cluster, 10);
-    cluster.run(seconds(30));
-    cluster.expectValuesReleased();
+    cluster.scenario(
+        "The last instance is freed, although none follows it",
+        () -> {
+          PeerGroup.doneEverywhere(cluster, 10);
+          cluster.run(seconds(30));
+          cluster.expectValuesReleased();
+        });
   }
 
   @Lesson(id = "F15", title = "Start and forget while messages are lost", points = 10, seeds = 3)

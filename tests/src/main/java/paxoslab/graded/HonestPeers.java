@@ -93,9 +93,10 @@ public final class HonestPeers {
   /** Creates the scripted peers of one run. */
   public HonestPeers(Cluster cluster) {
     this.cluster = cluster;
-    // Replays of traces that were recorded before a step was "added" skip that step.
-    cluster.added(
-        "unique-ballots", () -> cluster.rule((message, choices) -> reserveBallot(message)));
+    cluster.scenario(
+        "The scripted peers avoid the student's ballots",
+        "unique-ballots",
+        () -> cluster.rule((message, choices) -> reserveBallot(message)));
   }
 
   /** Observes the network, and reserves the student's ballots even if their prepares are lost. */
@@ -130,9 +131,16 @@ public final class HonestPeers {
     cluster.clearRules();
     cluster.heal();
     cluster.channel(Channel.reliable());
-    acceptArrivesAfterTheDecision(latestStudentInstance + 10);
-    ownAcceptorKeepsAnOlderValue(latestStudentInstance + 11);
-    cluster.added("missed-prepare", () -> olderAcceptFollowsANewerOne(latestStudentInstance + 12));
+    cluster.scenario(
+        "An old accept arrives after the decision",
+        () -> acceptArrivesAfterTheDecision(latestStudentInstance + 10));
+    cluster.scenario(
+        "A proposer's own acceptor keeps an older value",
+        () -> ownAcceptorKeepsAnOlderValue(latestStudentInstance + 11));
+    cluster.scenario(
+        "An older accept follows one whose prepare was lost",
+        "missed-prepare",
+        () -> olderAcceptFollowsANewerOne(latestStudentInstance + 12));
   }
 
   /**

@@ -60,7 +60,7 @@ class LimitsLessons {
     }
   }
 
-  @Lesson(id = "G05", title = "Forget high instances, then stay idle", points = 5, seeds = 1)
+  @Lesson(id = "G05", title = "Forget instances with high numbers", points = 5, seeds = 1)
   void quietWhenDecided(@Peers(3) Cluster cluster) {
     // Above 127, two equal Integers are different objects, so comparing them with == fails.
     for (int seq = 1_000; seq < 1_005; seq++) {
@@ -71,15 +71,18 @@ class LimitsLessons {
     PeerGroup.agreeOnOneMore(cluster, 1_005);
     cluster.awaitMin(1_003);
     // The invariants still apply. A peer that merely keeps sending gets only a warning.
-    cluster.run(Duration.ofMinutes(2));
+    cluster.scenario("Two minutes pass without work", () -> cluster.run(Duration.ofMinutes(2)));
   }
 
-  @Lesson(id = "G06", title = "Decide without a crashed peer, then idle", points = 5, seeds = 1)
+  @Lesson(id = "G06", title = "Decide without a crashed peer", points = 5, seeds = 1)
   void deadPeerIsGivenUp(@Peers(3) Cluster cluster) {
     cluster.peer(2).kill();
     cluster.peer(0).start(0, "v");
     cluster.awaitDecided(0, 2);
-    cluster.runBetween(seconds(30), Duration.ofMinutes(5));
+    // A peer that keeps resending the decision gets only a warning.
+    cluster.scenario(
+        "Five minutes pass without work",
+        () -> cluster.runBetween(seconds(30), Duration.ofMinutes(5)));
   }
 
   @Lesson(id = "G07", title = "Tasks end with their instances", points = 3, seeds = 1)
@@ -91,12 +94,15 @@ class LimitsLessons {
     decide(cluster, 10, 50);
     cluster.settle(Duration.ofMinutes(1));
     cluster.expectNoTaskLeak(before, 40);
-    // Peers go on reporting done to a dead peer forever, but not with more and more tasks.
-    cluster.peer(2).kill();
-    doneOneByOne(cluster, 50, 150);
-    before = cluster.tasksAlive();
-    doneOneByOne(cluster, 150, 250);
-    cluster.expectNoTaskLeak(before, 100);
+    cluster.scenario(
+        "Reporting done to a dead peer needs no further tasks",
+        () -> {
+          cluster.peer(2).kill();
+          doneOneByOne(cluster, 50, 150);
+          int whileReporting = cluster.tasksAlive();
+          doneOneByOne(cluster, 150, 250);
+          cluster.expectNoTaskLeak(whileReporting, 100);
+        });
   }
 
   private static void doneOneByOne(Cluster cluster, int from, int to) {
@@ -153,26 +159,36 @@ class LimitsLessons {
     PeerGroup.agreeOn(cluster, 3);
     cluster.run(seconds(5));
 
-    int before = cluster.tasksAlive();
-    cluster.partition("0 | 1 2");
-    decideOnceHealed(cluster, 100, 100 + instances);
-    expectTasksToEnd(cluster, before, instances);
-
-    before = cluster.tasksAlive();
-    cluster.rule(MessageFilter.repliesTo(Request.class).lost());
-    decideOnceHealed(cluster, 200, 200 + instances);
-    expectTasksToEnd(cluster, before, instances);
-
-    // p2 never votes again, like a dead peer. But it still acknowledges decisions, because
-    // resending those forever is only a warning.
-    before = cluster.tasksAlive();
-    cluster.rule(MessageFilter.requests(PrepareArgs.class).to(2).lost());
-    cluster.rule(MessageFilter.requests(AcceptArgs.class).to(2).lost());
-    for (int seq = 300; seq < 300 + instances; seq++) {
-      cluster.peer(seq % 2).start(seq, "v" + seq);
-    }
-    cluster.awaitRangeDecided(300, 300 + instances, 2);
-    expectTasksToEnd(cluster, before, instances);
+    cluster.scenario(
+        "Tasks end after a partition",
+        () -> {
+          int before = cluster.tasksAlive();
+          cluster.partition("0 | 1 2");
+          decideOnceHealed(cluster, 100, 100 + instances);
+          expectTasksToEnd(cluster, before, instances);
+        });
+    cluster.scenario(
+        "Tasks end after lost replies",
+        () -> {
+          int before = cluster.tasksAlive();
+          cluster.rule(MessageFilter.repliesTo(Request.class).lost());
+          decideOnceHealed(cluster, 200, 200 + instances);
+          expectTasksToEnd(cluster, before, instances);
+        });
+    cluster.scenario(
+        "Tasks end although a peer never votes",
+        () -> {
+          // p2 never votes again, like a dead peer. But it still acknowledges decisions, because
+          // resending those forever is only a warning.
+          int before = cluster.tasksAlive();
+          cluster.rule(MessageFilter.requests(PrepareArgs.class).to(2).lost());
+          cluster.rule(MessageFilter.requests(AcceptArgs.class).to(2).lost());
+          for (int seq = 300; seq < 300 + instances; seq++) {
+            cluster.peer(seq % 2).start(seq, "v" + seq);
+          }
+          cluster.awaitRangeDecided(300, 300 + instances, 2);
+          expectTasksToEnd(cluster, before, instances);
+        });
   }
 
   /** Gives the tasks of these instances up to ten minutes to end. */

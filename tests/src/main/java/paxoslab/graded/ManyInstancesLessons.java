@@ -57,17 +57,20 @@ class ManyInstancesLessons {
       cluster.run(PeerGroup.AFTER_BATCH);
     }
 
-    // p2 misses one instance, and proposes in it after many later ones.
-    Rule lost = MessageFilter.requests().to(2).lost();
-    cluster.rule((m, choices) -> m.seq() == 1_000 ? lost.judge(m, choices) : Verdict.PASS);
-    cluster.peer(0).start(1_000, "missed");
-    cluster.awaitDecided(1_000, 2, seconds(30));
-    for (int seq = 1_001; seq <= 1_130; seq++) {
-      cluster.peer(seq % 3).start(seq, seq);
-    }
-    cluster.awaitRangeDecided(1_001, 1_131, 2);
-    cluster.peer(2).start(1_000, "late");
-    cluster.awaitDecided(1_000, 3, seconds(30));
+    cluster.scenario(
+        "A peer proposes in an instance that it missed long ago",
+        () -> {
+          Rule lost = MessageFilter.requests().to(2).lost();
+          cluster.rule((m, choices) -> m.seq() == 1_000 ? lost.judge(m, choices) : Verdict.PASS);
+          cluster.peer(0).start(1_000, "missed");
+          cluster.awaitDecided(1_000, 2, seconds(30));
+          for (int seq = 1_001; seq <= 1_130; seq++) {
+            cluster.peer(seq % 3).start(seq, seq);
+          }
+          cluster.awaitRangeDecided(1_001, 1_131, 2);
+          cluster.peer(2).start(1_000, "late");
+          cluster.awaitDecided(1_000, 3, seconds(30));
+        });
   }
 
   @Lesson(id = "E04", title = "A stuck instance doesn't block the others", points = 10, seeds = 1)
@@ -103,7 +106,8 @@ class ManyInstancesLessons {
       PeerGroup.expectMax(cluster, peer, 60);
       PeerGroup.expectPending(cluster, peer, 1);
     }
-    startInOneStep(cluster);
+    cluster.scenario(
+        "Several starts come before any task runs", "one-step", () -> startInOneStep(cluster));
   }
 
   /** A server on the peer makes such calls when several requests have arrived together. */
@@ -127,7 +131,12 @@ class ManyInstancesLessons {
       cluster.awaitDecided(seq, 3);
       cluster.expectValue(seq, "v" + seq);
     }
-    PeerGroup.startEverywhere(cluster, 1_000_000_000, "last");
-    cluster.awaitDecided(1_000_000_000, 3);
+    cluster.scenario(
+        "All peers compete in instance 1,000,000,000",
+        "highest-instance",
+        () -> {
+          PeerGroup.startEverywhere(cluster, 1_000_000_000, "last");
+          cluster.awaitDecided(1_000_000_000, 3);
+        });
   }
 }

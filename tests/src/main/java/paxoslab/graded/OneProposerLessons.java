@@ -121,7 +121,12 @@ class OneProposerLessons {
     cluster.peer(1).start(1, "one of");
     cluster.peer(1).start(1, "the two");
     cluster.awaitDecided(1, 3);
-    // A caller may start an instance again and again until it is decided.
+    cluster.scenario(
+        "Repeating a pending start adds no proposer", () -> repeatPendingStart(cluster));
+  }
+
+  /** A caller may start an instance again and again until it is decided. */
+  private static void repeatPendingStart(Cluster cluster) {
     cluster.partition("0 | 1 2");
     long before = cluster.remoteCalls();
     cluster.peer(0).start(2, "alone");
@@ -139,7 +144,10 @@ class OneProposerLessons {
             .formatted(once));
     cluster.heal();
     cluster.awaitDecided(2, 3);
-    repeatStartInOneStep(cluster, allowed);
+    cluster.scenario(
+        "A start is repeated before any task runs",
+        "one-step",
+        () -> repeatStartInOneStep(cluster, allowed));
   }
 
   private static void repeatStartInOneStep(Cluster cluster, long allowed) {

@@ -129,16 +129,21 @@ class PartitionLessons {
       cluster.peer(1).start(seq, "many" + seq);
     }
     cluster.awaitAllDecided(4, 4);
-    cluster.added("timeouts", () -> cluster.run(seconds(3)));
+    cluster.scenario(
+        "The calls of the isolated proposer time out", "timeouts", () -> cluster.run(seconds(3)));
     for (int seq = 0; seq < 4; seq++) {
       PeerGroup.expectPending(cluster, 4, seq);
     }
     PeerGroup.expectMax(cluster, 4, 2);
-    cluster.heal();
-    cluster.peer(4).start(3, "back again");
-    cluster.awaitDecided(3, 5);
-    cluster.expectValue(3, "many3");
-    PeerGroup.agreeOnOneMore(cluster, 4);
+    cluster.scenario(
+        "The peer rejoins, and learns by proposing",
+        () -> {
+          cluster.heal();
+          cluster.peer(4).start(3, "back again");
+          cluster.awaitDecided(3, 5);
+          cluster.expectValue(3, "many3");
+          PeerGroup.agreeOnOneMore(cluster, 4);
+        });
   }
 
   @Lesson(id = "D08", title = "A quick decision after a one-hour partition", points = 10, seeds = 1)
@@ -149,7 +154,8 @@ class PartitionLessons {
     cluster.runBetween(seconds(30), Duration.ofHours(1));
     cluster.expectUndecided(0);
     // A new proposer would hide that the old ones have backed off for too long.
-    cluster.added(
+    cluster.scenario(
+        "The old proposers decide without a new start",
         "old-proposers",
         () -> {
           cluster.heal();

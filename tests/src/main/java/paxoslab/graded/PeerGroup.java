@@ -44,10 +44,15 @@ public final class PeerGroup {
   }
 
   /**
-   * An accept takes a minute to arrive; its receivers have promised a newer ballot by then, and
-   * heard nothing since. A promise has no end, so they refuse it.
+   * A scenario in which an accept takes a minute to arrive. Its receivers have promised a newer
+   * ballot by then, and heard nothing since. A promise never expires, so they must reject it.
    */
   public static void acceptAMinuteLate(Cluster cluster, int seq) {
+    cluster.scenario(
+        "An accept arrives a minute after a higher promise", () -> delayAccept(cluster, seq));
+  }
+
+  private static void delayAccept(Cluster cluster, int seq) {
     cluster.rule(MessageFilter.requests(AcceptArgs.class).from(0).late(seconds(60)));
     cluster.peer(0).start(seq, "a minute late");
     cluster.run(millis(20));

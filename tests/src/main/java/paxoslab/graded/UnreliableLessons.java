@@ -104,9 +104,13 @@ class UnreliableLessons {
       cluster.peer(seq % 3).start(seq, "v" + seq);
       cluster.awaitDecided(seq, 3);
     }
-    cluster.heal();
-    cluster.peer(4).start(9, "late");
-    cluster.awaitDecided(9, 5);
+    cluster.scenario(
+        "A peer that was blocked learns by proposing",
+        () -> {
+          cluster.heal();
+          cluster.peer(4).start(9, "late");
+          cluster.awaitDecided(9, 5);
+        });
     PeerGroup.acceptAMinuteLate(cluster, 90);
   }
 
@@ -131,7 +135,10 @@ class UnreliableLessons {
     PeerGroup.startEverywhere(cluster, 10);
     cluster.awaitAllDecided(10, cluster.majority());
     learnTheRest(cluster, 10);
-    promiseAfterTheMajority(cluster, 10);
+    cluster.scenario(
+        "A promise with a value arrives after the majority",
+        "late-promise",
+        () -> promiseAfterTheMajority(cluster, 10));
   }
 
   /** Only p0 has accepted a value, and its promise reaches p2 after those of a majority. */
@@ -156,7 +163,10 @@ class UnreliableLessons {
     PeerGroup.startEverywhere(cluster, 10);
     cluster.awaitAllDecided(10, 3);
     cluster.run(seconds(1));
-    proposeAfterDuplicates(cluster);
+    cluster.scenario(
+        "A rival proposes after duplicated prepares",
+        "late-rival",
+        () -> proposeAfterDuplicates(cluster));
   }
 
   /** Only a later prepare shows what the duplicates did to the acceptors. */
@@ -181,7 +191,8 @@ class UnreliableLessons {
     cluster.rule(MessageFilter.repliesTo(ChooseArgs.class).from(2).lost());
     PeerGroup.startEverywhere(cluster, 5);
     cluster.awaitAllDecided(5, 3);
-    loseAllVotes(cluster);
+    cluster.scenario(
+        "All replies to the accepts are lost", "no-votes", () -> loseAllVotes(cluster));
   }
 
   /**
@@ -224,7 +235,8 @@ class UnreliableLessons {
     PeerGroup.startEverywhere(cluster, 8);
     cluster.awaitAllDecided(8, cluster.majority());
     learnTheRest(cluster, 8);
-    loseEveryAccept(cluster, 8);
+    cluster.scenario(
+        "A round loses all of its accepts", "lost-accepts", () -> loseEveryAccept(cluster, 8));
   }
 
   /** Random loss rarely spares a round's first phase and takes all of its second. */
@@ -247,14 +259,30 @@ class UnreliableLessons {
   @Lesson(id = "C14", title = "Replies arrive a round late", points = 10, seeds = 1)
   void repliesOfAnEarlierRound(@Peers(5) Cluster cluster) {
     int instances = 5;
-    meetRepliesOfRoundOne(cluster, AcceptArgs.class, 0, instances);
-    meetRepliesOfRoundOne(cluster, PrepareArgs.class, instances, 2 * instances);
+    cluster.scenario(
+        "A reply to an accept arrives a round late",
+        () -> meetRepliesOfRoundOne(cluster, AcceptArgs.class, 0, instances));
+    cluster.scenario(
+        "A promise arrives a round late",
+        () -> meetRepliesOfRoundOne(cluster, PrepareArgs.class, instances, 2 * instances));
     cluster.awaitAllDecided(2 * instances, 5);
   }
 
-  /** In p0's second round p1's late reply to the first one looks like a vote, but isn't one. */
+  /**
+   * Makes p1's reply to p0's first round arrive during the second, where it would complete a
+   * majority if p0 counted it. A message takes about 1 ms unless it is delayed.
+   *
+   * <pre>
+   *   0 ms  p0 begins round 1. p1 replies, but that reply takes 400 ms.
+   *  10 ms  p4 prepares a higher ballot at p2, p3 and itself.
+   *  22 ms  p0's accepts reach those three, which reject them, so round 1 has failed.
+   *  later  p0 begins round 2. Only p0 and p2 reply soon; the others need 450 ms.
+   * 400 ms  p1's reply to round 1 arrives. It looks like the third of five, but isn't.
+   * </pre>
+   *
+   * @param type the request whose reply is late
+   */
   private static void meetRepliesOfRoundOne(Cluster cluster, Class<?> type, int from, int to) {
-    // p0's first accepts meet p4's promises, except at p0 and at p1.
     cluster.rule(MessageFilter.repliesTo(type).from(1).late(millis(400)));
     cluster.rule(MessageFilter.requests().from(4).to(0).lost());
     cluster.rule(MessageFilter.requests().from(4).to(1).lost());
@@ -262,6 +290,7 @@ class UnreliableLessons {
       cluster.rule(MessageFilter.requests(AcceptArgs.class).from(0).to(peer).late(millis(20)));
     }
     cluster.rule(MessageFilter.requests(AcceptArgs.class).from(4).lost());
+    // Several instances, because p0's random backoff may miss the moment in some.
     for (int seq = from; seq < to; seq++) {
       cluster.peer(0).start(seq, "first" + seq);
     }
@@ -270,7 +299,7 @@ class UnreliableLessons {
       cluster.peer(4).start(seq, "rival" + seq);
     }
     cluster.run(millis(20));
-    // Now only p0 and p2 answer soon: with p1's late reply they are three of five.
+    // Round 2. The replies that are in flight keep their delays.
     cluster.clearRules();
     cluster.rule(MessageFilter.requests().from(4).lost());
     for (int peer : new int[] {1, 3, 4}) {

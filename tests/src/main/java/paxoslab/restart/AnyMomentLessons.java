@@ -33,7 +33,10 @@ class AnyMomentLessons {
                 : Verdict.PASS);
     proposeRepeatedly(cluster, /* instances= */ 1, /* rounds= */ 6);
     stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 1);
-    crashAfterAPromise(cluster, 1);
+    cluster.scenario(
+        "An older accept arrives after a promise and a crash",
+        "after-promise",
+        () -> crashAfterAPromise(cluster, 1));
   }
 
   /** p1 crashes after its promise to p2, and then gets the older accept of p0. */
@@ -56,7 +59,10 @@ class AnyMomentLessons {
 
     proposeRepeatedly(cluster, /* instances= */ 1, /* rounds= */ 6);
     stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 1);
-    crashWithoutRivals(cluster);
+    cluster.scenario(
+        "The only proposer crashes, and proposes another value",
+        "one-proposer",
+        () -> crashWithoutRivals(cluster));
   }
 
   /**
@@ -93,7 +99,10 @@ class AnyMomentLessons {
     }
     cluster.heal();
     stopFaultsAndDecide(cluster, /* fromSeq= */ 0, /* toSeq= */ 2);
-    crashAfterAPromise(cluster, 2);
+    cluster.scenario(
+        "An older accept arrives after a promise and a crash",
+        "after-promise",
+        () -> crashAfterAPromise(cluster, 2));
   }
 
   @Lesson(
@@ -114,7 +123,10 @@ class AnyMomentLessons {
     CrashGroup.startEverywhere(cluster, 8, "last");
     cluster.awaitDecided(8, 3);
     cluster.awaitMin(8);
-    startForgottenInstance(cluster);
+    cluster.scenario(
+        "A forgotten instance is started after all peers crash",
+        "start-forgotten",
+        () -> startForgottenInstance(cluster));
   }
 
   /** The application has lost its state too, and starts an instance whose records are gone. */

@@ -60,21 +60,25 @@ class ForgottenLessons {
     cluster.peer(1).start(1, "b");
     cluster.awaitDecided(1, 3);
     cluster.awaitMin(1);
-    // A duplicate of an older done arrives after the newer one, and must not replace it on disk.
-    cluster.peer(0).start(2, "c");
-    cluster.awaitDecided(2, 3);
-    cluster.rule(requests(SeqArgs.class).from(1).twice(seconds(2)));
-    cluster.peer(1).done(1);
-    cluster.run(seconds(1));
-    cluster.clearRules();
-    cluster.peer(1).done(2);
-    cluster.run(seconds(3));
-    CrashGroup.crash(cluster, 0);
-    cluster.peer(0).done(2);
-    cluster.peer(2).done(2);
-    cluster.peer(1).start(3, "d");
-    cluster.awaitDecided(3, 3);
-    cluster.awaitMin(3);
+    cluster.scenario(
+        "A duplicate of an older done arrives before a crash",
+        () -> {
+          // It arrives after the newer one, and must not replace that on the disk.
+          cluster.peer(0).start(2, "c");
+          cluster.awaitDecided(2, 3);
+          cluster.rule(requests(SeqArgs.class).from(1).twice(seconds(2)));
+          cluster.peer(1).done(1);
+          cluster.run(seconds(1));
+          cluster.clearRules();
+          cluster.peer(1).done(2);
+          cluster.run(seconds(3));
+          CrashGroup.crash(cluster, 0);
+          cluster.peer(0).done(2);
+          cluster.peer(2).done(2);
+          cluster.peer(1).start(3, "d");
+          cluster.awaitDecided(3, 3);
+          cluster.awaitMin(3);
+        });
   }
 
   @Lesson(id = "Q03", title = "Crashes while peers forget", points = 5, seeds = 10, minSeconds = 15)
@@ -159,9 +163,13 @@ class ForgottenLessons {
     cluster.awaitDecided(20, 3);
     cluster.run(seconds(1));
     cluster.disks().expectBelow(5 * large.length());
-    CrashGroup.crash(cluster, 0, 1, 2);
-    cluster.peer(1).start(21, "again");
-    cluster.awaitDecided(21, 3);
+    cluster.scenario(
+        "Peers restart from the emptied disks",
+        () -> {
+          CrashGroup.crash(cluster, 0, 1, 2);
+          cluster.peer(1).start(21, "again");
+          cluster.awaitDecided(21, 3);
+        });
   }
 
   @Lesson(

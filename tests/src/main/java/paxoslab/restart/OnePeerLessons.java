@@ -35,7 +35,7 @@ import paxoslab.sim.Latency;
  * start(seq, value)} makes a peer propose in instance {@code seq}, and {@code awaitDecided(seq, n)}
  * waits until n peers know the decision. {@link CrashGroup#crash} crashes peers and restarts them
  * from their disks. The simulator checks Paxos's invariants on every message, so most tests need no
- * assertion. {@code added} runs steps that replays of older traces skip.
+ * assertion.
  */
 @Topic(value = "One peer comes back", title = "Acceptor and proposer recovery", stage = 1)
 class OnePeerLessons {
@@ -80,7 +80,8 @@ class OnePeerLessons {
   @Lesson(id = "P03", title = "A crash right after the reply", points = 5, seeds = 3)
   void replyAndCrash(@Peers(3) Cluster cluster) {
     crashAcceptorAfterItsReply(cluster);
-    loseUnsyncedVote(cluster, 1);
+    cluster.scenario(
+        "The crash loses every unsynced write", "vote-lost", () -> loseUnsyncedVote(cluster, 1));
   }
 
   /** p1 loses its unsynced writes right after it votes, and must then report that vote to p2. */
@@ -123,7 +124,10 @@ class OnePeerLessons {
     cluster.heal();
     cluster.peer(1).start(0, "c");
     cluster.awaitDecided(0, 3);
-    crashBeforeOwnVoteIsDurable(cluster, 1);
+    cluster.scenario(
+        "The crash loses the proposer's own vote",
+        "own-vote-lost",
+        () -> crashBeforeOwnVoteIsDurable(cluster, 1));
   }
 
   /**
@@ -168,14 +172,17 @@ class OnePeerLessons {
       cluster.expectValue(seq, "v" + seq);
     }
 
-    // Later instances must not displace the first ones from the disk.
-    for (int seq = 6; seq < MANY_INSTANCES; seq++) {
-      cluster.peer(0).start(seq, "v" + seq);
-    }
-    cluster.awaitRangeDecided(6, MANY_INSTANCES, 3);
-    CrashGroup.crash(cluster, 0, 1, 2);
-    CrashGroup.startEverywhere(cluster, 0, "x");
-    cluster.awaitDecided(0, 3);
+    cluster.scenario(
+        "Later instances don't displace the first from the disk",
+        () -> {
+          for (int seq = 6; seq < MANY_INSTANCES; seq++) {
+            cluster.peer(0).start(seq, "v" + seq);
+          }
+          cluster.awaitRangeDecided(6, MANY_INSTANCES, 3);
+          CrashGroup.crash(cluster, 0, 1, 2);
+          CrashGroup.startEverywhere(cluster, 0, "x");
+          cluster.awaitDecided(0, 3);
+        });
   }
 
   @Lesson(id = "P08", title = "Requests arrive while the disk syncs", points = 5, seeds = 5)
@@ -197,11 +204,18 @@ class OnePeerLessons {
     // The duplicate arrives while p1 syncs, and p1 crashes right after it replies to either one.
     cluster.rule(requests(AcceptArgs.class).from(0).to(1).twice(millis(1)));
     crashAcceptorAfterItsReply(cluster);
-    // A crash may keep an unsynced write, so one instance isn't enough.
-    for (int seq = 1; seq <= 3; seq++) {
-      duplicatePrepare(cluster, seq);
-    }
-    loseVoteOfDuplicateAccept(cluster);
+    cluster.scenario(
+        "A prepare is duplicated during a sync",
+        () -> {
+          // A crash may keep an unsynced write, so one instance isn't enough.
+          for (int seq = 1; seq <= 3; seq++) {
+            duplicatePrepare(cluster, seq);
+          }
+        });
+    cluster.scenario(
+        "After a duplicate accept, every unsynced write is lost",
+        "vote-lost",
+        () -> loseVoteOfDuplicateAccept(cluster));
   }
 
   private static void loseVoteOfDuplicateAccept(Cluster cluster) {
@@ -247,7 +261,8 @@ class OnePeerLessons {
     }
     cluster.awaitAllDecided(5, 2);
     cluster.peer(1).restart();
-    voteOutlastsDowntime(cluster);
+    cluster.scenario(
+        "A vote survives a minute of downtime", "old-vote", () -> voteOutlastsDowntime(cluster));
   }
 
   /** Of the majority that chose a value, only the peer that was down for a minute is reachable. */
@@ -288,19 +303,26 @@ class OnePeerLessons {
     values.put(1_000_000, -0.5);
     // A correct peer may recover with a loop up to its max(), so a million is too high. Only
     // replays of older traces still use that number.
-    cluster.added("lower-instances", () -> values.put(10_000, values.remove(1_000_000)));
+    cluster.scenario(
+        "Instance numbers stay below 100,000",
+        "lower-instances",
+        () -> values.put(10_000, values.remove(1_000_000)));
     cluster.partition("0 1 | 2");
     values.forEach(cluster.peer(0)::start);
     values.keySet().forEach(seq -> cluster.awaitDecided(seq, 2));
     CrashGroup.crash(cluster, 0, 1, 2);
     cluster.heal();
     expectSameDecisions(cluster, values);
-    CrashGroup.doneEverywhere(cluster, 2);
-    cluster.awaitMin(3);
-    cluster.peer(0).start(5, "its syncs cover the deletions");
-    cluster.awaitDecided(5, 3);
-    CrashGroup.crash(cluster, 0, 1, 2);
-    expectSameDecisions(cluster, values.tailMap(3));
+    cluster.scenario(
+        "Forgetting deletes no other instance from the disk",
+        () -> {
+          CrashGroup.doneEverywhere(cluster, 2);
+          cluster.awaitMin(3);
+          cluster.peer(0).start(5, "its syncs cover the deletions");
+          cluster.awaitDecided(5, 3);
+          CrashGroup.crash(cluster, 0, 1, 2);
+          expectSameDecisions(cluster, values.tailMap(3));
+        });
   }
 
   private static void expectSameDecisions(Cluster cluster, Map<Integer, Object> values) {

@@ -35,9 +35,13 @@ class SyncLessons {
     }
     cluster.run(seconds(1));
     cluster.disks().expectSyncs(0, instances * 5 * MAX_SYNCS_PER_PEER);
-    CrashGroup.crash(cluster, 0, 1, 2, 3, 4);
-    cluster.peer(2).start(7, "other");
-    cluster.awaitDecided(7, 1);
-    cluster.expectValue(7, "v7");
+    cluster.scenario(
+        "Those syncs are enough to survive a crash",
+        () -> {
+          CrashGroup.crash(cluster, 0, 1, 2, 3, 4);
+          cluster.peer(2).start(7, "other");
+          cluster.awaitDecided(7, 1);
+          cluster.expectValue(7, "v7");
+        });
   }
 }

@@ -24,8 +24,7 @@ import paxoslab.sim.Latency;
  * <p>Each {@code @Lesson} is a graded test in virtual time, with servers such as s0 and clients
  * such as c0. A client's call only starts an operation, and {@code await} waits for all of them.
  * Appends add unique strings (<i>marks</i>), so a later read shows whether one was lost or
- * repeated. The simulator checks linearizability, so the tests need no assertions. {@code added}
- * runs steps that replays of older traces skip.
+ * repeated. The simulator checks linearizability, so the tests need no assertions.
  *
  * <p>{@code read(store, client, key)} completes a get, {@code readAtEach} does so at each listed
  * server, and {@code mix} starts random operations. The fault {@code twice(time)} delivers a
@@ -79,18 +78,24 @@ class ExactlyOnceLessons {
     store.await();
     store.run(seconds(6));
     ClientGroup.read(store, 1, "k");
-    // A duplicate arrives a minute later, after operations of many other clients.
-    store.clearRules();
-    store.rule(MessageFilter.requests(AppendArgs.class).twice(seconds(60)));
-    store.client(0).append("k", "(late)");
-    store.await();
-    for (int client = 1; client < store.clients(); client++) {
-      store.client(client).put("k" + client, "new");
-    }
-    store.await();
-    store.run(seconds(62));
-    ClientGroup.read(store, 1, "k");
-    retryAfterOutage(store);
+    store.scenario(
+        "A duplicate arrives after operations of many other clients",
+        () -> {
+          store.clearRules();
+          store.rule(MessageFilter.requests(AppendArgs.class).twice(seconds(60)));
+          store.client(0).append("k", "(late)");
+          store.await();
+          for (int client = 1; client < store.clients(); client++) {
+            store.client(client).put("k" + client, "new");
+          }
+          store.await();
+          store.run(seconds(62));
+          ClientGroup.read(store, 1, "k");
+        });
+    store.scenario(
+        "A retry arrives after a partition of 15 minutes",
+        "long-outage",
+        () -> retryAfterOutage(store));
   }
 
   /** c0's append takes effect, and its retry arrives much later. */
@@ -119,7 +124,7 @@ class ExactlyOnceLessons {
     store.client(0).put("k", "first");
     store.await();
     // Don't duplicate the second put, because that would hide a repeated first put.
-    store.added("one-duplicate", store::clearRules);
+    store.scenario("Only the first put is duplicated", "one-duplicate", store::clearRules);
     store.client(1).put("k", "second");
     store.await();
     ClientGroup.read(store, 0, "k");
@@ -147,7 +152,8 @@ class ExactlyOnceLessons {
     }
     ClientGroup.read(store, 0, "k");
     ClientGroup.readAtEach(store, /* client= */ 1, List.of(0, 1, 2), "k");
-    switchAfterLostReply(store);
+    store.scenario(
+        "The client switches after a lost reply", "lost-reply", () -> switchAfterLostReply(store));
   }
 
   /** This time s0 has applied the append when the client turns to another server. */
@@ -179,7 +185,10 @@ class ExactlyOnceLessons {
     store.channel(Channel.reliable());
     store.await();
     ClientGroup.read(store, 0, "k");
-    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), "k");
+    store.scenario(
+        "Each server has applied the appends once",
+        "read-all",
+        () -> ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), "k"));
   }
 
   @Lesson(id = "M07", title = "Messages are reordered", points = 10, seeds = 2, decideSeconds = 120)
@@ -187,7 +196,10 @@ class ExactlyOnceLessons {
     store.lossyChannel(Channel.labrpcLongReordering());
     ClientGroup.mix(store, /* operations= */ 8, /* keys= */ 2);
     store.await();
-    overtakeADecision(store);
+    store.scenario(
+        "A decision overtakes that of the previous instance",
+        "overtaken-decision",
+        () -> overtakeADecision(store));
   }
 
   /** s0 learns the decision of a Paxos instance before that of the previous instance. */
@@ -222,7 +234,10 @@ class ExactlyOnceLessons {
     ClientGroup.mix(store, /* operations= */ 8, /* keys= */ 2);
     store.await();
     ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2), "k0");
-    duplicateAnOlderOperation(store);
+    store.scenario(
+        "A duplicate arrives after its client's next operation",
+        "old-duplicate",
+        () -> duplicateAnOlderOperation(store));
   }
 
   /** A duplicate arrives after its client's next operation. */
@@ -250,16 +265,22 @@ class ExactlyOnceLessons {
       store.await();
     }
     ClientGroup.read(store, 0, "k");
-    // Different operations must not get the same key in a duplicate table. For example, "c1" + "12"
-    // equals "c11" + "2", and 31 * client + opId collides once a client has over 31 operations.
-    store.client(11).append("m", ClientGroup.mark(11, 0));
-    store.client(11).append("m", ClientGroup.mark(11, 1));
-    store.await();
-    for (int number = 2; number < 36; number++) {
-      store.client(1).append("m", ClientGroup.mark(1, number));
-    }
-    store.await();
-    ClientGroup.read(store, 0, "m");
+    store.scenario(
+        "Client ids and opIds collide if they are combined carelessly",
+        () -> {
+          // Different operations must not get the same key in a duplicate table. For example, "c1"
+          // + "12"
+          // equals "c11" + "2", and 31 * client + opId collides once a client has over 31
+          // operations.
+          store.client(11).append("m", ClientGroup.mark(11, 0));
+          store.client(11).append("m", ClientGroup.mark(11, 1));
+          store.await();
+          for (int number = 2; number < 36; number++) {
+            store.client(1).append("m", ClientGroup.mark(1, number));
+          }
+          store.await();
+          ClientGroup.read(store, 0, "m");
+        });
   }
 
   @Lesson(
@@ -278,8 +299,13 @@ class ExactlyOnceLessons {
       reader.get("k");
       store.await();
     }
-    appendUnknownToFirstServer(store);
-    ClientGroup.readAtEach(store, /* client= */ 1, List.of(0), "k");
+    store.scenario(
+        "A get goes to a server that lacks the latest append",
+        "stale-server",
+        () -> {
+          appendUnknownToFirstServer(store);
+          ClientGroup.readAtEach(store, /* client= */ 1, List.of(0), "k");
+        });
   }
 
   @Lesson(

@@ -24,7 +24,8 @@ class ManyClientsLessons {
     ClientGroup.appendMarks(store, "k", 15);
     store.await();
     ClientGroup.read(store, 0, "k");
-    ClientGroup.race(store, 3);
+    store.scenario(
+        "Both clients begin at the same moment", "race", () -> ClientGroup.race(store, 3));
   }
 
   @Lesson(
@@ -91,7 +92,7 @@ class ManyClientsLessons {
         store.note("c1 read " + first.value() + ", then c2 read " + second.value());
       }
     }
-    overlapReadsAtOneServer(store);
+    store.scenario("Two reads overlap at one server", () -> overlapReadsAtOneServer(store));
   }
 
   /**

@@ -67,7 +67,10 @@ class OneClientLessons {
     for (int i = 0; i < keys.size(); i++) {
       ClientGroup.read(store, 0, keys.get(i));
     }
-    storeEdgeValues(store);
+    store.scenario(
+        "Keys and values look like separators or placeholders",
+        "edge-values",
+        () -> storeEdgeValues(store));
   }
 
   /** Each string is both a key and a part of that key's value. */

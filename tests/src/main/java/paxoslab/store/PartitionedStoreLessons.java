@@ -26,8 +26,7 @@ import paxoslab.sim.Channel;
  * such as c0. The servers order operations in a log of Paxos instances; a <i>hole</i> is an
  * instance whose decision a server lacks, below one that it knows. A client's call only starts an
  * operation, and {@code await} waits for it. Appends add unique strings (<i>marks</i>). The
- * simulator checks linearizability, so the tests need no assertions on results. {@code added} runs
- * steps that replays of older traces skip.
+ * simulator checks linearizability, so the tests need no assertions on results.
  *
  * <p>{@code read(store, client, key)} completes a get, {@code readAtEach} does so at each listed
  * server, and {@code mix} starts random operations.
@@ -81,7 +80,10 @@ class PartitionedStoreLessons {
     store.await();
     ClientGroup.read(store, 0, "k");
     // The clients may have finished elsewhere, so check that s0 has recovered too.
-    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0), "k");
+    store.scenario(
+        "The server that was isolated serves a get",
+        "stalled-server",
+        () -> ClientGroup.readAtEach(store, /* client= */ 0, List.of(0), "k"));
   }
 
   @Lesson(
@@ -102,7 +104,10 @@ class PartitionedStoreLessons {
     store.expectStalled(store.client(0));
     store.heal();
     store.await();
-    outlastTimeouts(store);
+    store.scenario(
+        "An append waits at an isolated server for 15 minutes",
+        "long-outage",
+        () -> outlastTimeouts(store));
   }
 
   /**
@@ -148,7 +153,10 @@ class PartitionedStoreLessons {
     store.await();
     store.clearRules();
     ClientGroup.readAtEach(store, /* client= */ 1, List.of(0, 1, 2), "k");
-    catchUpWithAWaitingRequest(store);
+    store.scenario(
+        "A request waits at the server while it falls behind",
+        "waiting-request",
+        () -> catchUpWithAWaitingRequest(store));
   }
 
   /**
@@ -215,7 +223,10 @@ class PartitionedStoreLessons {
       store.heal();
       store.await();
     }
-    readAboveAHole(store);
+    store.scenario(
+        "A get goes to a server that has missed an instance",
+        "missed-instance",
+        () -> readAboveAHole(store));
   }
 
   /** s0 misses an instance for longer than peers resend a decision, and then hears of the next. */
@@ -241,7 +252,10 @@ class PartitionedStoreLessons {
     repartition(store, 25);
     store.await();
     ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2, 3, 4), "k0");
-    readAboveAHole(store);
+    store.scenario(
+        "A get goes to a server that has missed an instance",
+        "missed-instance",
+        () -> readAboveAHole(store));
   }
 
   @Lesson(
@@ -356,7 +370,10 @@ class PartitionedStoreLessons {
     store.kill(shuffledServers.get(0));
     store.await();
     ClientGroup.readAtEach(store, /* client= */ 0, shuffledServers.subList(1, 5), "k1");
-    abandonAnInstance(store, shuffledServers.get(4));
+    store.scenario(
+        "Other servers finish an instance that one has abandoned",
+        "abandoned-instance",
+        () -> abandonAnInstance(store, shuffledServers.get(4)));
   }
 
   /** A server begins an instance and can't finish it, so the others must. */
@@ -387,7 +404,8 @@ class PartitionedStoreLessons {
     // The scripts need only one size of group. They come first, because they use particular
     // servers, and the swarm may leave a server hundreds of instances behind.
     if (store.servers() == 3) {
-      store.added(
+      store.scenario(
+          "Writes wait above a hole, and an instance is abandoned",
           "scripted-opening",
           () -> {
             writeAboveAHole(store);

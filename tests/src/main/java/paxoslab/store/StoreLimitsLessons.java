@@ -121,7 +121,8 @@ class StoreLimitsLessons {
     ClientGroup.appendMarks(store, "k", 10);
     store.await();
     store.expectCallsFor(0, 30);
-    raceWithinBudget(store);
+    store.scenario(
+        "All three clients begin at the same moment", "race", () -> raceWithinBudget(store));
   }
 
   /** Part A allows three proposers 45 calls, and a server may add a no-op to each operation. */
@@ -170,7 +171,9 @@ class StoreLimitsLessons {
       store.run(millis(400));
       store.expectComplete(millis(400));
     }
-    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2, 3, 4), "k");
+    store.scenario(
+        "Each server has applied the appends",
+        () -> ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2, 3, 4), "k"));
   }
 
   @Lesson(

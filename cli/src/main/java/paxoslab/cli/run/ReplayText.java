@@ -81,11 +81,13 @@ public final class ReplayText {
    */
   public static String of(Trace recorded, Trace again) {
     String before = recorded.header().solutionSha256();
+    String scenario =
+        again.failure().flatMap(again::scenarioOf).map("\n  scenario  "::concat).orElse("");
     return before == null
             || VersionMismatch.hasLongSleeps(recorded)
             || before.equals(again.header().solutionSha256())
-        ? compared(recorded, again) + versionNote(recorded, again)
-        : afterChange(recorded, again);
+        ? compared(recorded, again) + scenario + versionNote(recorded, again)
+        : afterChange(recorded, again) + scenario;
   }
 
   private static String versionNote(Trace recorded, Trace again) {

@@ -56,7 +56,7 @@ final class Headline extends DiagramPainter {
   }
 
   void draw(Slide slide) {
-    new TitleLines(sketch).draw(timeline, slide, status());
+    new TitleLines(sketch).draw(timeline, timeline.scenarioAt(plan.present()), slide, status());
     // While a proof is revealed step by step, lay out all of its boxes so that none moves later.
     List<Box> bounds =
         layOutBoxes(

@@ -88,6 +88,18 @@ public final class Timeline {
     return (trace.header().scenario() + " " + trace.header().title()).strip();
   }
 
+  /**
+   * The title of the test's named scenario at an event. The violation's own event has the scenario
+   * in which the run failed, because a leak or a stall need not have an event there.
+   */
+  public Optional<String> scenarioAt(int index) {
+    Finding failure = trace.failure().orElse(null);
+    if (failure != null && index == indexOf(failure)) {
+      return trace.scenarioOf(failure);
+    }
+    return index >= 0 && index < size() ? trace.scenarioAt(event(index).id()) : Optional.empty();
+  }
+
   public @Nullable Notes notes() {
     return notes;
   }

@@ -113,7 +113,8 @@ final class PlaybackController implements Playback {
   void open(OpenRun newRun) {
     pause();
     // Like its button, this outlasts a reload of the same run.
-    showsServers &= run.timeline().trace().header().equals(newRun.timeline().trace().header());
+    showsServers &=
+        run.timeline().trace().header().hasSameOrigin(newRun.timeline().trace().header());
     run = newRun;
     stops = LectureStops.of(run.timeline());
     showsAll = false;

@@ -87,12 +87,17 @@ final class SlideHeader extends HBox {
   }
 
   /**
-   * Shows the run's title, and highlights it on the first slide of a lecture that follows another.
+   * Shows the title of the current scenario, or else of the run. Highlights it on the first slide
+   * of a lecture that follows another.
    */
-  void showTitle(Timeline run) {
+  void showTitle(Timeline run, int eventIndex) {
     boolean startsNewRun =
         isLecture() && player.cursor().number() == 0 && lecture.previous().isPresent();
-    title.setText((startsNewRun ? "A new run: " : "") + RunTitles.withoutId(run.trace().header()));
+    String text =
+        run.scenarioAt(eventIndex)
+            .map("Scenario: "::concat)
+            .orElseGet(() -> RunTitles.withoutId(run.trace().header()));
+    title.setText((startsNewRun ? "A new run: " : "") + text);
     Styles.setStyleClass(title, "announced", startsNewRun);
   }
 

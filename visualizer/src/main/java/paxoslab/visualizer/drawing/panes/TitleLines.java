@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing.panes;
 
 import java.util.List;
+import java.util.Optional;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
@@ -36,8 +37,12 @@ public final class TitleLines {
         image.frame().scaled(scale / image.px(1)), image.measure(), image.marks(), image.isDown());
   }
 
-  /** Draws both lines, with {@code status} right of the title. */
-  public void draw(Timeline run, Slide slide, String status) {
+  /**
+   * Draws both lines, with {@code status} right of the title.
+   *
+   * @param scenario the test's named scenario that the image shows, if any
+   */
+  public void draw(Timeline run, Optional<String> scenario, Slide slide, String status) {
     Theme theme = sketch.theme();
     Mark.Font font = sketch.font(14, /* bold= */ false);
     double margin = sketch.px(MARGIN);
@@ -47,7 +52,10 @@ public final class TitleLines {
     Header header = run.trace().header();
     // For example, " · The test acts as s1, s2".
     String scriptedServers = run.trace().played().map(" · "::concat).orElse("");
-    String title = (header.scenario() + "  " + header.title()).strip() + scriptedServers;
+    String title =
+        (header.scenario() + "  " + header.title()).strip()
+            + scenario.map(" › "::concat).orElse("")
+            + scriptedServers;
     sketch.fitted(margin, baseline, statusLeft - margin - font.size(), title, font, theme.second());
 
     if (slide.violation() == null) {

@@ -176,7 +176,7 @@ public final class LanesView extends CanvasView {
   /** Switches to another run, and resets the zoom and the dragged offset. */
   public void show(OpenRun newRun) {
     // Keep the button's state for a longer or shorter version of the same run.
-    if (!run.timeline().trace().header().equals(newRun.timeline().trace().header())) {
+    if (!run.timeline().trace().header().hasSameOrigin(newRun.timeline().trace().header())) {
       serverMessagesButton.setSelected(false);
     }
     run = newRun;

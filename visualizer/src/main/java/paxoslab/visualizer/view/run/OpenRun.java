@@ -42,7 +42,7 @@ public record OpenRun(
    * sources, because rereading them would slow each step.
    */
   public OpenRun branch(Timeline next) {
-    boolean sameHeader = next.trace().header().equals(timeline.trace().header());
+    boolean sameHeader = next.trace().header().hasSameOrigin(timeline.trace().header());
     return sameHeader ? of(next, code) : of(next);
   }
 
