@@ -106,12 +106,8 @@ class BackupLessons {
     waitForBackup(bank);
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.await();
-    // For a while the view service hears only the third server, which has no accounts.
-    bank.rule(requests(PingArgs.class).from(primaryOf(bank)).lost());
-    bank.rule(requests(PingArgs.class).from(backupOf(bank)).lost());
-    bank.run(seconds(4));
-    bank.clearRules();
-    bank.run(seconds(3));
+    bank.scenario(
+        "The view service hears only the idle server", () -> losePingsOfPrimaryAndBackup(bank));
     waitForBackup(bank);
     bank.kill(primaryOf(bank));
     bank.client(1).ask(c -> c.deposit("bob", 7));
@@ -121,6 +117,15 @@ class BackupLessons {
     bank.client(1).ask(c -> c.deposit("ada", 1));
     bank.client(0).ask(c -> c.deposit("bob", 1));
     bank.await();
+  }
+
+  /** For a while the view service hears only the third server, which has no accounts. */
+  private static void losePingsOfPrimaryAndBackup(Service<Teller> bank) {
+    bank.rule(requests(PingArgs.class).from(primaryOf(bank)).lost());
+    bank.rule(requests(PingArgs.class).from(backupOf(bank)).lost());
+    bank.run(seconds(4));
+    bank.clearRules();
+    bank.run(seconds(3));
   }
 
   @Lesson(
@@ -141,7 +146,10 @@ class BackupLessons {
     bank.run(seconds(3));
     bank.heal();
     bank.await();
-    retryAfterOutage(bank);
+    bank.scenario(
+        "A late retry and unusual account names survive a failover",
+        "long-outage",
+        () -> retryAfterOutage(bank));
   }
 
   /**
@@ -185,7 +193,9 @@ class BackupLessons {
     bank.clearRules();
     bank.client(1).ask(c -> c.deposit("ada", 0));
     bank.await();
-    demotePrimaryWithoutTellingIt(bank);
+    bank.scenario(
+        "A deposed primary becomes the backup without knowing it",
+        () -> demotePrimaryWithoutTellingIt(bank));
   }
 
   /**
@@ -238,11 +248,14 @@ class BackupLessons {
         "c1 got a result, although b0 was unreachable, and none of its state transfers had arrived");
     bank.heal();
     bank.await();
-    // Now that state transfers arrive, b1 gets the accounts.
-    waitForBackup(bank);
-    bank.kill(primaryOf(bank));
-    bank.client(0).ask(c -> c.deposit("ada", 0));
-    bank.await();
+    bank.scenario(
+        "The backup gets the state, and then takes over",
+        () -> {
+          waitForBackup(bank);
+          bank.kill(primaryOf(bank));
+          bank.client(0).ask(c -> c.deposit("ada", 0));
+          bank.await();
+        });
   }
 
   @Lesson(id = "V11", points = 7, seeds = 12, title = "Views change quickly, and replies are late")
@@ -259,9 +272,13 @@ class BackupLessons {
     // A storm is a randomized test in which only the listed servers run the student's code.
     List<Integer> bankServers = List.of(1, 2, 3);
     Storm storm = bank.storm(bankServers, (service, server) -> viewService);
-    delayFirstView(bank);
-    delayOldBackupsReply(bank, viewService);
-    duplicateOldRequests(bank, viewService);
+    bank.scenario("An older view arrives after a newer one", () -> delayFirstView(bank));
+    bank.scenario(
+        "The previous backup's acknowledgement arrives late",
+        () -> delayOldBackupsReply(bank, viewService));
+    bank.scenario(
+        "Old deposits and state transfers are duplicated",
+        () -> duplicateOldRequests(bank, viewService));
     // The random part drops deposits to the backup, which may still believe that it is the primary.
     bank.rule((message, choices) -> viewService.shieldBackup(message, bank));
     storm.play();
@@ -328,7 +345,9 @@ class BackupLessons {
     bank.run(seconds(5));
     bank.heal();
     bank.await();
-    demotePrimaryWithUnreplicatedDeposits(bank);
+    bank.scenario(
+        "A primary with unreplicated deposits becomes the backup",
+        () -> demotePrimaryWithUnreplicatedDeposits(bank));
   }
 
   /** A primary with unacknowledged deposits becomes the backup, and then takes over again. */
@@ -376,7 +395,13 @@ class BackupLessons {
     bank.heal();
     bank.await();
 
-    // After the second silence the primary crashes, so the backup gets the retry.
+    bank.scenario(
+        "The backup takes over, and gets a retry after a long silence",
+        () -> retryAtNewPrimary(bank));
+  }
+
+  /** After the second silence the primary crashes, so the backup gets the retry. */
+  private static void retryAtNewPrimary(Service<Teller> bank) {
     bank.run(seconds(10));
     depositWithoutReply(bank, "c0 | v0 b0 b1 c1");
     waitInSilence(bank);
@@ -418,11 +443,14 @@ class BackupLessons {
     bank.heal();
     bank.client(0).ask(c -> c.deposit("ada", 2));
     bank.await();
-    // Now b1 has the accounts, and can take over.
-    bank.run(seconds(10));
-    bank.kill(primaryOf(bank));
-    bank.client(0).ask(c -> c.deposit("ada", 1));
-    bank.await();
+    bank.scenario(
+        "The backup gets the state, and then takes over",
+        () -> {
+          bank.run(seconds(10));
+          bank.kill(primaryOf(bank));
+          bank.client(0).ask(c -> c.deposit("ada", 1));
+          bank.await();
+        });
   }
 
   /** Lets {@link #SILENCE} pass, or less if the nodes send very many messages. */

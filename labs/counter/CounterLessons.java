@@ -95,7 +95,17 @@ class CounterLessons {
     counter.client(0).ask(c -> c.add(0));
     counter.await();
 
-    // This time the server has already added, and must remember that until the retry arrives.
+    counter.scenario(
+        "A reply is lost, and the server becomes unreachable again",
+        () -> loseReplyBeforePartition(counter));
+    counter.scenario(
+        "A retry arrives after an outage of ten minutes",
+        "long-outage",
+        () -> retryAfterOutage(counter));
+  }
+
+  /** This time the server has already added, and must remember that until the retry arrives. */
+  private static void loseReplyBeforePartition(Service<Adder> counter) {
     counter.rule(repliesTo(AddArgs.class).lost());
     counter.client(0).ask(c -> c.add(2));
     counter.run(millis(100));
@@ -105,7 +115,6 @@ class CounterLessons {
     counter.heal();
     counter.run(seconds(60));
     counter.await();
-    retryAfterOutage(counter);
   }
 
   /**
@@ -129,8 +138,18 @@ class CounterLessons {
 
   private static void retryAfterOutage(Service<Adder> counter) {
     retryAfter(counter, seconds(600), 1);
-    retryAfter(counter, seconds(1), 300);
-    // The sum becomes 0, -1 and then huge. A server must not use any of these to mean "no result".
+    counter.scenario(
+        "A retry arrives after 300 operations of another client",
+        () -> retryAfter(counter, seconds(1), 300));
+    counter.scenario(
+        "Replies are lost while the sum is 0, negative or huge",
+        () -> retryWithUnusualSums(counter));
+  }
+
+  /**
+   * The sum becomes 0, -1 and then huge. A server must not use any of these to mean "no result".
+   */
+  private static void retryWithUnusualSums(Service<Adder> counter) {
     for (int by : new int[] {-21, -1, Integer.MAX_VALUE}) {
       counter.rule(repliesTo(AddArgs.class).lost());
       counter.client(1).ask(c -> c.add(by));

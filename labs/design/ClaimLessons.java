@@ -8,12 +8,16 @@ import paxoslab.junit.Topic;
 
 /**
  * Checks the claims, which are invariants that students state in their own code. A violated claim
- * fails only a test without points, so this test repeats the scenario of I08 for no points.
+ * fails only a test without points, so this test repeats the steps of I08 for no points.
  */
 @Topic(value = "Your own invariants", stage = 4)
 class ClaimLessons {
   @Lesson(id = "I13", seeds = 20, title = "Your claims hold under random faults")
   void claims(@Servers(value = 3, clients = 4) Service<Store> store) {
-    new SwarmLessons().races(store);
+    SwarmLessons.runRaces(store);
+    if (SwarmLessons.runsScriptedEnding(store)) {
+      // Unlike in I08 there is no key, because this test's older traces have the steps without one.
+      store.scenario(SwarmLessons.STRANDED_APPENDS, () -> SwarmLessons.strandTwoAppends(store));
+    }
   }
 }

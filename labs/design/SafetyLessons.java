@@ -50,7 +50,7 @@ class SafetyLessons {
     readAll(store, 0);
   }
 
-  @Lesson(id = "I04", points = 6, seeds = 2, title = "Any two of five servers may be down")
+  @Lesson(id = "I04", points = 6, seeds = 2, title = "Two of five servers are down at a time")
   void minorityDown(@Servers(value = 5, clients = 2) Service<Store> store) {
     for (int server = 0; server < 5; server++) {
       List<Integer> down = List.of(server, (server + 1) % 5);
@@ -82,7 +82,10 @@ class SafetyLessons {
       store.heal();
       store.await();
     }
-    isolateServingServer(store);
+    store.scenario(
+        "The server that has just served a client is isolated",
+        "latest-server",
+        () -> isolateServingServer(store));
   }
 
   /**

@@ -18,6 +18,9 @@ import paxoslab.junit.Topic;
  */
 @Topic(value = "Random faults", stage = 2)
 public class SwarmLessons {
+  public static final String STRANDED_APPENDS =
+      "Two isolated servers each hold an unreplicated append";
+
   /** Enough for a few elections, or for a client to try each server. */
   private static final Duration TAKEOVER = millis(1_500);
 
@@ -34,19 +37,27 @@ public class SwarmLessons {
   /** There are no puts, so each result shows the key's whole history. */
   @Lesson(id = "I08", points = 15, seeds = 50, title = "Faults strike in the middle of operations")
   public void races(@Servers(value = 3, clients = 4) Service<Store> store) {
+    runRaces(store);
+    if (runsScriptedEnding(store)) {
+      store.scenario(STRANDED_APPENDS, "two-stranded-appends", () -> strandTwoAppends(store));
+    }
+  }
+
+  public static void runRaces(Service<Store> store) {
     Swarm.of(store, "get", "append").withCrashes().playRaces();
     readAll(store, 0);
-    // The scripted ending hardly varies, so only about one seed in eight runs it.
-    if (store.random().nextInt(8) == 0) {
-      strandTwoAppends(store);
-    }
+  }
+
+  /** The scripted ending hardly varies, so only about one seed in eight runs it. */
+  public static boolean runsScriptedEnding(Service<Store> store) {
+    return store.random().nextInt(8) == 0;
   }
 
   /**
    * Two isolated servers each get an append that no other server has. Then each in turn forms a
    * majority with the third server. This is Figure 8 of the Raft paper, for any protocol.
    */
-  private static void strandTwoAppends(Service<Store> store) {
+  public static void strandTwoAppends(Service<Store> store) {
     int first = Steps.findServingServer(store);
     store.partition("s%d c0 | %s".formatted(first, Steps.names(store, first + 1, 2)));
     store.client(0).ask(c -> c.append("stranded", "x"));

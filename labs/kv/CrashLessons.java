@@ -36,7 +36,7 @@ class CrashLessons {
   }
 
   /** The client retries when its operation is so old that every log may have discarded it. */
-  @Lesson(id = "J08", points = 5, title = "All servers crash while a reply is in flight")
+  @Lesson(id = "J08", points = 5, title = "A reply is lost, and then all servers crash")
   void lostAnswer(@Servers(value = 1, clients = 2) Service<Store> store) {
     store.client(1).tell(c -> c.put("b", "first"));
     store.await();
@@ -45,7 +45,10 @@ class CrashLessons {
     store.run(millis(100));
     fillLog(store, 1, 25);
     store.run(millis(350));
-    store.added("complete-snapshots", () -> awaitSnapshots(store));
+    store.scenario(
+        "Snapshots replace the entry of the unanswered append",
+        "complete-snapshots",
+        () -> awaitSnapshots(store));
     crashAll(store);
     store.clearRules();
     store.await();
@@ -79,7 +82,10 @@ class CrashLessons {
     store.await();
     readAll(store);
     store.warnUnlessValuesReleased();
-    restartTheOtherServer(store);
+    store.scenario(
+        "Both remaining servers have restored their state",
+        "both-restored",
+        () -> restartTheOtherServer(store));
   }
 
   /** Restarts s1, which has never crashed, so that all further results come from restored state. */

@@ -63,7 +63,10 @@ class CrashLessons {
     Swarm.of(store).withCrashes().play();
     // The scripted ending is too expensive to repeat with every seed.
     if (store.random().nextInt(3) > 0) {
-      readDuringMove(store);
+      store.scenario(
+          "A server applies a get and the loss of its shard together",
+          "read-during-move",
+          () -> readDuringMove(store));
     }
   }
 

@@ -31,7 +31,6 @@ import shards.api.ShardedStore;
  * {@code join}, {@code leave} and {@code move} take a group's number. {@code ask} and {@code tell}
  * start a client's operation with and without a result, and {@code await} waits for all of them.
  * The simulator checks linearizability and the lab's invariants, so the tests need no assertions.
- * {@code added} runs steps that replays of older traces skip.
  */
 @Topic(value = "Groups that hand over", title = "Shard migration", stage = 2)
 public class HandOverLessons {
@@ -73,9 +72,17 @@ public class HandOverLessons {
     store.run(seconds(2)); // Even a slow migration completes. Client 1 doesn't know of it yet.
     KEYS.forEach(key -> store.client(1).ask(c -> c.get(key)));
     store.await();
-    store.expectSnapshotsRestore("g1a", "g1b", "g1c", "g2a", "g2b", "g2c");
-    store.added("steady-reads", () -> readWhileShardsMove(store));
-    readAtFollowers(store);
+    store.scenario(
+        "The groups' state is saved and restored",
+        () -> store.expectSnapshotsRestore("g1a", "g1b", "g1c", "g2a", "g2b", "g2c"));
+    store.scenario(
+        "A client reads at slow servers while shards move",
+        "steady-reads",
+        () -> readWhileShardsMove(store));
+    store.scenario(
+        "A client reads at a follower while its shard moves",
+        "reads-at-followers",
+        () -> readAtFollowers(store));
   }
 
   /** One server of each group is slow, so it applies a get and the next configuration together. */

@@ -34,8 +34,12 @@ class MasterLessons {
       store.client(0).ask(c -> c.leave(leaving));
     }
     store.await();
-    store.client(1).ask(c -> c.join(ShardsLab.MAX_GROUPS + 1));
-    store.await();
+    store.scenario(
+        "A group that doesn't exist tries to join",
+        () -> {
+          store.client(1).ask(c -> c.join(ShardsLab.MAX_GROUPS + 1));
+          store.await();
+        });
   }
 
   @Lesson(id = "W02", points = 3, seeds = 2, title = "Shards are balanced with the fewest moves")
@@ -60,9 +64,14 @@ class MasterLessons {
     }
     config = expectRebalanced(store, config, c -> c.leave(2));
     // A join or leave that doesn't change the membership must not undo a move.
-    config = expectMoved(store, config, config.owners().indexOf(1), 3);
-    expectUnchanged(store, config, "a join of a member", c -> c.join(3));
-    expectUnchanged(store, config, "a leave of a group that isn't a member", c -> c.leave(2));
+    Config unbalanced = expectMoved(store, config, config.owners().indexOf(1), 3);
+    store.scenario(
+        "A join or leave that changes no member moves no shard",
+        () -> {
+          expectUnchanged(store, unbalanced, "a join of a member", c -> c.join(3));
+          expectUnchanged(
+              store, unbalanced, "a leave of a group that isn't a member", c -> c.leave(2));
+        });
   }
 
   private static void expectUnchanged(
@@ -89,7 +98,9 @@ class MasterLessons {
     store.await();
     store.client(1).ask(c -> c.leave(3));
     store.await();
-    store.expectSnapshotsRestore("m0", "m1", "m2");
+    store.scenario(
+        "The master's state is saved and restored",
+        () -> store.expectSnapshotsRestore("m0", "m1", "m2"));
   }
 
   @Lesson(id = "W04", points = 3, seeds = 2, title = "Master servers are partitioned and crash")

@@ -39,8 +39,12 @@ class SwapLessons {
       store.client(0).ask(c -> c.get(key));
     }
     store.await();
+    store.scenario(
+        "Clients read while the participant's replies are lost", () -> readDuringSwap(store));
+  }
 
-    // The participant has changed its key, and the coordinator doesn't know that yet.
+  /** The participant has changed its key, and the coordinator doesn't know that yet. */
+  private static void readDuringSwap(Service<ShardedStore> store) {
     store.rule(repliesTo(PartArgs.class).lost());
     store.client(0).tell(c -> c.swap("a", "b"));
     store.run(seconds(1));
@@ -53,7 +57,7 @@ class SwapLessons {
     store.await();
   }
 
-  @Lesson(id = "W14", points = 2, title = "A client crashes during its swap")
+  @Lesson(id = "W14", points = 2, title = "A client is cut off during its swap")
   void clientDies(@Servers(value = 3, clients = 3) Service<ShardedStore> store) {
     putKeysInDifferentGroups(store);
     store.client(0).tell(c -> c.swap("a", "b"));

@@ -38,8 +38,11 @@ class CrashLessons {
     }
     writeAndWait(raft, 0, 1);
     expectCompacted(raft);
+    raft.scenario("A follower crashes between its writes", () -> crashFollowerDuringSyncs(raft));
+  }
 
-    // A follower crashes during half of its syncs, and so also between the writes of a snapshot.
+  /** A follower crashes during half of its syncs, and so also between the writes of a snapshot. */
+  private static void crashFollowerDuringSyncs(Service<Writer> raft) {
     int follower = (leader(raft) + 1) % 3;
     for (int number = 0; number < 4 * MANY_WRITES; number++) {
       String text = "b" + number;
@@ -63,14 +66,22 @@ class CrashLessons {
     }
   }
 
-  @Lesson(id = "U08", points = 2, seeds = 4, title = "A follower crashes as it installs a snapshot")
+  @Lesson(
+      id = "U08",
+      points = 2,
+      seeds = 4,
+      title = "A follower crashes after it confirms a snapshot")
   void followerCrashes(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     int lagging = (firstLeader(raft) + 1) % 3;
     writeAndWait(raft, 0, 2);
     crashAfterReply(raft, lagging);
-    // A duplicate arrives during the sync, and may get its reply first.
-    raft.rule(requests(SnapshotArgs.class).twice(millis(1)));
-    crashAfterReply(raft, (leader(raft) + 1) % 3);
+    raft.scenario(
+        "A duplicate snapshot arrives while the follower syncs",
+        () -> {
+          // The duplicate may get its reply first.
+          raft.rule(requests(SnapshotArgs.class).twice(millis(1)));
+          crashAfterReply(raft, (leader(raft) + 1) % 3);
+        });
   }
 
   private static void crashAfterReply(Service<Writer> raft, int lagging) {
@@ -87,9 +98,13 @@ class CrashLessons {
   @Lesson(id = "U09", points = 5, seeds = 9, title = "Installing snapshots from scripted leaders")
   void anySnapshot(@Servers(value = 3, clients = 3) Service<Writer> raft) {
     raft.storm(0, HonestRaft::withSnapshots).withCrashes().play();
-    writeAndWait(raft, 0, MANY_WRITES);
-    raft.run(seconds(1));
-    expectCompacted(raft, 0);
+    raft.scenario(
+        "s0 leads, and takes its own snapshot",
+        () -> {
+          writeAndWait(raft, 0, MANY_WRITES);
+          raft.run(seconds(1));
+          expectCompacted(raft, 0);
+        });
   }
 
   @Lesson(id = "U10", points = 2, seeds = 2, title = "Crashes and network faults combined")
@@ -108,7 +123,10 @@ class CrashLessons {
     raft.run(seconds(2));
     writeAndWait(raft, 0, 1);
     expectCompacted(raft);
-    restartFromSnapshots(raft);
+    raft.scenario(
+        "All servers restart from their snapshots",
+        "restart-from-snapshots",
+        () -> restartFromSnapshots(raft));
   }
 
   /** The random crashes may all have hit servers that had no snapshot yet. Now each has one. */

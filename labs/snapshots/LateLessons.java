@@ -31,7 +31,13 @@ class LateLessons {
     writeAndWait(raft, 0, MANY_WRITES);
     raft.run(seconds(1));
     raft.clearRules();
-    // One follower's replies are late, so the leader sends it snapshots of entries that it has.
+    raft.scenario(
+        "A follower gets a snapshot of entries that it already has",
+        () -> delayFollowersReplies(raft));
+  }
+
+  /** One follower's replies are late, so the leader sends it snapshots of entries that it has. */
+  private static void delayFollowersReplies(Service<Writer> raft) {
     raft.rule(repliesTo(EntriesArgs.class).from((leader(raft) + 1) % 3).late(millis(300)));
     write(raft, 1, MANY_WRITES);
     raft.await();
@@ -71,8 +77,12 @@ class LateLessons {
     raft.clearRules();
     raft.run(seconds(2));
     expectCompacted(raft);
-    makeLeader(raft, lagging);
-    writeAndWait(raft, 0, 1);
-    expectCompacted(raft);
+    raft.scenario(
+        "The follower that has caught up becomes the leader",
+        () -> {
+          makeLeader(raft, lagging);
+          writeAndWait(raft, 0, 1);
+          expectCompacted(raft);
+        });
   }
 }

@@ -51,9 +51,13 @@ class ShortLogLessons {
     raft.run(seconds(3));
     writeAndWait(raft, 0, 1);
     expectCompacted(raft);
-    makeLeader(raft, lagging);
-    writeAndWait(raft, 0, MANY_WRITES);
-    expectCompacted(raft);
+    raft.scenario(
+        "The follower that has caught up becomes the leader",
+        () -> {
+          makeLeader(raft, lagging);
+          writeAndWait(raft, 0, MANY_WRITES);
+          expectCompacted(raft);
+        });
   }
 
   /**
@@ -75,7 +79,10 @@ class ShortLogLessons {
     }
     writeAndWait(raft, 0, 1);
     expectCompacted(raft);
-    campaignAfterCompaction(raft);
+    raft.scenario(
+        "A follower starts an election right after its snapshot",
+        "compacted-candidate",
+        () -> campaignAfterCompaction(raft));
   }
 
   /** A follower becomes a candidate directly after it has created a snapshot. */

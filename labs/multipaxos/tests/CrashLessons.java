@@ -40,6 +40,11 @@ class CrashLessons {
     }
     paxos.await();
     appendAndWait(paxos, 0, 1);
+    paxos.scenario(
+        "A restarted follower catches up while clients are idle", () -> restartFollower(paxos));
+  }
+
+  private static void restartFollower(Service<Appender> paxos) {
     paxos.run(millis(300));
     int leader = awaitLeader(paxos);
     paxos.kill((leader + 1) % 3);
@@ -67,19 +72,25 @@ class CrashLessons {
     reboot(paxos, 0);
     script.sendAccept(oldBallot, ScriptedPaxosLeaders.entry(3, 3, "c"));
     script.prepare(1);
+    paxos.scenario(
+        "A duplicate request arrives while the acceptor syncs",
+        () -> duplicateDuringSync(paxos, script));
+    paxos.scenario(
+        "A new ballot arrives in an accept or a heartbeat",
+        () -> ballotArrivesWithoutPrepare(paxos, script));
+  }
 
-    // A duplicate changes nothing, but its reply must still wait for the first request's sync.
+  /** A duplicate changes nothing, but its reply must still wait for the first request's sync. */
+  private static void duplicateDuringSync(Service<Appender> paxos, ScriptedPaxosLeaders script) {
     Record accept =
         new AcceptArgs(script.prepare(1), List.of(ScriptedPaxosLeaders.entry(4, 4, "d")));
     script.sendConcurrently(accept, accept);
     reboot(paxos, 0);
-    oldBallot = script.prepare(1);
+    int oldBallot = script.prepare(1);
     Record prepare = new PrepareArgs(script.leadWithoutStudent(2), 1);
     script.sendConcurrently(prepare, prepare);
     reboot(paxos, 0);
     script.sendAccept(oldBallot, ScriptedPaxosLeaders.entry(5, 5, "e"));
-
-    ballotArrivesWithoutPrepare(paxos, script);
   }
 
   /**

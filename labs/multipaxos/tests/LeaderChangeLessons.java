@@ -64,8 +64,12 @@ class LeaderChangeLessons {
     paxos.heal();
     paxos.await();
     appendAndWait(paxos, 0, 1);
-    rivalsShareAnAcceptor(paxos);
-    deposeByRejections(paxos);
+    paxos.scenario(
+        "Two candidates compete, and can't hear each other", () -> rivalsShareAnAcceptor(paxos));
+    paxos.scenario(
+        "Only rejected accepts tell a leader that it is deposed",
+        "rejected-accepts",
+        () -> deposeByRejections(paxos));
   }
 
   /** The old leader hears of its successor only through the rejections of its accepts. */
@@ -152,7 +156,9 @@ class LeaderChangeLessons {
         announced,
         "5 s after its first heartbeat, s0 has not announced all of slots 1 to 6 as chosen to both s1 and s2",
         "What must a new leader propose before it receives any client request, and when does it announce a slot as chosen?");
-    takeOverAgain(paxos, followerA, followerB);
+    paxos.scenario(
+        "s0 takes over again, and its first accepts are lost",
+        () -> takeOverAgain(paxos, followerA, followerB));
   }
 
   /**
@@ -211,12 +217,20 @@ class LeaderChangeLessons {
     script.prepare(2); // the invariants check what s0 reports
 
     // No other late request may lower the promise.
-    script.prepareLate(currentBallot);
-    script.sendAccept(currentBallot, ScriptedPaxosLeaders.entry(5, 7, "g"));
-    script.heartbeat(currentBallot, List.of());
-    script.sendAccept(currentBallot, ScriptedPaxosLeaders.entry(6, 8, "h"));
-    acceptOverlapsPrepare(script, 7, Order.ACCEPT_FIRST);
-    acceptOverlapsPrepare(script, 8, Order.PREPARE_FIRST);
+    paxos.scenario(
+        "An old leader's prepare and heartbeat arrive late",
+        () -> {
+          script.prepareLate(currentBallot);
+          script.sendAccept(currentBallot, ScriptedPaxosLeaders.entry(5, 7, "g"));
+          script.heartbeat(currentBallot, List.of());
+          script.sendAccept(currentBallot, ScriptedPaxosLeaders.entry(6, 8, "h"));
+        });
+    paxos.scenario(
+        "An accept overlaps a higher prepare",
+        () -> {
+          acceptOverlapsPrepare(script, 7, Order.ACCEPT_FIRST);
+          acceptOverlapsPrepare(script, 8, Order.PREPARE_FIRST);
+        });
   }
 
   private enum Order {

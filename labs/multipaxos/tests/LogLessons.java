@@ -90,11 +90,14 @@ class LogLessons {
       paxos.clearRules();
       paxos.await();
     }
-    // A duplicate of each request arrives after the client's later operations.
-    paxos.rule(requests(SubmitArgs.class).twice(millis(300)));
-    appendAndWait(paxos, 0, 3);
-    paxos.run(millis(500));
-    appendAndWait(paxos, 1, 1);
+    paxos.scenario(
+        "A duplicate arrives after its client's later operations",
+        () -> {
+          paxos.rule(requests(SubmitArgs.class).twice(millis(300)));
+          appendAndWait(paxos, 0, 3);
+          paxos.run(millis(500));
+          appendAndWait(paxos, 1, 1);
+        });
   }
 
   @Lesson(id = "H06", points = 4, seeds = 3, title = "Two of four servers are no majority")

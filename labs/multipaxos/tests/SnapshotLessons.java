@@ -42,8 +42,7 @@ import paxoslab.junit.Topic;
  * <p>{@code appendAndWait(paxos, client, count)} completes that many appends. The script's {@code
  * lead}, {@code prepare} and {@code install} take the number of the acting server. {@code propose}
  * makes s0 accept entries, {@code choose} gets them chosen without s0, and {@code announce(ballot,
- * chosen, slot)} expects s0 to execute up to that slot. {@code added} runs steps that replays of
- * older traces skip.
+ * chosen, slot)} expects s0 to execute up to that slot.
  */
 @Topic(value = "Snapshots", stage = 5)
 class SnapshotLessons {
@@ -105,14 +104,20 @@ class SnapshotLessons {
     paxos.run(seconds(3));
     expectCompact(paxos, lagging, MANY_COMMANDS + 3);
     int leader = awaitLeader(paxos);
-    if (leader != lagging) {
-      paxos.kill(leader);
-      tryToElect(paxos, lagging);
+    if (leader == lagging) {
+      appendAndWait(paxos, 0, 1);
+      return;
     }
-    appendAndWait(paxos, 0, 1);
-    if (leader != lagging) {
-      restartAndLoseFirstSnapshot(paxos, leader);
-    }
+    paxos.scenario(
+        "The leader fails after the follower has caught up",
+        () -> {
+          paxos.kill(leader);
+          tryToElect(paxos, lagging);
+          appendAndWait(paxos, 0, 1);
+        });
+    paxos.scenario(
+        "The first snapshots for a restarted server are lost",
+        () -> restartAndLoseFirstSnapshot(paxos, leader));
   }
 
   private static void restartAndLoseFirstSnapshot(Service<Appender> paxos, int stoppedServer) {
@@ -135,7 +140,10 @@ class SnapshotLessons {
     paxos.kill(awaitLeader(paxos));
     paxos.restart(lagging);
     tryToElect(paxos, lagging);
-    paxos.added("longer-election", () -> keepTryingToElect(paxos, lagging));
+    paxos.scenario(
+        "The lagging server gets more attempts to lead",
+        "longer-election",
+        () -> keepTryingToElect(paxos, lagging));
     appendAndWait(paxos, 0, 2);
   }
 
@@ -187,8 +195,13 @@ class SnapshotLessons {
     crashInSnapshot(
         paxos, script, script.lead(1), entries(log.size() + 1, log.size() + MANY_COMMANDS));
     List<Entry> chosen = new ArrayList<>(entries(1, log.size() + MANY_COMMANDS));
-    catchUpAfterCrash(script, chosen);
-    crashAtEachWriteOfInstall(paxos, script, chosen);
+    paxos.scenario(
+        "s0 catches up, and crashes at each write of a snapshot",
+        "each-write",
+        () -> {
+          catchUpAfterCrash(script, chosen);
+          crashAtEachWriteOfInstall(paxos, script, chosen);
+        });
   }
 
   /**

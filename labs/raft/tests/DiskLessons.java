@@ -58,10 +58,16 @@ class DiskLessons {
     raft.heal();
     write(raft, 1, 1);
     raft.await();
-    crashVoterAfterDenial(raft);
-    write(raft, 3, 3);
-    raft.await();
-    crashVoterAfterDuplicate(raft);
+    raft.scenario(
+        "A voter crashes after it denies a vote in a later term",
+        () -> {
+          crashVoterAfterDenial(raft);
+          write(raft, 3, 3);
+          raft.await();
+        });
+    raft.scenario(
+        "A duplicate vote request arrives while the voter syncs",
+        () -> crashVoterAfterDuplicate(raft));
   }
 
   /**
@@ -114,8 +120,15 @@ class DiskLessons {
       raft.restart(follower);
     }
     raft.await();
+    raft.scenario(
+        "Duplicate entries arrive while the follower syncs",
+        () -> crashFollowerAfterDuplicate(raft, follower));
+  }
 
-    // A duplicate arrives while the follower syncs, and the follower crashes before that sync ends.
+  /**
+   * A duplicate arrives while the follower syncs, and the follower crashes before that sync ends.
+   */
+  private static void crashFollowerAfterDuplicate(Service<Writer> raft, int follower) {
     raft.rule(requests(EntriesArgs.class).to(follower).twice(Duration.ofNanos(200_000)));
     for (int round = 7; round <= 8; round++) {
       raft.run(millis(300));
@@ -186,16 +199,8 @@ class DiskLessons {
           scripted.requestVote(2, oldTerm);
           scripted.requestVote(3, term);
         });
-    // Now s0 crashes while it starts its own election. The test only has to wait for that.
-    CrashPoint.each(
-        raft,
-        point -> {
-          int oldTerm = scripted.nextTerm();
-          scripted.requestVote(1, oldTerm);
-          point.crashDuring(0, seconds(1), () -> {});
-          scripted.requestVote(2, oldTerm);
-          scripted.requestVote(3, Math.max(oldTerm, scripted.candidacy()));
-        });
+    raft.scenario(
+        "A candidate crashes at each write", () -> crashCandidateAtEachWrite(raft, scripted));
     scripted.commit(2);
     scripted.replicate();
     // s0 crashes while it appends entries, and then while it replaces three conflicting ones.
@@ -208,6 +213,19 @@ class DiskLessons {
             return scripted.missingEntries(/* leaderCommit= */ 0);
           });
     }
+  }
+
+  /** s0 crashes while it starts its own election. The test only has to wait for that. */
+  private static void crashCandidateAtEachWrite(Service<Writer> raft, ScriptedLeaders scripted) {
+    CrashPoint.each(
+        raft,
+        point -> {
+          int oldTerm = scripted.nextTerm();
+          scripted.requestVote(1, oldTerm);
+          point.crashDuring(0, seconds(1), () -> {});
+          scripted.requestVote(2, oldTerm);
+          scripted.requestVote(3, Math.max(oldTerm, scripted.candidacy()));
+        });
   }
 
   @Lesson(

@@ -74,8 +74,12 @@ class ElectionLessons {
     raft.run(seconds(1));
     raft.heal();
     raft.run(seconds(2));
-    raft.kill(leader(raft));
-    leaderAfter(term(raft), raft);
+    raft.scenario(
+        "The new leader crashes, so the old one is needed",
+        () -> {
+          raft.kill(leader(raft));
+          leaderAfter(term(raft), raft);
+        });
   }
 
   @Lesson(id = "T06", points = 3, title = "A partitioned follower rejoins in a later term")
@@ -94,8 +98,13 @@ class ElectionLessons {
     raft.rule(repliesTo(VoteArgs.class).late(millis(485)));
     raft.run(seconds(8));
     raft.clearRules();
-    raft.kill(firstLeader(raft));
-    leaderAfter(term(raft), raft);
+    int leader = firstLeader(raft);
+    raft.scenario(
+        "The leader crashes after the late votes",
+        () -> {
+          raft.kill(leader);
+          leaderAfter(term(raft), raft);
+        });
   }
 
   @Lesson(id = "T08", points = 3, seeds = 8, title = "Voting rules, against scripted candidates")

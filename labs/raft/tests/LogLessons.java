@@ -33,8 +33,7 @@ import raft.api.Writer;
  * <p>Each {@code @Lesson} method is a test. Most need no assertions, because the simulator checks
  * Raft's invariants at every message, and {@code await} fails unless all writes complete. {@code
  * write(raft, 1, 3)} starts writes number 1 to 3 at each client, and {@code rule} injects a fault
- * for the matching messages. {@code added} wraps steps that a test gained after its release, so
- * that older traces still replay.
+ * for the matching messages.
  */
 @Topic(value = "The log", title = "Log replication", stage = 2)
 class LogLessons {
@@ -80,7 +79,10 @@ class LogLessons {
     raft.kill(leader(raft));
     write(raft, 5, 5);
     raft.await();
-    electAheadOfTheFollower(raft);
+    raft.scenario(
+        "A new leader's only follower lacks its last entry",
+        "new-term",
+        () -> electAheadOfTheFollower(raft));
   }
 
   /**
@@ -103,9 +105,13 @@ class LogLessons {
     write(raft, 1, 4);
     raft.await();
     raft.run(seconds(1));
-    raft.kill(leader(raft));
-    write(raft, 5, 5);
-    raft.await();
+    raft.scenario(
+        "The leader crashes after the duplicates",
+        () -> {
+          raft.kill(leader(raft));
+          write(raft, 5, 5);
+          raft.await();
+        });
   }
 
   @Lesson(id = "T14", points = 2, title = "The leader crashes before it replies")
@@ -120,7 +126,10 @@ class LogLessons {
     raft.clearRules();
     write(raft, 3, 3);
     raft.await();
-    crashBeforeNextHeartbeat(raft);
+    raft.scenario(
+        "A retry reaches a leader that hasn't applied its entry",
+        "unknown-commit",
+        () -> crashBeforeNextHeartbeat(raft));
   }
 
   /** The next leader has the entry, but hasn't applied it when the retry arrives. */
@@ -158,7 +167,8 @@ class LogLessons {
       raft.run(millis(5));
     }
     // s2 has sent only random parts of its log, and s0 needs all of it to win the next election.
-    raft.added(
+    raft.scenario(
+        "Another leader sends s0 its whole log",
         "whole-log",
         () -> {
           s2.sendWholeLog(0);
@@ -196,7 +206,8 @@ class LogLessons {
     raft.clearRules();
     raft.await();
     raft.run(seconds(1));
-    readAtNewLeader(raft);
+    raft.scenario(
+        "Clients read before a new leader has committed an entry", () -> readAtNewLeader(raft));
   }
 
   /** Reads at a new leader that has an entry, but doesn't know yet that it is committed. */
