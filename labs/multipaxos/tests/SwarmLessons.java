@@ -18,5 +18,9 @@ class SwarmLessons {
               clients = 5)
           Service<Appender> paxos) {
     Swarm.of(paxos).withCrashes().play();
+    paxos.scenario(
+        "All servers catch up and compact while clients are idle",
+        "quiet-phase",
+        () -> CatchUpCheck.run(paxos));
   }
 }
