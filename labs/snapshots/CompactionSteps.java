@@ -41,8 +41,14 @@ public final class CompactionSteps {
   }
 
   public static void expectCompacted(Service<Writer> raft, int server) {
-    String name = raft.name(server);
     int commitIndex = raft.latest(EntriesArgs.class).map(EntriesArgs::leaderCommit).orElse(0);
+    expectRecentSnapshot(raft, server, commitIndex);
+    raft.limits().expectOnDisk(server, Entry.class, Snapshot.MOST_ENTRIES);
+  }
+
+  /** Expects that the snapshot on a server's disk is not too far behind this commit index. */
+  public static void expectRecentSnapshot(Service<Writer> raft, int server, int commitIndex) {
+    String name = raft.name(server);
     int snapshotIndex = snapshotIndex(raft, server);
     String snapshot =
         snapshotIndex == 0 ? "no Snapshot" : "a snapshot up to entry " + snapshotIndex;
@@ -51,7 +57,6 @@ public final class CompactionSteps {
         "%s's disk has %s, although the latest commit index is %d; a snapshot may lag by at most %d entries"
             .formatted(name, snapshot, commitIndex, Snapshot.MOST_ENTRIES),
         "When does a server create or install a snapshot, as a leader and as a follower, and where does it store it?");
-    raft.limits().expectOnDisk(server, Entry.class, Snapshot.MOST_ENTRIES);
   }
 
   /** The last index that a snapshot on the server's disk covers; 0 if there is none. */

@@ -148,6 +148,10 @@ class CrashLessons {
               clients = 8)
           Service<Writer> raft) {
     Swarm.of(raft).withCrashes().play();
+    raft.scenario(
+        "All servers catch up and compact while clients are idle",
+        "quiet-phase",
+        () -> IdleCompactionCheck.run(raft));
   }
 
   @Lesson(
