@@ -60,8 +60,11 @@ final class FieldChanges {
   private final StudentClasses student;
   private final FieldUses uses;
 
-  /** By a method's name and descriptor: the code that calls it, or makes a lambda of it. */
-  private final Map<String, List<Site>> callers = new HashMap<>();
+  /** Code that calls a method of the named class, or makes a lambda of it. */
+  private record Call(String targetClass, Site site) {}
+
+  /** By the name and descriptor of the called method. */
+  private final Map<String, List<Call>> calls = new HashMap<>();
 
   FieldChanges(StudentClasses student, FieldUses uses) {
     this.student = student;
@@ -75,18 +78,18 @@ final class FieldChanges {
 
   private void indexCalls(Site site) {
     if (site.instruction() instanceof MethodInsnNode call) {
-      addCaller(call.name + call.desc, site);
+      addCall(call.name + call.desc, new Call(call.owner, site));
     } else if (site.instruction() instanceof InvokeDynamicInsnNode lambda) {
       for (Object argument : lambda.bsmArgs) {
         if (argument instanceof Handle target) {
-          addCaller(target.getName() + target.getDesc(), site);
+          addCall(target.getName() + target.getDesc(), new Call(target.getOwner(), site));
         }
       }
     }
   }
 
-  private void addCaller(String method, Site caller) {
-    callers.computeIfAbsent(method, unused -> new ArrayList<>()).add(caller);
+  private void addCall(String method, Call call) {
+    calls.computeIfAbsent(method, unused -> new ArrayList<>()).add(call);
   }
 
   Optional<Site> first(FieldNode field) {
@@ -99,21 +102,50 @@ final class FieldChanges {
         .findFirst();
   }
 
-  /** True if only static initializers and enums' constructors lead to this code. */
+  /** True if only static initializers lead to this code. */
   private boolean mayOnlyInitialize(Site code, Set<MethodNode> visited) {
     MethodNode method = code.method();
-    if (method.name.equals("<init>")) {
-      return student.isSubtype(code.owner().name, "java/lang/Enum");
-    } else if (method.name.equals("<clinit>") || !visited.add(method)) {
+    if (method.name.equals("<clinit>") || !visited.add(method)) {
       return true;
     }
-    List<Site> calls = callers.getOrDefault(method.name + method.desc, List.of());
-    // The simulator and the JDK call public methods of objects.
-    boolean hasUnseenCallers =
-        (method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC)) == Opcodes.ACC_PUBLIC;
-    return !hasUnseenCallers
-        && !calls.isEmpty()
-        && calls.stream().allMatch(call -> mayOnlyInitialize(call, visited));
+    List<Site> callers = new ArrayList<>();
+    for (Call call : calls.getOrDefault(method.name + method.desc, List.of())) {
+      if (mayReach(call.targetClass(), code.owner(), method)) {
+        callers.add(call.site());
+      }
+    }
+    return !hasUnseenCallers(code.owner(), method)
+        && !callers.isEmpty()
+        && callers.stream().allMatch(caller -> mayOnlyInitialize(caller, visited));
+  }
+
+  /** True if a call that names this class can execute the owner's method of the same signature. */
+  private boolean mayReach(String targetClass, ClassNode owner, MethodNode method) {
+    if (targetClass.equals(owner.name)) {
+      return true;
+    } else if (method.name.equals("<init>") || (method.access & Opcodes.ACC_PRIVATE) != 0) {
+      return false;
+    }
+    boolean mayOverride = (method.access & Opcodes.ACC_STATIC) == 0;
+    if (mayOverride && student.isSubtype(owner.name, targetClass)) {
+      return true;
+    }
+    // A subclass inherits the method unless it declares its own.
+    return student.isSubtype(targetClass, owner.name)
+        && student.find(targetClass).stream()
+            .flatMap(subclass -> subclass.methods.stream())
+            .noneMatch(own -> own.name.equals(method.name) && own.desc.equals(method.desc));
+  }
+
+  /** The simulator and the JDK call handlers, and the methods that their own types declare. */
+  private boolean hasUnseenCallers(ClassNode owner, MethodNode method) {
+    boolean isPublicInstanceMethod =
+        (method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC)) == Opcodes.ACC_PUBLIC
+            && !method.name.equals("<init>");
+    return isPublicInstanceMethod
+        && (student.isHandler(method)
+            || student.supertypes(owner.name).stream()
+                .anyMatch(type -> !student.contains(type) && student.declares(type, method.name)));
   }
 
   /** False if the field may hold an unmodifiable collection, or an object of the student's. */

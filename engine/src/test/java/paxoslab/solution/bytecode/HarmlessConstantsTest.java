@@ -104,6 +104,19 @@ class HarmlessConstantsTest {
   }
 
   @Test
+  void codeThatOnlyInitializersCallMayFillATable() {
+    String fills =
+        """
+        static int n; static { init(); } private static void init() { n++; } static class Other { Other() { init(); } private void init() {} }
+        static int n; static { init(); } static void init() { n++; } static class Other { static void init() {} void f() { init(); } }
+        static int n; static { init(); } static void init() { n++; } static class Sub extends C { static void init() {} void f() { init(); } }
+        static int n; static final C A = new C(); private C() { n++; }
+        static int n; static { new Filler().fill(); } static class Filler { public void fill() { n++; } }
+        """;
+    assertThat(StaticRows.scan(fills, FRAME).forbidden()).isEmpty();
+  }
+
+  @Test
   void visibleChangesAreForbidden() {
     String changes =
         """
@@ -115,6 +128,10 @@ class HarmlessConstantsTest {
         static int next; int id = next++;
         static C first; static C get() { if (first == null) first = new C(); return first; }
         static int n; static { count(); } static void count() { n++; } void f() { count(); }
+        static int n; static { count(); } static void count() { n++; } static class Sub extends C { void f() { count(); } }
+        static int n; static { new Sub().count(); } void count() {} static class Sub extends C { void count() { n++; } } void f() { count(); }
+        static int n; static final C A = new C(); C() { n++; } static Object f() { return new C(); }
+        static int n; static { new C().toString(); } public String toString() { return "" + n++; }
         static List<String> L = new ArrayList<>(); void f() { L.clear(); }
         static final List<String> L = Arrays.asList("a"); void f() { L.sort(null); }
         static final Set<String> S = ConcurrentHashMap.newKeySet(); void f() { S.add("a"); }
