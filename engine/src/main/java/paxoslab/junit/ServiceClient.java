@@ -48,6 +48,8 @@ public sealed class ServiceClient<C> permits Client {
   /** The number of distinct random arguments; small, so that operations conflict. */
   static final int DISTINCT_ARGUMENTS = 4;
 
+  private static final int MIN_NUMBER_STRIDE = 4;
+
   /** The most characters of a string that a report shows. */
   private static final int MAX_QUOTED_LENGTH = 61;
 
@@ -70,6 +72,10 @@ public sealed class ServiceClient<C> permits Client {
   private int startedCount;
 
   private int uniqueStringCount;
+
+  /** The distance between the numbers of this client's unique strings. */
+  private int numberStride;
+
   private long calledMicros;
 
   ServiceClient(Cluster cluster, int node, Class<C> type) {
@@ -145,7 +151,14 @@ public sealed class ServiceClient<C> permits Client {
   /** Appends a number to a string, so that a result shows which operations came before it. */
   String makeUnique(String text) {
     int clientIndex = node - world.peers();
-    return text + (uniqueStringCount++ * DISTINCT_ARGUMENTS + clientIndex);
+    if (uniqueStringCount == 0) {
+      int clients = world.nodes() - world.peers();
+      // Traces without this choice have the stride of four for any number of clients.
+      boolean needsLongerStride =
+          clients > MIN_NUMBER_STRIDE && player.hasAddition("unique-strings/" + clientIndex);
+      numberStride = needsLongerStride ? clients : MIN_NUMBER_STRIDE;
+    }
+    return text + (uniqueStringCount++ * numberStride + clientIndex);
   }
 
   private static Value randomArgument(Class<?> parameterType, Random random) {

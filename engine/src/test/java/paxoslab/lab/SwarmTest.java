@@ -25,6 +25,7 @@ import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceHash;
@@ -70,6 +71,18 @@ class SwarmTest {
     assertThat(failed.trace().header().peers()).isEqualTo(4);
     assertThat(TraceHash.of(runner.replay(SWARM, failed.trace(), (heard, next) -> {})))
         .isEqualTo(TraceHash.of(runner.run(SWARM, 2).trace()));
+  }
+
+  @Test
+  void eightClientsNeverWriteTheSameWord() {
+    Trace trace = committing(COMMIT).run(SWARM, 1).trace();
+
+    assertThat(RunIndex.eventsOfType(trace.events(), TraceEvent.Call.class))
+        .filteredOn(call -> call.op().equals("write"))
+        .map(TraceEvent.Call::key)
+        .filteredOn(word -> !"".equals(word))
+        .hasSizeGreaterThan(50)
+        .doesNotHaveDuplicates();
   }
 
   @Test
