@@ -46,8 +46,8 @@ import paxoslab.solution.SolutionException;
 import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
+import paxoslab.trace.Header.ScenarioSpan;
 import paxoslab.trace.RunIndex;
-import paxoslab.trace.ScenarioSpan;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TruncatedTrace;
@@ -312,11 +312,13 @@ final class LessonRun implements ReplayableRun {
     ScriptPlayer player = new ScriptPlayer(world, supervisor, lesson.bounds(), lesson.isOwn());
     TestLoopLimit loopLimit = new TestLoopLimit(lesson, world, checkpoint);
     pool.testLoops().set(loopLimit);
+    boolean hasRunAllSteps = false;
     try {
       world.begin();
       supervisor.check();
       invocation = new LessonInvocation(world, supervisor, player);
       invocation.invoke(lesson.method(), lesson.lab(), solution);
+      hasRunAllSteps = true;
       // A replay may have to outlast the test, so that a delayed message still arrives.
       long remainingMicros = choices.lastsUntil() - world.now();
       if (remainingMicros > 0) {
@@ -325,6 +327,9 @@ final class LessonRun implements ReplayableRun {
       supervisor.end();
     } catch (RuntimeException | AssertionError e) {
       stack = FailureStack.of(e, lesson.method(), world.fault());
+      if (!hasRunAllSteps) {
+        player.excludeFailureFromEndedScenarios();
+      }
       if (e instanceof LessonFailed failed) {
         // Throws the same failure, or the bug in a server's snapshots that may have caused it.
         supervisor.fail(new TwinCheck(world, supervisor).causeOf(failed.finding()));

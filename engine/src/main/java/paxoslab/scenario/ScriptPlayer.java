@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.sim.Channel;
 import paxoslab.sim.World;
-import paxoslab.trace.ScenarioSpan;
+import paxoslab.trace.Header.ScenarioSpan;
 import paxoslab.wire.Encoder;
 
 /**
@@ -199,6 +199,19 @@ public final class ScriptPlayer {
     steps.run();
     runDeferredStarts();
     scenarioSpans.set(index, new ScenarioSpan(title, firstEvent, world.nextEvent()));
+  }
+
+  /**
+   * Call this when a step of the test has failed. The failure is reported at the latest event, so
+   * that event must not belong to a scenario that has ended.
+   */
+  public void excludeFailureFromEndedScenarios() {
+    int latest = world.latestEvent();
+    scenarioSpans.replaceAll(
+        span ->
+            span.to() > latest && span.to() != ScenarioSpan.UNFINISHED
+                ? new ScenarioSpan(span.title(), span.from(), Math.max(span.from(), latest))
+                : span);
   }
 
   /** The scenarios so far, in the order in which they began. */

@@ -11,6 +11,7 @@ import paxoslab.api.Request;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Facts.Budget;
+import paxoslab.trace.Header.ScenarioSpan;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.LabReply;

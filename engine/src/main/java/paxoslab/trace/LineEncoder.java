@@ -8,6 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.RuleEntry;
 import paxoslab.trace.Facts.Budget;
+import paxoslab.trace.Header.ScenarioSpan;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.LineNote;

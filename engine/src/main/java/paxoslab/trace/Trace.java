@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import paxoslab.rules.Severity;
+import paxoslab.trace.Header.ScenarioSpan;
 import paxoslab.wire.Value;
 
 /** A recorded run. */
@@ -48,12 +49,12 @@ public record Trace(
 
   /**
    * The title of the scenario in which a violation or warning happened. A violation that is found
-   * only after the test's last step belongs to the scenario of its event.
+   * only after the test's last step belongs to the scenario of its event, if an event shows it.
    */
   public Optional<String> scenarioOf(Finding finding) {
     boolean endedTheRun = finding.severity() != Severity.ADVICE;
     return innermostScenario(span -> endedTheRun && span.to() == ScenarioSpan.UNFINISHED)
-        .or(() -> scenarioAt(finding.at()));
+        .or(() -> finding.isStuckTask() ? Optional.empty() : scenarioAt(finding.at()));
   }
 
   private Optional<String> innermostScenario(Predicate<ScenarioSpan> filter) {

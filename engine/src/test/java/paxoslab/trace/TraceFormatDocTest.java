@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import paxoslab.trace.Header.ScenarioSpan;
 
 /** Holds docs/formats/trace.md against the code. */
 class TraceFormatDocTest {
@@ -35,7 +36,10 @@ class TraceFormatDocTest {
 
   @Test
   void headerTableListsExactlyTheFieldsThatAreWritten() {
-    Header all = Samples.header().with(new Header.Omitted(1, true, 1));
+    Header all =
+        Samples.header()
+            .with(new Header.Omitted(1, true, 1))
+            .withScenarios(List.of(new ScenarioSpan("Title", 1, 2)));
     JsonObject header = parse(LineEncoder.full().header(all).toString());
 
     assertThat(rows("## The header", FIELD_ROW)).containsExactlyElementsOf(header.keySet());

@@ -370,7 +370,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
   }
 
   void moved() {
-
+    top.updateTitle();
     screens.update();
     branches.update();
     // A what-if has no position while it switches branches.

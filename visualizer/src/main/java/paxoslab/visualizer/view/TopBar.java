@@ -1,6 +1,7 @@
 package paxoslab.visualizer.view;
 
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
@@ -11,6 +12,7 @@ import javafx.scene.layout.HBox;
 import paxoslab.explore.LiveRun;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.run.RunTitles;
 import paxoslab.visualizer.view.start.CourseLectures;
 import paxoslab.visualizer.view.widgets.Icon;
@@ -31,6 +33,9 @@ final class TopBar extends HBox {
   private final Button clusterButton;
   private final Button presentButton;
   private final String course;
+
+  /** The title outside of a test's named scenarios. */
+  private String runTitle = "";
 
   /** Creates the bar, which shows the course's name while no run is open. */
   TopBar(LabPane window, String course) {
@@ -107,7 +112,7 @@ final class TopBar extends HBox {
             codeButton,
             presentButton)
         .forEach(button -> button.setContentDisplay(display));
-    Styles.setShown(subtitle, wide);
+    updateTitle();
   }
 
   /** A menu with the commands of the keyboard shortcuts. */
@@ -166,7 +171,8 @@ final class TopBar extends HBox {
         isLive && header.solution() != null
             ? header.solution().replace("skeleton", "your code")
             : "seed " + header.seed();
-    title.setText(hasRun ? RunTitles.withId(header) : course);
+    runTitle = hasRun ? RunTitles.withId(header) : course;
+    updateTitle();
     subtitle.setText(hasRun ? origin + ", " + describeNodes(header) : "");
 
     List.of(diagramButton, clusterButton, presentButton)
@@ -185,6 +191,16 @@ final class TopBar extends HBox {
     Styles.setStyleClass(clusterButton, "now", clusterPlayer != null);
     Styles.setStyleClass(whatIfButton, "now", window.screens.showsWhatIf());
     Styles.setStyleClass(codeButton, "now", atDesk && window.screens.desk.debugging.get());
+  }
+
+  /** Names the scenario at the diagram's playhead instead of the test, because both don't fit. */
+  void updateTitle() {
+    Timeline run = window.run().timeline();
+    boolean showsDiagram = window.showsRun() && !window.cluster.isShown();
+    Optional<String> scenario = showsDiagram ? run.scenarioAt(window.index()) : Optional.empty();
+    String testId = run.trace().header().scenario();
+    title.setText(scenario.map(name -> testId + " › " + name).orElse(runTitle));
+    Styles.setShown(subtitle, getWidth() >= MIN_WIDTH_FOR_LABELS && scenario.isEmpty());
   }
 
   private static String describeNodes(Header header) {

@@ -6,16 +6,21 @@ import static org.assertj.core.api.Assertions.within;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javafx.scene.Cursor;
+import javafx.scene.control.Label;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.trace.Header;
+import paxoslab.trace.Header.ScenarioSpan;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.drawing.DiagramLayout;
 import paxoslab.visualizer.sample.LongSample;
@@ -49,6 +54,24 @@ class DeskTest {
           assertThat(pane.index()).isEqualTo(1_000);
           pane.player.goTo(1_001);
           assertThat(layout(pane).pan()).isZero();
+        });
+  }
+
+  @Test
+  void titleNamesTheScenarioAtThePlayhead() throws Exception {
+    Trace plain = Samples.healthy();
+    Header header = plain.header().withScenarios(List.of(new ScenarioSpan("A later part", 5, 9)));
+    Trace named = new Trace(header, plain.choices(), plain.events(), plain.findings());
+    Toolkit.inWindow(
+        directory,
+        pane -> {
+          Toolkit.show(pane, named);
+          Toolkit.layout(pane);
+          Label title = (Label) pane.lookup(".top-bar .strong");
+          pane.player.goTo(6);
+          assertThat(title.getText()).contains("A01", "A later part");
+          pane.player.goTo(2);
+          assertThat(title.getText()).contains("One proposer").doesNotContain("A later part");
         });
   }
 
