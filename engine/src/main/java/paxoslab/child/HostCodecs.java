@@ -164,7 +164,8 @@ public final class HostCodecs {
           record(Stimulus.CompareTwins.class, BOOL),
           record(Stimulus.HoldTasks.class, INT),
           record(Stimulus.Unbatched.class),
-          record(Stimulus.CompareCopies.class, TEXT));
+          record(Stimulus.CompareCopies.class, TEXT),
+          record(Stimulus.MeasureMemory.class));
 
   /** A source location, such as the student's line that caused an effect; null if unknown. */
   private static final Codec<@Nullable String> LOCATION =
@@ -225,7 +226,9 @@ public final class HostCodecs {
               boundedText(MAX_MESSAGE_LENGTH),
               LOCATION,
               STACK,
-              LOCATION));
+              LOCATION),
+          record(Effect.StrayValue.class, INT, oneOf(Fate.values()), LOCATION),
+          record(Effect.MemorySize.class, INT, INT, optional(HOLDER)));
 
   public static final Codec<List<Effect>> EFFECTS = list(EFFECT);
 

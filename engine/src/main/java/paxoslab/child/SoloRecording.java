@@ -115,6 +115,7 @@ final class SoloRecording {
         || stimulus instanceof Stimulus.FollowTexts
         || stimulus instanceof Stimulus.AuditTexts
         || stimulus instanceof Stimulus.CompareTwins
+        || stimulus instanceof Stimulus.MeasureMemory
         || stimulus instanceof Stimulus.AuditValues);
   }
 }

@@ -106,6 +106,8 @@ public final class ViolationHeadline {
   /** General headlines for the other rules, used if nothing more specific is short enough. */
   private static final Map<String, String> FALLBACK_BY_RULE =
       Map.ofEntries(
+          Map.entry("reply-fields", "{p}'s reply contradicts its Javadoc"),
+          Map.entry("memory-bounded", "{p}'s memory keeps growing"),
           Map.entry("rounds-after-decision", "{p} keeps proposing after the decision"),
           Map.entry("quiet-when-done", "{p} causes messages that nobody needs"),
           Map.entry("decides-after-heal", "A peer still lacks a decision"),

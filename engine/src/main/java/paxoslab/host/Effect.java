@@ -47,6 +47,9 @@ public sealed interface Effect {
     }
   }
 
+  /** For the first time, {@code status(seq)} has returned a value although it isn't CHOSEN. */
+  record StrayValue(int seq, Fate fate, @Nullable String at) implements Effect {}
+
   /** The peer's answer to {@code op} ("min" or "max") is new or has changed. */
   record NumberIs(String op, int number, @Nullable String at) implements Effect {}
 
@@ -111,6 +114,15 @@ public sealed interface Effect {
    */
   record Holds(int seq, String text, int input, int lateInput, int others, @Nullable Holder holder)
       implements Effect {}
+
+  /**
+   * The memory in a node's fields, as {@link Stimulus.MeasureMemory} asks.
+   *
+   * @param size the objects, plus the elements of their collections and arrays
+   * @param largestLength the elements of the largest collection or array
+   * @param largest the field that holds it; null if all are empty
+   */
+  record MemorySize(int size, int largestLength, @Nullable Holder largest) implements Effect {}
 
   /**
    * The field that keeps a value in memory.

@@ -118,6 +118,9 @@ public sealed interface Stimulus {
    */
   record AuditValues(boolean first) implements Stimulus {}
 
+  /** The host measures the memory in a node's fields, and reports {@link Effect.MemorySize}. */
+  record MeasureMemory() implements Stimulus {}
+
   /** From now on the host follows these strings in a server's memory, also in its later lives. */
   record FollowTexts(List<String> texts) implements Stimulus {
     public FollowTexts {

@@ -14,10 +14,13 @@ import paxoslab.explore.Adversary;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.Rules;
 import paxoslab.scenario.FirstUndecided;
+import paxoslab.scenario.PendingProposal;
 import paxoslab.scenario.ScriptPlayer;
 import paxoslab.scenario.Supervisor;
 import paxoslab.scenario.WaitCondition;
 import paxoslab.sim.World;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Encoder;
@@ -209,6 +212,28 @@ public final class Cluster extends LessonNetwork {
     player.await(first, bound, Rules.DECIDES_AFTER_HEAL.id());
   }
 
+  /**
+   * Waits until each live peer knows the decisions of the instances that it has started since its
+   * last crash, except those that it is done with. Each may take the test's limit for decisions.
+   */
+  public void awaitProposals() {
+    for (PendingProposal proposal : PendingProposal.all(world(), supervisor)) {
+      player.runUnconditionally(() -> world.watch(proposal.instance()));
+      if (!proposal.getAsBoolean()) {
+        await(proposal, Rules.DECIDES_AFTER_HEAL.id());
+      }
+    }
+  }
+
+  /** The highest instance that the test has started at any peer, or -1. */
+  public int highestStarted() {
+    return RunIndex.eventsOfType(supervisor().events(), Call.class)
+        .filter(call -> call.op().equals("start"))
+        .mapToInt(Call::seq)
+        .max()
+        .orElse(-1);
+  }
+
   /** Waits until min has reached this number at each peer that is alive. */
   public void awaitMin(int min) {
     player.await(
@@ -324,6 +349,14 @@ public final class Cluster extends LessonNetwork {
   /** Expects that no live peer still holds a value of an instance below its min. */
   public void expectValuesReleased() {
     resources().expectForgottenReleased();
+  }
+
+  /**
+   * Warns if a peer's fields grow with the instances that these steps decide and forget. Let the
+   * peers forget as many instances beforehand, so that caches and arrays have their final size.
+   */
+  public void warnIfMemoryGrows(int instances, Runnable steps) {
+    resources().warnIfMemoryGrows(instances, "forgotten instances", steps);
   }
 
   /**

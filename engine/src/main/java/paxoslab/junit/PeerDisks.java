@@ -1,7 +1,15 @@
 package paxoslab.junit;
 
+import static java.util.concurrent.TimeUnit.MICROSECONDS;
+
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.ToLongFunction;
 import paxoslab.diagnose.resources.DiskLeak;
 import paxoslab.diagnose.resources.Spending;
 import paxoslab.rules.Cause;
@@ -9,12 +17,15 @@ import paxoslab.rules.Rules;
 import paxoslab.scenario.ScriptPlayer;
 import paxoslab.scenario.Supervisor;
 import paxoslab.sim.World;
+import paxoslab.trace.DiskRecords;
 import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.wire.Value;
 
-/** Checks the syncs and the contents of the peers' disks in a test. */
+/** The peers' disks in a test: their speed, their syncs and their contents. */
 public final class PeerDisks {
   private final World world;
   private final Supervisor supervisor;
@@ -24,6 +35,11 @@ public final class PeerDisks {
     this.world = world;
     this.supervisor = supervisor;
     this.player = player;
+  }
+
+  /** Makes every sync that begins from now on take this long; zero restores the usual time. */
+  public void delaySyncs(Duration time) {
+    player.step("delay-syncs", () -> world.delaySyncs(MICROSECONDS.convert(time)));
   }
 
   /** How often peers have called {@code env.disk().sync()} so far. */
@@ -51,29 +67,63 @@ public final class PeerDisks {
     }
   }
 
-  /** Expects that no disk holds more than this many characters in its values. */
+  /** Expects that no disk holds more than this many characters in its values, synced or not. */
   public void expectBelow(long maxCharacters) {
-    if (player.isPartial()) {
-      return; // Without some of its steps, such as a call of done, the test expects nothing.
-    }
+    DiskRecords disks = new DiskRecords(supervisor.events());
     for (int peer = 0; peer < world.peers(); peer++) {
-      long characters = world.disk(peer).values().stream().mapToLong(Value::letters).sum();
-      if (characters > maxCharacters) {
-        String text =
-            String.format(
-                Locale.ROOT,
-                "%s's disk still has %,d characters after its instances were forgotten, but the limit is %,d",
-                supervisor.name(peer),
-                characters,
-                maxCharacters);
-        Finding violation =
-            supervisor
-                .finding(Rules.VALUES_RELEASED.id(), text, peer)
-                .because(Cause.RECORD_KEPT.id());
-        supervisor.fail(
-            new DiskLeak(supervisor.header(), supervisor.events())
-                .explain(violation, DiskLeak::characters));
+      long characters = disks.values(peer).stream().mapToLong(Value::letters).sum();
+      expectAtMost(peer, characters, maxCharacters, "characters", DiskLeak::characters);
+    }
+  }
+
+  /**
+   * Expects that no disk holds more than this many different strings that were proposed only in
+   * instances below its peer's {@code min()}.
+   */
+  public void expectForgottenDeleted(int maxValues) {
+    DiskRecords disks = new DiskRecords(supervisor.events());
+    for (int peer = 0; peer < world.peers(); peer++) {
+      Set<Value> forgotten = stringsProposedBelow(world.knowledge().min(peer));
+      List<Value> stored = disks.values(peer);
+      forgotten.removeIf(value -> stored.stream().noneMatch(record -> record.contains(value)));
+      expectAtMost(
+          peer,
+          forgotten.size(),
+          maxValues,
+          "values",
+          write ->
+              forgotten.stream().filter(Objects.requireNonNull(write.value())::contains).count());
+    }
+  }
+
+  private Set<Value> stringsProposedBelow(int min) {
+    Map<Value, Integer> highestInstance = new HashMap<>();
+    for (TraceEvent event : supervisor.events()) {
+      if (event instanceof Call start && start.value() instanceof Value.Text text) {
+        highestInstance.merge(text, start.seq(), Math::max);
       }
     }
+    highestInstance.values().removeIf(seq -> seq >= min);
+    return highestInstance.keySet();
+  }
+
+  private void expectAtMost(
+      int peer, long used, long limit, String unit, ToLongFunction<Disk> sizeOfWrite) {
+    // Without some of its steps, such as a call of done, the test expects nothing.
+    if (used <= limit || player.isPartial()) {
+      return;
+    }
+    String text =
+        String.format(
+            Locale.ROOT,
+            "%s's disk still has %,d %s after its instances were forgotten, but the limit is %,d",
+            supervisor.name(peer),
+            used,
+            unit,
+            limit);
+    Finding violation =
+        supervisor.finding(Rules.VALUES_RELEASED.id(), text, peer).because(Cause.RECORD_KEPT.id());
+    supervisor.fail(
+        new DiskLeak(supervisor.header(), supervisor.events()).explain(violation, sizeOfWrite));
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.diagnose.resources.Spending;
 import paxoslab.diagnose.resources.TaskLeak;
@@ -105,6 +106,46 @@ final class ResourceChecks {
   void expectForgottenReleased() {
     findRetained(Rules.VALUES_RELEASED, new Stimulus.AuditValues(/* first= */ false))
         .ifPresent(supervisor::fail);
+  }
+
+  /**
+   * Warns if these steps leave a peer or server with one more object for each unit of their work.
+   *
+   * @param unit what the steps do, in the plural
+   */
+  void warnIfMemoryGrows(int count, String unit, Runnable steps) {
+    List<Optional<Effect.MemorySize>> before = measureMemory();
+    steps.run();
+    List<Optional<Effect.MemorySize>> after = measureMemory();
+    for (int server = 0; server < world.peers() && !player.isPartial(); server++) {
+      Effect.MemorySize earlier = before.get(server).orElse(null);
+      Effect.MemorySize now = after.get(server).orElse(null);
+      if (earlier != null && now != null && now.size() - earlier.size() >= count) {
+        String growth =
+            "%s holds %d more objects and elements after %d more %s."
+                .formatted(supervisor.name(server), now.size() - earlier.size(), count, unit);
+        supervisor.findings().add(memoryWarning(server, growth, now));
+        return;
+      }
+    }
+  }
+
+  private List<Optional<Effect.MemorySize>> measureMemory() {
+    player.runDeferredStarts();
+    return IntStream.range(0, world.peers()).mapToObj(world::measureMemory).toList();
+  }
+
+  private Finding memoryWarning(int server, String growth, Effect.MemorySize memory) {
+    Finding warning = supervisor.finding(Rules.MEMORY_BOUNDED.id(), growth, server);
+    Effect.Holder largest = memory.largest();
+    if (largest == null || largest.field().isEmpty()) {
+      return warning;
+    }
+    return warning
+        .followedBy(
+            "Its largest collection is in %s, with %d elements"
+                .formatted(largest.field(), memory.largestLength()))
+        .shownBy(List.of(), largest.line());
   }
 
   void expectCalls(long since, long atMost) {

@@ -10,6 +10,7 @@ import paxoslab.api.KvClient;
 import paxoslab.api.SeqArgs;
 import paxoslab.rules.Rules;
 import paxoslab.rules.StoreRules;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
 /**
@@ -110,6 +111,15 @@ public final class Store extends Service<KvClient> {
     return highest;
   }
 
+  /** The highest number that a server has passed to its peer's {@code done}, or -1. */
+  public int doneNumber(int server) {
+    return RunIndex.eventsOfType(supervisor.events(), TraceEvent.Call.class)
+        .filter(call -> call.peer() == server && call.op().equals("done"))
+        .mapToInt(TraceEvent.Call::seq)
+        .max()
+        .orElse(-1);
+  }
+
   /** Starts tracking the strings of at least 10,000 characters that servers receive. */
   public void followTexts() {
     cluster.followValues();
@@ -121,6 +131,11 @@ public final class Store extends Service<KvClient> {
     if (!player.isPartial()) {
       cluster.expectValuesReleased();
     }
+  }
+
+  /** As {@link Cluster#warnIfMemoryGrows}, for steps that complete this many operations. */
+  public void warnIfMemoryGrows(int operations, Runnable steps) {
+    cluster.resources().warnIfMemoryGrows(operations, "operations", steps);
   }
 
   /** Expects no more live tasks than in an earlier count, with a tolerance of one per server. */

@@ -83,6 +83,7 @@ public final class TapeRecorder {
         Stimulus stimulus =
             turn.stimulus() instanceof Stimulus.AuditValues
                     || turn.stimulus() instanceof Stimulus.AuditTexts
+                    || turn.stimulus() instanceof Stimulus.MeasureMemory
                 ? new Stimulus.Ask(Stimulus.Scope.TURN)
                 : turn.stimulus();
         return new IsolatedPeer.Turn(turn.nowMicros(), stimulus);

@@ -75,6 +75,10 @@ public final class Rules {
           .from(PAPER + "phases 1(b), 2(b)")
           .asks(
               "Which state made {p} reject this request, and which code last changed that state?");
+  public static final RuleEntry REPLY_FIELDS =
+      rule(ADVICE, LAWS, "reply-fields", "Replies match their Javadoc")
+          .says("Each field of a reply or a status should hold what its Javadoc says.")
+          .asks("What does the Javadoc say about this field, and what does {p} put there?");
 
   public static final RuleEntry QUORUM_BEFORE_ACCEPT =
       rule(HARD, PROPOSER, "quorum-before-accept", "Send accept only after a majority has promised")
@@ -219,6 +223,11 @@ public final class Rules {
           .asks(
               "What still refers to this value, and what should have released it when it was no"
                   + " longer needed?");
+  public static final RuleEntry MEMORY_BOUNDED =
+      rule(ADVICE, FORGETTING, "memory-bounded", "Forgotten instances leave nothing behind")
+          .says("A peer should keep no entry for each instance that it has forgotten.")
+          .asks(
+              "Which code adds to this collection, and which code should remove the old entries?");
 
   public static final RuleEntry LESSON =
       rule(HARD, LAWS, "lesson", "The test's expectation")
@@ -237,6 +246,7 @@ public final class Rules {
                   PROMISE_HONEST,
                   PROMISE_KEPT,
                   REFUSES_FRESH_BALLOT,
+                  REPLY_FIELDS,
                   QUORUM_BEFORE_ACCEPT,
                   VALUE_ADOPTED,
                   VALUE_PROPOSED,
@@ -259,7 +269,8 @@ public final class Rules {
                   MAX_LAW,
                   FORGOTTEN_STAYS,
                   SENDS_FORGOTTEN,
-                  VALUES_RELEASED),
+                  VALUES_RELEASED,
+                  MEMORY_BOUNDED),
               StoreRules.ALL,
               HostRules.ALL,
               List.of(LESSON))

@@ -55,6 +55,8 @@ public final class StoreRules {
           .asks(
               "Did the later put take effect at {p}? If so, what still refers to the old value, and"
                   + " what should have released it?");
+    } else if (rule.equals(Rules.MEMORY_BOUNDED)) {
+      return reworded(rule, "A server and its peer should keep no entry for each past operation.");
     } else if (rule.equals(Rules.MIN_PROGRESS)) {
       return reworded(
           rule,

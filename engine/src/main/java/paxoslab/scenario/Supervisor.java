@@ -17,6 +17,7 @@ import paxoslab.check.ballots.RoundFloodDetector;
 import paxoslab.check.paxos.Causality;
 import paxoslab.check.restart.CrashExplainer;
 import paxoslab.config.Nearest;
+import paxoslab.host.Effect;
 import paxoslab.host.Host;
 import paxoslab.host.WaitingTask;
 import paxoslab.lab.InstalledLab;
@@ -27,6 +28,7 @@ import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
+import paxoslab.sim.Knowledge;
 import paxoslab.sim.PeerFault;
 import paxoslab.sim.PollingMeter;
 import paxoslab.sim.World;
@@ -312,6 +314,18 @@ public final class Supervisor implements Consumer<TraceEvent> {
     check();
     settled();
     world().polling.fastLoop().ifPresent(this::warnOfPolling);
+    world().knowledge().strayStatuses().forEach(this::warnOfStrayValue);
+  }
+
+  private void warnOfStrayValue(Knowledge.StrayStatus status) {
+    Effect.StrayValue stray = status.answer();
+    String text =
+        "%s's status(%d) returned %s with a value instead of null."
+            .formatted(name(status.peer()), stray.seq(), stray.fate());
+    findings.add(
+        finding(Rules.REPLY_FIELDS.id(), text)
+            .at(status.event(), status.peer())
+            .shownBy(List.of(), stray.at()));
   }
 
   private void warnOfPolling(PollingMeter.FastLoop loop) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.host.Effect;
@@ -17,6 +18,9 @@ import paxoslab.wire.Value;
  * forgotten takes no memory here either.
  */
 public final class Knowledge {
+  /** A status that had a value although it wasn't CHOSEN, and the latest event before it. */
+  public record StrayStatus(int peer, int event, Effect.StrayValue answer) {}
+
   private static final int BLOCK = 1_024;
 
   private record Answer(Fate fate, @Nullable Value value) {}
@@ -28,6 +32,8 @@ public final class Knowledge {
   private final Map<Integer, BitSet> watched = new HashMap<>();
 
   private final Map<Integer, Effect.Holds> held = new HashMap<>();
+  private final Map<Integer, Effect.MemorySize> memorySizes = new HashMap<>();
+  private final Map<Integer, StrayStatus> strayStatuses = new TreeMap<>();
 
   private final int[] min;
   private final int[] max;
@@ -72,14 +78,28 @@ public final class Knowledge {
   }
 
   /** Notes a peer's answer, if this effect is one. */
-  void heard(int peer, Effect effect) {
+  void heard(int peer, Effect effect, int latestEvent) {
     if (effect instanceof Effect.StatusIs s) {
       status(peer, s.seq(), s.fate(), s.value());
     } else if (effect instanceof Effect.NumberIs n) {
       (n.op().equals("min") ? min : max)[peer] = n.number();
     } else if (effect instanceof Effect.Holds holds) {
       held.put(peer, holds);
+    } else if (effect instanceof Effect.MemorySize size) {
+      memorySizes.put(peer, size);
+    } else if (effect instanceof Effect.StrayValue stray) {
+      strayStatuses.putIfAbsent(peer, new StrayStatus(peer, latestEvent, stray));
     }
+  }
+
+  /** Each peer's first such status. */
+  public List<StrayStatus> strayStatuses() {
+    return List.copyOf(strayStatuses.values());
+  }
+
+  /** The memory that a peer has reported since the last call. */
+  Optional<Effect.MemorySize> takeMemorySize(int peer) {
+    return Optional.ofNullable(memorySizes.remove(peer));
   }
 
   /** What an audit since the last call has found in a peer's memory. */

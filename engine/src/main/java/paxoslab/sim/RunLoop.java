@@ -321,7 +321,7 @@ final class RunLoop implements Conductor {
     } else {
       // Record the effect in the trace. If it reports a Paxos peer's state, keep that for the test.
       world.journal.write(node, effect, cause);
-      world.knowledge.heard(node, effect);
+      world.knowledge.heard(node, effect, world.latestEvent());
     }
   }
 

@@ -43,6 +43,9 @@ final class SimulatedDisks {
   /** By node: the time at which its latest sync ends. */
   private final long[] busyUntil;
 
+  /** The time that every sync takes at least. */
+  private long minSyncMicros = SYNC_MICROS;
+
   /** The longest time that a slow sync takes; zero while all syncs are fast. */
   private long maxSyncMicros;
 
@@ -120,7 +123,7 @@ final class SimulatedDisks {
     int eventId = world.journal.next();
     world.journal.write(node, sync, cause);
     long upTo = disks.get(node).writeCount();
-    long syncMicros = SYNC_MICROS + drawExtraSyncMicros(node);
+    long syncMicros = Math.max(minSyncMicros, SYNC_MICROS + drawExtraSyncMicros(node));
     busyUntil[node] = Math.max(busyUntil[node], world.now() + syncMicros);
     long microsUntilDone = busyUntil[node] - world.now();
     if (syncMicros > SYNC_MICROS) {
@@ -148,6 +151,11 @@ final class SimulatedDisks {
       int survivingUnsyncedWrites = (int) Math.max(0, writes - disks.get(node).settledCount());
       world.crash(node, survivingUnsyncedWrites);
     }
+  }
+
+  /** From now on, every sync takes at least this long. */
+  void setMinSyncMicros(long minMicros) {
+    minSyncMicros = minMicros;
   }
 
   /** From now on, a sync may take up to this long. */

@@ -196,6 +196,19 @@ public final class World implements AutoCloseable {
     return knowledge.takeHeld(peer);
   }
 
+  /** From now on, every sync takes at least this long; 0 restores the usual time. */
+  public void delaySyncs(long minMicros) {
+    disks.setMinSyncMicros(minMicros);
+  }
+
+  /** Asks a peer how much memory its fields hold; empty if it is dead. */
+  public Optional<Effect.MemorySize> measureMemory(int peer) {
+    if (!dead[peer]) {
+      loop.deliver(peer, new Stimulus.MeasureMemory(), TraceEvent.NONE);
+    }
+    return knowledge.takeMemorySize(peer);
+  }
+
   public void tellAll(Stimulus stimulus) {
     loop.deliverToAll(stimulus);
   }

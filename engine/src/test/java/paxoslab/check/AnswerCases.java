@@ -6,6 +6,11 @@ import static paxoslab.check.RuleCase.odd;
 
 import java.util.List;
 import java.util.stream.Stream;
+import paxoslab.api.ChooseArgs;
+import paxoslab.api.ChooseReply;
+import paxoslab.api.PrepareArgs;
+import paxoslab.api.PrepareReply;
+import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
 import paxoslab.rules.Rules;
 
@@ -14,10 +19,13 @@ import paxoslab.rules.Rules;
  * messages.
  */
 final class AnswerCases {
+  private static final ChooseArgs CHOOSE = new ChooseArgs(0, TraceBuilder.text("a"));
+
   private AnswerCases() {}
 
   static Stream<RuleCase> all() {
-    return Stream.of(learners(), silence(), minima(), forgetting()).flatMap(List::stream);
+    return Stream.of(learners(), replyFields(), silence(), minima(), forgetting())
+        .flatMap(List::stream);
   }
 
   private static List<RuleCase> learners() {
@@ -76,6 +84,44 @@ final class AnswerCases {
               r.round(0, 3, "a", 0, 1).chosen(0, "a");
               r.done(0, 0).done(1, 0).done(2, 0).forgotten(0).min(0, 1).tick(0);
             }));
+  }
+
+  private static List<RuleCase> replyFields() {
+    return List.of(
+        broken(
+            Rules.REPLY_FIELDS,
+            "a rejection with a lower ballot than was promised",
+            run -> reply(run.prepare(2, 1, 5), new PrepareArgs(0, 3), rejection(4))),
+        nearly(
+            Rules.REPLY_FIELDS,
+            "a rejection with the promised ballot",
+            run -> reply(run.prepare(2, 1, 5), new PrepareArgs(0, 3), rejection(5))),
+        odd(
+            Rules.REPLY_FIELDS,
+            "a rejection with a higher ballot than was promised",
+            run -> reply(run.prepare(2, 1, 5), new PrepareArgs(0, 3), rejection(50))),
+        broken(
+            Rules.REPLY_FIELDS,
+            "a promise without its ballot",
+            run -> reply(run, new PrepareArgs(0, 3), new PrepareReply(true, -1, -1, null))),
+        broken(
+            Rules.REPLY_FIELDS,
+            "ok = false for a decision",
+            run -> reply(run.round(0, 3, "a", 0, 1), CHOOSE, new ChooseReply(false))),
+        odd(
+            Rules.REPLY_FIELDS,
+            "ok = false for a decision that the application is done with",
+            run -> reply(run.round(0, 3, "a", 0, 1).done(1, 0), CHOOSE, new ChooseReply(false))));
+  }
+
+  private static PrepareReply rejection(int ballot) {
+    return new PrepareReply(false, ballot, -1, null);
+  }
+
+  /** p0 sends the request to p1, which replies like this. */
+  private static void reply(TraceBuilder run, Request<?> request, Record reply) {
+    int rpc = run.send(0, 1, request);
+    run.deliver(rpc).reply(rpc, reply).receive(rpc);
   }
 
   private static TraceBuilder decided(TraceBuilder r) {

@@ -93,6 +93,7 @@ class FramesTest {
         new Stimulus.AuditTexts(true),
         new Stimulus.CompareTwins(true),
         new Stimulus.Unbatched(),
+        new Stimulus.MeasureMemory(),
         Stimulus.Invoke.of(0, Stimulus.Op.GET, "k", null),
         Stimulus.Invoke.of(1, Stimulus.Op.APPEND, "", "\ud83d"),
         new Stimulus.Deliver(7, new GetArgs("k", "c0", Long.MAX_VALUE)),
@@ -134,6 +135,9 @@ class FramesTest {
             -1,
             2,
             new Effect.Holder("Log.all", "Log.all → [0]", false, "Log.java:8", true)),
+        new Effect.StrayValue(3, Fate.PENDING, "PaxosPeer.java:60"),
+        new Effect.MemorySize(0, 0, null),
+        new Effect.MemorySize(90, 40, new Effect.Holder("Log.all", "", false, "Log.java:8", true)),
         new Effect.Passed(17, "Proposer.java:8"),
         new Effect.Fault("busy-loop", "a loop", "PaxosPeer.start, PaxosPeer.java:9", List.of("x")));
   }

@@ -127,6 +127,7 @@ class ArchitectureTest {
           "localize.StoppedRun",
           "recorder.ObjectReader",
           "scenario.FirstUndecided",
+          "scenario.PendingProposal",
           "scenario.Supervisor",
           "sim.Knowledge",
           "solution.StoreOnOtherPeers",

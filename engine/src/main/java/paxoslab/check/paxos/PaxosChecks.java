@@ -62,6 +62,7 @@ public final class PaxosChecks {
   private final PromiseHonest promiseHonest;
   private final PromiseKept promiseKept;
   private final RefusesFreshBallot refusesFreshBallot;
+  private final ReplyFields replyFields;
   private final QuorumBeforeAccept quorumBeforeAccept;
   private final ValueAdopted valueAdopted;
   private final ValueProposed valueProposed;
@@ -97,6 +98,7 @@ public final class PaxosChecks {
     promiseHonest = new PromiseHonest(shared);
     promiseKept = new PromiseKept(shared);
     refusesFreshBallot = new RefusesFreshBallot(shared);
+    replyFields = new ReplyFields(shared);
     quorumBeforeAccept = new QuorumBeforeAccept(shared);
     valueAdopted = new ValueAdopted(shared);
     valueProposed = new ValueProposed(shared);
@@ -219,6 +221,7 @@ public final class PaxosChecks {
   }
 
   private void onReply(Handling handling) {
+    replyFields.replied(handling);
     if (handling.send.msg() instanceof SeqArgs) {
       return;
     }

@@ -1,7 +1,6 @@
 package paxoslab.check.paxos;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import paxoslab.api.SeqArgs;
 import paxoslab.api.SeqReply;
@@ -9,11 +8,9 @@ import paxoslab.check.ballots.Handling;
 import paxoslab.check.ballots.InstanceRecord;
 import paxoslab.rules.Rules;
 import paxoslab.topology.ActiveFaults;
-import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Drop;
-import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.wire.Messages;
@@ -30,15 +27,7 @@ final class QuietWhenDone extends Monitor {
   /** Virtual microseconds: long enough for the slowest pause between two tries. */
   private static final long PATIENCE = 10_000_000;
 
-  /** So often the same news may get ok = false: once may be an odd answer, this is a habit. */
-  private static final int MOST_REFUSALS = 2;
-
   private record Link(int from, int to) {}
-
-  private record News(Link link, int seq) {}
-
-  /** The number of times that news of done got ok = false. */
-  private final Map<News, Integer> refused = new HashMap<>();
 
   /** The highest done that was acknowledged. */
   private final Map<Link, Integer> acknowledged = new HashMap<>();
@@ -99,21 +88,10 @@ final class QuietWhenDone extends Monitor {
     if (!(answer.reply().msg() instanceof SeqReply told)) {
       return;
     }
-    Link link = new Link(answer.send.from(), answer.peer());
     if (told.ok()) {
-      acknowledged.merge(link, answer.seq(), Math::max);
-      return;
-    }
-    disturb(got);
-    if (refused.merge(new News(link, answer.seq()), 1, Integer::sum) > MOST_REFUSALS) {
-      String text =
-          "%s replies to updateDoneSeqs with ok = false, so %s keeps sending it done(%d)."
-              .formatted(name(link.to), name(link.from), answer.seq());
-      // Apart from what this peer itself sends too often.
-      int once = book.nodes() + link.to;
-      Reply reply = answer.reply();
-      Finding refuses = violation(got.id(), link.to, reply.at(), text, List.of(reply.id()), null);
-      report(once, refuses.headed(name(link.to) + " doesn't acknowledge a done number"));
+      acknowledged.merge(new Link(answer.send.from(), answer.peer()), answer.seq(), Math::max);
+    } else {
+      disturb(got);
     }
   }
 

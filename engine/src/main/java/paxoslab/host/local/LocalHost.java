@@ -129,6 +129,10 @@ public final class LocalHost implements Host, Host.InThisJvm {
       node.schedule(null, () -> operate(i));
     } else if (stimulus instanceof Stimulus.AuditValues a) {
       audit(a.first());
+    } else if (stimulus instanceof Stimulus.MeasureMemory) {
+      node.runInline(
+          "a collection",
+          () -> node.effects.add(MemoryCensus.measure(node, resident().roots(), loaded::keeper)));
     } else if (stimulus instanceof Stimulus.FollowTexts f) {
       texts.follow(f.texts());
     } else if (stimulus instanceof Stimulus.AuditTexts a) {
@@ -228,11 +232,9 @@ public final class LocalHost implements Host, Host.InThisJvm {
 
   /** Begins to record the values given to the peer, or searches for those that it still holds. */
   private void audit(boolean first) {
-    if (resident().paxos() == null) {
-      return; // A client may keep what it likes.
-    } else if (first) {
+    if (first) {
       audit.begin();
-    } else {
+    } else if (resident().paxos() != null) { // A client may keep what it likes.
       node.runInline(
           "min",
           () -> audit.held(resident().peer(), resident().server()).ifPresent(node.effects::add));

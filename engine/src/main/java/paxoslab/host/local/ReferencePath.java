@@ -8,12 +8,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.ConcurrentModificationException;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
@@ -51,6 +53,30 @@ record ReferencePath(
   /** The shortest path to a wanted object. A root that is a class stands for its static fields. */
   static Optional<ReferencePath> find(List<Object> roots, Predicate<Object> wanted) {
     return new Search(/* looksBehindViews= */ false).find(roots, wanted);
+  }
+
+  /** Visits each object that {@link #find} would search. */
+  static void forEachObject(List<Object> roots, Consumer<Object> visitor) {
+    Predicate<Object> neverFound =
+        object -> {
+          visitor.accept(object);
+          return false;
+        };
+    var unused = find(roots, neverFound);
+  }
+
+  /** The size of a JDK map or collection; 0 for any other object, and for an outdated view. */
+  static int elements(Object object) {
+    if (!belongsToJdk(object.getClass())) {
+      return 0;
+    } else if (object instanceof Map<?, ?> map) {
+      return map.size();
+    }
+    try {
+      return object instanceof Collection<?> items ? items.size() : 0;
+    } catch (ConcurrentModificationException outdatedView) {
+      return 0; // A field may keep a subList that its code never reads again.
+    }
   }
 
   /**
@@ -225,7 +251,7 @@ record ReferencePath(
         }
       } else if (step.object instanceof Collection<?> items) {
         int index = 0;
-        for (Object item : items) {
+        for (Object item : elements(items) == 0 ? List.of() : items) {
           visit(item, step, name + "[" + index++ + "]");
         }
       } else if (step.object instanceof Optional<?> optional) {

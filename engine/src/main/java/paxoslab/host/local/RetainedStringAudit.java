@@ -38,17 +38,14 @@ final class RetainedStringAudit {
   /** Tracks the followed strings in a request or reply that the server is about to receive. */
   void received(Object message) {
     if (!followed.isEmpty()) {
-      // No object ends this search, so it visits every part of the message.
-      var unused =
-          ReferencePath.find(
-              List.of(message),
-              part -> {
-                String text = part instanceof String ? followed.get(part) : null;
-                if (text != null) {
-                  received.add(new Received(text, node.input, new WeakReference<>(part)));
-                }
-                return false;
-              });
+      ReferencePath.forEachObject(
+          List.of(message),
+          part -> {
+            String text = part instanceof String ? followed.get(part) : null;
+            if (text != null) {
+              received.add(new Received(text, node.input, new WeakReference<>(part)));
+            }
+          });
     }
   }
 

@@ -61,7 +61,12 @@ final class ValueAudit {
   }
 
   void handed(int seq, @Nullable Object value) {
-    if (watching && (value instanceof String || value instanceof Record || value instanceof List)) {
+    // All empty lists are one object, which is never collected.
+    boolean isOwnObject =
+        value instanceof String
+            || value instanceof Record
+            || (value instanceof List<?> items && !items.isEmpty());
+    if (watching && isOwnObject) {
       handed.add(new Handed(seq, node.input, new WeakReference<>(value)));
       followTexts(value);
     }

@@ -66,6 +66,7 @@ final class Watches {
   private @Nullable Integer min;
   private @Nullable Integer max;
   private boolean askingStatus;
+  private boolean hasReportedStrayValue;
 
   /** Tells the student's line that gave the latest answer. */
   private final Supplier<@Nullable String> line;
@@ -166,6 +167,10 @@ final class Watches {
     Fate fate = status.fate();
     if (fate == Fate.CHOSEN && status.value() == null) {
       throw new Encoder.NullValueException("status(" + seq + ") returned CHOSEN without a value");
+    }
+    if (fate != Fate.CHOSEN && status.value() != null && !hasReportedStrayValue) {
+      hasReportedStrayValue = true;
+      effects.add(new Effect.StrayValue(seq, fate, line.get()));
     }
     if (before == null ? fate == Fate.FORGOTTEN : before.repeats(status)) {
       return;

@@ -156,13 +156,13 @@ class AcceptorChecksTest {
   }
 
   @Test
-  void rejectMayCarryAnyBallot() {
+  void wrongBallotInARejectionOnlyWarns() {
     run.prepare(2, 1, 5);
     int rpc = run.sendPrepare(0, 1, 3);
     run.deliver(rpc).refuse(rpc, 0).receive(rpc);
     int other = run.sendPrepare(0, 1, 4);
     run.deliver(other).refuse(other, 77).receive(other);
-    assertThat(run.broken()).isEmpty();
+    assertThat(run.broken()).containsExactly("reply-fields");
   }
 
   @Test

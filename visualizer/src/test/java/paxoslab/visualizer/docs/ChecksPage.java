@@ -38,7 +38,7 @@ final class ChecksPage {
       in the diagrams do. The simulator can't see such a *vote*, and assumes whatever favours the peer.
       A handler that waits may reply after later requests. Its reply must agree with all replies sent
       before its request arrived; replies sent in the meantime count against it only if a rule is
-      violated in every possible order. A rejection may carry any ballot. Once every peer's `min()` has
+      violated in every possible order. A rejection may carry a higher ballot than was promised. Once every peer's `min()` has
       passed an instance, the simulator checks only that it stays forgotten.
 
       In a diagram, numbers mark the events that prove the violation. A hexagon is a promise with its

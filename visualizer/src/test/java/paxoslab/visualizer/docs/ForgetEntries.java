@@ -82,6 +82,9 @@ final class ForgetEntries {
                 .sends(0, 1, new AcceptArgs(0, 3, HandRun.text("a")))),
         said(
             Rules.VALUES_RELEASED,
-            "The report prints the path to the value, for example through a map, a list of calls, or a task that never ends."));
+            "The report prints the path to the value, for example through a map, a list of calls, or a task that never ends."),
+        said(
+            Rules.MEMORY_BOUNDED,
+            "The simulator counts the objects that a peer's fields reach, before and after further instances are forgotten. Look for a map of ballots or a set of ids that only grows."));
   }
 }

@@ -54,7 +54,7 @@ final class LearnEntries {
             decided(3).told(0, 1, "a").later().pending(0)),
         drawn(
             Rules.QUIET_WHEN_DONE,
-            "Look for a task that loops forever, or repeats an acknowledged message. Also reply ok to an updateDoneSeqs whose number you already knew, or its sender retries forever.",
+            "Look for a task that loops forever, or repeats an acknowledged message.",
             "Both peers know the decision, but 11 s later p0 sends another message.",
             decided(2)
                 .told(0, 1, "a")

@@ -74,7 +74,14 @@ final class VoteEntries {
             "p1 has promised no ballot above 5, but rejects 6.",
             new HandRun(3)
                 .promised(2, 1, 5)
-                .exchange(0, 1, new PrepareArgs(0, 6), new PrepareReply(false, 5, -1, null))));
+                .exchange(0, 1, new PrepareArgs(0, 6), new PrepareReply(false, 5, -1, null))),
+        drawn(
+            Rules.REPLY_FIELDS,
+            "A wrong field may not harm your own code, but other peers and applications rely on it. For example, reply ok to an updateDoneSeqs whose number you already knew, or its sender may retry forever.",
+            "p1 has promised ballot 5, but its rejection reports -1.",
+            new HandRun(3)
+                .promised(2, 1, 5)
+                .exchange(0, 1, new PrepareArgs(0, 3), new PrepareReply(false, -1, -1, null))));
   }
 
   static List<Entry> proposers() {
