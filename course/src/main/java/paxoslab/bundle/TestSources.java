@@ -25,7 +25,8 @@ public final class TestSources {
       Pattern.compile(
           "tests/src/main/java/("
               + SUITE_PACKAGES
-              + "(?:\\w+Lessons|\\w+Group|AbandonedRounds|ClientRoute|ScriptedProposers|Silence)\\.java)");
+              + "(?:\\w+Lessons|\\w+Group|Quiet\\w+|AbandonedRounds|ClientRoute|ScriptedProposers"
+              + "|Silence)\\.java)");
 
   /**
    * Matches a test method as google-java-format writes it. Its groups are the id, the signature and

@@ -156,6 +156,21 @@ class ForgettingLessons {
       }
       PeerGroup.expectMax(cluster, peer, 6);
     }
+    cluster.scenario(
+        "A task doesn't propose in a forgotten instance either",
+        "delayed-start",
+        () -> PeerGroup.expectStartIgnored(cluster, /* peer= */ 1, /* seq= */ 3));
+    cluster.scenario(
+        "An instance above max() can be forgotten too",
+        "above-max",
+        () -> {
+          PeerGroup.doneEverywhere(cluster, 20);
+          cluster.run(seconds(15));
+          // A peer that sends done numbers only with decisions has forgotten nothing more yet.
+          if (cluster.peer(0).min() > 15) {
+            PeerGroup.expectForgotten(cluster, 0, 15);
+          }
+        });
   }
 
   @Lesson(id = "F09", title = "A stale done number never lowers min()", points = 5, seeds = 2)
@@ -275,11 +290,29 @@ class ForgettingLessons {
           cluster.run(seconds(30));
           cluster.expectValuesReleased();
         });
+    cluster.scenario(
+        "The peer that calls done last frees its values too",
+        "last-done",
+        () -> forgetByOwnDone(cluster, /* seq= */ 11));
+  }
+
+  /** p0 already has the other done numbers, so no message arrives after its min() has risen. */
+  private static void forgetByOwnDone(Cluster cluster, int seq) {
+    cluster.peer(0).start(seq, "x".repeat(20_000));
+    cluster.awaitDecided(seq, 3);
+    cluster.peer(1).done(seq);
+    cluster.peer(2).done(seq);
+    PeerGroup.agreeOnOneMore(cluster, seq + 1);
+    cluster.run(seconds(10));
+    cluster.peer(0).done(seq);
+    cluster.run(QuietPhase.CLEANUP_TIME);
+    cluster.expectValuesReleased();
   }
 
   @Lesson(id = "F15", title = "Start and forget while messages are lost", points = 10, seeds = 3)
   void manyForgetUnderLoss(@Peers(3) Cluster cluster) {
     // MIT's lab: starts and dones in any order, for 20 instances, while messages get lost.
+    QuietPhase.followValues(cluster);
     cluster.lossyChannel(Channel.mitUnreliable());
     for (int step = 0; step < 150; step++) {
       Cluster.Peer peer = cluster.peer(cluster.random().nextInt(3));
@@ -290,6 +323,17 @@ class ForgettingLessons {
       }
       cluster.run(millis(cluster.random().nextInt(40)));
     }
+    QuietPhase.finishProposals(cluster);
+    cluster.scenario(
+        "The peers call done in turn, and must free all values",
+        "quiet-forgetting",
+        () -> {
+          int min = QuietPhase.callDoneInTurn(cluster);
+          PeerGroup.agreeOnOneMore(cluster, min);
+          cluster.awaitMin(min);
+          cluster.run(QuietPhase.CLEANUP_TIME);
+          cluster.expectValuesReleased();
+        });
     cluster.channel(Channel.reliable());
     PeerGroup.forgetBelow(cluster, 20);
   }

@@ -39,6 +39,17 @@ class ForgottenInstancesLessons {
       PeerGroup.expectMax(cluster, peer, 1);
     }
     cluster.expectValuesReleased();
+    cluster.scenario(
+        "Duplicates arrive after their instance was forgotten",
+        "late-duplicates",
+        () -> {
+          cluster.clearRules();
+          PeerGroup.duplicateRequestsLate(cluster);
+          PeerGroup.agreeOnOneMore(cluster, 2);
+          cluster.clearRules();
+          PeerGroup.forgetBelow(cluster, 3);
+          cluster.run(QuietPhase.CLEANUP_TIME);
+        });
   }
 
   @Lesson(id = "F16", title = "No votes on a forgotten instance", points = 10, seeds = 1)

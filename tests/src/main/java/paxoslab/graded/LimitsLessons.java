@@ -101,6 +101,10 @@ class LimitsLessons {
           doneOneByOne(cluster, 50, 150);
           int whileReporting = cluster.tasksAlive();
           doneOneByOne(cluster, 150, 250);
+          if (cluster.tasksAlive() > whileReporting) {
+            cluster.scenario(
+                "Tasks get a minute to end", "late-tasks", () -> cluster.run(seconds(50)));
+          }
           cluster.expectNoTaskLeak(whileReporting, 100);
         });
   }
@@ -135,6 +139,20 @@ class LimitsLessons {
     }
     PeerGroup.agreeOnOneMore(cluster, 3_000);
     cluster.awaitMin(3_000);
+    cluster.scenario(
+        "Forgotten instances should leave nothing behind",
+        "small-entries",
+        () -> {
+          decideAndForget(cluster, 3_001, 3_001 + batch);
+          PeerGroup.duplicateRequestsLate(cluster);
+          cluster.warnIfMemoryGrows(batch, () -> decideAndForget(cluster, 3_200, 3_200 + batch));
+        });
+  }
+
+  private static void decideAndForget(Cluster cluster, int from, int to) {
+    decide(cluster, from, to);
+    PeerGroup.forgetBelow(cluster, to);
+    cluster.run(QuietPhase.CLEANUP_TIME);
   }
 
   @Lesson(

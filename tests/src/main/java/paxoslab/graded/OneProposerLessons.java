@@ -9,6 +9,7 @@ import paxoslab.api.ChooseArgs;
 import paxoslab.api.Fate;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.SeqArgs;
+import paxoslab.api.Status;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
@@ -97,6 +98,25 @@ class OneProposerLessons {
       PeerGroup.expectMax(cluster, peer, 1_000_000);
       PeerGroup.expectPending(cluster, peer, 999_999);
     }
+    cluster.scenario(
+        "A prepare or an accept alone raises max()",
+        "single-requests",
+        () -> sendSingleRequests(cluster));
+  }
+
+  /** The scripted p1 sends p0 one request for each of two instances. */
+  private static void sendSingleRequests(Cluster cluster) {
+    cluster.play(1, request -> null);
+    cluster.peer(1).start(1_000_001, "prepared");
+    cluster.say(1, 0, new PrepareArgs(1_000_001, /* n= */ 1));
+    cluster.run(seconds(1));
+    PeerGroup.expectMax(cluster, 0, 1_000_001);
+    cluster.peer(1).start(1_000_002, "accepted");
+    cluster.say(1, 2, new PrepareArgs(1_000_002, /* n= */ 1));
+    cluster.run(seconds(1));
+    cluster.say(1, 0, new AcceptArgs(1_000_002, /* n= */ 1, "accepted"));
+    cluster.run(seconds(1));
+    PeerGroup.expectMax(cluster, 0, 1_000_002);
   }
 
   @Lesson(id = "A07", title = "One instance after another", points = 5, seeds = 1)
@@ -187,12 +207,28 @@ class OneProposerLessons {
             List.of(1, "a", List.of(true, List.of(2L))),
             Fate.CHOSEN,
             new SeqArgs(1, 2));
-    for (int seq = 0; seq < values.size(); seq++) {
-      cluster.peer(seq % 3).start(seq, values.get(seq));
+    decideEach(cluster, /* firstSeq= */ 0, values);
+    List<Object> extremes =
+        List.of(
+            " a\n",
+            "\u00e9\u9375\ud83d\ude00",
+            "x".repeat(70_000),
+            0.1,
+            Long.MAX_VALUE,
+            new Status(Fate.PENDING, null));
+    cluster.scenario(
+        "Unusual strings, numbers and records arrive unchanged",
+        "extreme-values",
+        () -> decideEach(cluster, values.size(), extremes));
+  }
+
+  private static void decideEach(Cluster cluster, int firstSeq, List<Object> values) {
+    for (int i = 0; i < values.size(); i++) {
+      cluster.peer(i % 3).start(firstSeq + i, values.get(i));
     }
-    cluster.awaitAllDecided(values.size(), 3);
-    for (int seq = 0; seq < values.size(); seq++) {
-      cluster.expectValue(seq, values.get(seq));
+    cluster.awaitRangeDecided(firstSeq, firstSeq + values.size(), 3);
+    for (int i = 0; i < values.size(); i++) {
+      cluster.expectValue(firstSeq + i, values.get(i));
     }
   }
 

@@ -196,6 +196,7 @@ class PartitionLessons {
       cluster.awaitDecided(seq, cluster.majority(), seconds(10));
       cluster.run(millis(cluster.random().nextInt(500)));
     }
+    QuietPhase.finishProposals(cluster);
     cluster.heal();
     PeerGroup.startEverywhere(cluster, 15);
     cluster.awaitAllDecided(15, 5);
@@ -216,6 +217,7 @@ class PartitionLessons {
       cluster.peer(cluster.random().nextInt(5)).start(seq, "b" + seq);
       cluster.run(millis(cluster.random().nextInt(300)));
     }
+    QuietPhase.finishProposals(cluster);
     cluster.heal();
     cluster.channel(Channel.reliable());
     PeerGroup.startEverywhere(cluster, instances);
@@ -240,6 +242,7 @@ class PartitionLessons {
       }
       cluster.run(millis(cluster.random().nextInt(200)));
     }
+    QuietPhase.finishProposals(cluster);
     cluster.heal();
     cluster.channel(Channel.reliable());
     PeerGroup.startEverywhere(cluster, seq);
@@ -256,6 +259,25 @@ class PartitionLessons {
     cluster.heal();
     cluster.awaitDecided(0, 3);
     PeerGroup.acceptAMinuteLate(cluster, 1);
+    cluster.scenario(
+        "After a partition, no proposer pauses for too long",
+        "many-pauses",
+        () -> interruptManyPauses(cluster, /* firstSeq= */ 2));
+  }
+
+  /**
+   * One long pause may end in time by luck. Of sixteen that began at different times, one won't.
+   */
+  private static void interruptManyPauses(Cluster cluster, int firstSeq) {
+    cluster.awaitProposals();
+    cluster.partition("0 | 1 2");
+    for (int seq = firstSeq; seq < firstSeq + 16; seq++) {
+      cluster.peer(0).start(seq, "paused");
+      cluster.run(seconds(4));
+    }
+    cluster.runBetween(seconds(30), Duration.ofMinutes(2));
+    cluster.heal();
+    cluster.awaitRangeDecided(firstSeq, firstSeq + 16, 1);
   }
 
   @Lesson(
@@ -270,6 +292,11 @@ class PartitionLessons {
               or = {4, 5})
           Cluster cluster) {
     Swarm.of(cluster).play();
+    QuietPhase.finishProposals(cluster);
+    cluster.scenario(
+        "Every peer learns a decision after the faults",
+        "quiet-learning",
+        () -> PeerGroup.agreeOnOneMore(cluster, cluster.highestStarted() + 1));
   }
 
   @Lesson(

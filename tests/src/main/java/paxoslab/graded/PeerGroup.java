@@ -7,14 +7,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import paxoslab.api.AcceptArgs;
+import paxoslab.api.ChooseArgs;
 import paxoslab.api.Fate;
+import paxoslab.api.PrepareArgs;
 import paxoslab.junit.Cluster;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
+import paxoslab.sim.Verdict;
 
 /** Actions of many lessons on all peers at once, and expectations of each. */
 public final class PeerGroup {
@@ -64,6 +68,15 @@ public final class PeerGroup {
     cluster.rule(MessageFilter.requests().lost());
     cluster.run(seconds(60));
     cluster.clearRules();
+  }
+
+  /**
+   * From now on each prepare, accept and choose arrives again after its instance can be forgotten.
+   */
+  public static void duplicateRequestsLate(Cluster cluster) {
+    for (Class<?> type : List.of(PrepareArgs.class, AcceptArgs.class, ChooseArgs.class)) {
+      cluster.rule(MessageFilter.requests(type).twice(seconds(20)));
+    }
   }
 
   /** Every peer's application is done with all instances up to this one. */
@@ -130,6 +143,26 @@ public final class PeerGroup {
     for (int peer = 0; peer < cluster.size(); peer++) {
       expectForgotten(cluster, peer, seq);
     }
+  }
+
+  /** Starts an instance at a peer, which must send nothing for it if it has forgotten it. */
+  public static void expectStartIgnored(Cluster cluster, int peer, int seq) {
+    boolean isForgotten = seq < cluster.peer(peer).min();
+    AtomicBoolean prepared = new AtomicBoolean();
+    cluster.rule(
+        (message, choices) -> {
+          if (message.from() == peer
+              && !message.reply()
+              && message.is(PrepareArgs.class)
+              && message.seq() == seq) {
+            prepared.set(true);
+          }
+          return Verdict.PASS;
+        });
+    cluster.peer(peer).start(seq, "forgotten");
+    cluster.run(seconds(5));
+    String otherwise = "p%d proposes in instance %d, which is below its min()".formatted(peer, seq);
+    cluster.expect(!(isForgotten && prepared.get()), Rules.FORGOTTEN_STAYS.id(), otherwise);
   }
 
   /** Expects a peer to know the decision of this instance still. */

@@ -43,6 +43,7 @@ class UnreliableLessons {
     cluster.lossyChannel(Channel.labrpcLongReordering());
     PeerGroup.startEverywhere(cluster, 5);
     cluster.awaitAllDecided(5, cluster.majority());
+    QuietPhase.finishProposals(cluster);
   }
 
   @Lesson(
@@ -324,8 +325,9 @@ class UnreliableLessons {
     cluster.awaitAllDecided(3, 3);
   }
 
-  /** A peer that missed the news must learn, at the latest when it starts the instance itself. */
+  /** All peers have started all instances, so all must learn the decisions. */
   private static void learnTheRest(Cluster cluster, int instances) {
+    QuietPhase.finishProposals(cluster);
     cluster.channel(Channel.reliable());
     PeerGroup.startEverywhere(cluster, instances);
     cluster.awaitAllDecided(instances, cluster.size());

@@ -6,6 +6,7 @@ import static paxoslab.graded.Durations.seconds;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.graded.MessageFilter;
+import paxoslab.graded.QuietPhase;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
@@ -112,6 +113,7 @@ class AnyMomentLessons {
       seeds = 10,
       minSeconds = 15)
   void forgetting(@Peers(3) Cluster cluster) {
+    QuietPhase.followValues(cluster);
     cluster.lossyChannel(Channel.mitUnreliable());
     cluster.rule(Rule.crash(0.03, DOWNTIME_MICROS));
     for (int seq = 0; seq < 8; seq++) {
@@ -127,6 +129,20 @@ class AnyMomentLessons {
         "A forgotten instance is started after all peers crash",
         "start-forgotten",
         () -> startForgottenInstance(cluster));
+    freeMemoryAndDisk(cluster);
+  }
+
+  private static void freeMemoryAndDisk(Cluster cluster) {
+    cluster.scenario(
+        "The peers call done in turn, and must free memory and disk",
+        "quiet-forgetting",
+        () -> {
+          CrashGroup.forgetEverything(cluster);
+          // Searching the memory takes longer than the rest of a run, so only some runs do it.
+          if (cluster.random().nextInt(10) == 0) {
+            cluster.expectValuesReleased();
+          }
+        });
   }
 
   /** The application has lost its state too, and starts an instance whose records are gone. */
@@ -153,13 +169,17 @@ class AnyMomentLessons {
       title = "A majority recovers from random faults",
       points = 5,
       seeds = 36,
+      minSeconds = 15,
       splitFrom = "S04")
   void bareMajority(
       @Peers(
               value = 3,
               or = {4, 5})
           Cluster cluster) {
+    QuietPhase.followValues(cluster);
     Swarm.of(cluster).withCrashes().play();
+    QuietPhase.finishProposals(cluster);
+    freeMemoryAndDisk(cluster);
   }
 
   private static void proposeRepeatedly(Cluster cluster, int instances, int rounds) {
@@ -184,6 +204,7 @@ class AnyMomentLessons {
     cluster.clearRules();
     cluster.channel(Channel.reliable());
     cluster.run(seconds(1));
+    QuietPhase.finishProposals(cluster);
     for (int seq = fromSeq; seq < toSeq; seq++) {
       CrashGroup.startEverywhere(cluster, seq, "w");
     }

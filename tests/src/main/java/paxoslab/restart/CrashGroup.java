@@ -6,11 +6,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import paxoslab.api.AcceptArgs;
 import paxoslab.graded.Durations;
+import paxoslab.graded.QuietPhase;
 import paxoslab.junit.Cluster;
 import paxoslab.sim.Verdict;
 
 /** Steps on several peers that the crash tests share. */
 public final class CrashGroup {
+  /** The values of forgotten instances that may stay on a disk (handout section 15.2). */
+  public static final int MAX_FORGOTTEN_VALUES = 4;
+
   /** A quarter of a sync, so that a crash can interrupt one. */
   private static final Duration POLL_INTERVAL = Durations.micros(500);
 
@@ -40,6 +44,22 @@ public final class CrashGroup {
     for (int peer = 0; peer < cluster.size(); peer++) {
       cluster.peer(peer).done(seq);
     }
+  }
+
+  /**
+   * The peers call done in turn for all instances. Then min() must rise without a further decision,
+   * and the values must leave the disks.
+   */
+  public static void forgetEverything(Cluster cluster) {
+    int min = QuietPhase.callDoneInTurn(cluster);
+    cluster.awaitMin(min);
+    // A peer may put off its deletions until it next writes to its disk.
+    for (int peer = 0; peer < cluster.size(); peer++) {
+      cluster.peer(peer).start(min + peer, "kept");
+    }
+    cluster.awaitProposals();
+    cluster.run(QuietPhase.CLEANUP_TIME);
+    cluster.disks().expectForgottenDeleted(MAX_FORGOTTEN_VALUES);
   }
 
   /** Unused instances for the rounds of a test: 0, {@code step}, and so on. */

@@ -2,13 +2,17 @@ package paxoslab.restart;
 
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
+import static paxoslab.graded.MessageFilter.repliesTo;
 import static paxoslab.graded.MessageFilter.requests;
 
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
 import paxoslab.api.SeqArgs;
+import paxoslab.graded.PeerGroup;
+import paxoslab.graded.QuietPhase;
 import paxoslab.graded.Silence;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.CrashPoint;
@@ -41,6 +45,26 @@ class ForgottenLessons {
     cluster.run(seconds(3));
     cluster.peer(2).start(2, "e");
     cluster.awaitDecided(2, 3);
+    cluster.scenario(
+        "Old requests and a start arrive after the restart",
+        "late-requests",
+        () -> reviveAfterRestart(cluster, /* seq= */ 3));
+  }
+
+  private static void reviveAfterRestart(Cluster cluster, int seq) {
+    cluster.followValues();
+    PeerGroup.duplicateRequestsLate(cluster);
+    cluster.peer(0).start(seq, "f");
+    cluster.awaitDecided(seq, 3);
+    cluster.clearRules();
+    CrashGroup.doneEverywhere(cluster, seq);
+    cluster.awaitMin(seq + 1);
+    cluster.run(millis(500));
+    CrashGroup.crash(cluster, 1, 2);
+    CrashGroup.doneEverywhere(cluster, seq);
+    cluster.run(seconds(20).plus(QuietPhase.CLEANUP_TIME)); // The duplicates arrive meanwhile.
+    cluster.expectValuesReleased();
+    PeerGroup.expectStartIgnored(cluster, /* peer= */ 1, seq);
   }
 
   @Lesson(
@@ -79,6 +103,39 @@ class ForgottenLessons {
           cluster.awaitDecided(3, 3);
           cluster.awaitMin(3);
         });
+    cluster.scenario(
+        "A done number is duplicated during its sync",
+        "duplicate-done",
+        () -> duplicateDoneNumbers(cluster));
+    cluster.scenario(
+        "A peer is down for minutes while the others call done",
+        "long-downtime",
+        () -> {
+          cluster.peer(1).crash();
+          cluster.peer(0).done(7);
+          cluster.peer(2).done(7);
+          cluster.runUpTo(Duration.ofMinutes(3));
+          cluster.peer(1).restart();
+          cluster.peer(1).done(7);
+          PeerGroup.agreeOnOneMore(cluster, 8);
+          cluster.awaitMin(8);
+        });
+  }
+
+  /** p1 crashes right after it acknowledges either copy, and p0 need not send that number again. */
+  private static void duplicateDoneNumbers(Cluster cluster) {
+    // A crash may keep an unsynced write, so one number isn't enough.
+    for (int seq = 3; seq < 7; seq++) {
+      cluster.rule(requests(SeqArgs.class).from(0).to(1).twice(millis(1)));
+      cluster.rule(repliesTo(SeqArgs.class).from(1).to(0).crash(millis(5)));
+      cluster.peer(0).done(seq);
+      cluster.run(seconds(5));
+      cluster.clearRules();
+      cluster.peer(1).restart(); // It may still be down, and would miss the call.
+      cluster.peer(1).done(seq);
+      cluster.peer(2).done(seq);
+      cluster.awaitMin(seq + 1);
+    }
   }
 
   @Lesson(id = "Q03", title = "Crashes while peers forget", points = 5, seeds = 10, minSeconds = 15)
@@ -162,7 +219,11 @@ class ForgottenLessons {
     cluster.peer(0).start(20, "small");
     cluster.awaitDecided(20, 3);
     cluster.run(seconds(1));
-    cluster.disks().expectBelow(5 * large.length());
+    cluster.scenario(
+        "The peers get 30 s to delete the values",
+        "lazy-deletion",
+        () -> cluster.run(QuietPhase.CLEANUP_TIME));
+    cluster.disks().expectBelow((CrashGroup.MAX_FORGOTTEN_VALUES + 1) * large.length());
     cluster.scenario(
         "Peers restart from the emptied disks",
         () -> {
@@ -170,6 +231,28 @@ class ForgottenLessons {
           cluster.peer(1).start(21, "again");
           cluster.awaitDecided(21, 3);
         });
+    cluster.scenario(
+        "Values are deleted although a crash undid their deletion",
+        "undone-deletion",
+        () -> crashBetweenDeletions(cluster, large));
+  }
+
+  /** p0 calls done last, and its crash keeps only the first write after that. */
+  private static void crashBetweenDeletions(Cluster cluster, String large) {
+    for (int seq = 22; seq < 30; seq++) {
+      cluster.peer(0).start(seq, seq + large);
+    }
+    cluster.awaitRangeDecided(22, 30, 3);
+    cluster.peer(1).done(29);
+    cluster.peer(2).done(29);
+    cluster.run(seconds(15));
+    cluster.peer(0).done(29);
+    cluster.peer(0).crash(/* kept= */ 1);
+    cluster.peer(0).restart();
+    // The deletions may wait until min() rises again.
+    cluster.peer(0).start(30, "next");
+    cluster.awaitDecided(30, 3);
+    CrashGroup.forgetEverything(cluster);
   }
 
   @Lesson(

@@ -5,6 +5,7 @@ import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
 import static paxoslab.graded.MessageFilter.requests;
 
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,26 @@ class OnePeerLessons {
     cluster.clearRules();
     CrashGroup.startEverywhere(cluster, 0, "v");
     cluster.awaitDecided(0, 3);
+    cluster.scenario(
+        "A promise to the peer's own proposer survives a crash",
+        "own-promise",
+        () -> crashAfterOwnPromise(cluster, /* seq= */ 1));
+  }
+
+  /** p1 promises its own ballot and crashes. Then it gets the older accept of p0. */
+  private static void crashAfterOwnPromise(Cluster cluster, int seq) {
+    cluster.partition("0 1 | 2");
+    cluster.rule(requests(AcceptArgs.class).from(0).late(millis(200)));
+    cluster.rule(requests().from(1).to(0).lost());
+    cluster.peer(0).start(seq, "a");
+    cluster.run(millis(20));
+    cluster.peer(1).start(seq, "b");
+    cluster.run(millis(20));
+    CrashGroup.crash(cluster, 1);
+    cluster.run(seconds(1));
+    cluster.clearRules();
+    cluster.heal();
+    cluster.awaitProposals();
   }
 
   @Lesson(id = "P03", title = "A crash right after the reply", points = 5, seeds = 3)
@@ -355,6 +376,44 @@ class OnePeerLessons {
             cluster, point -> crashAcceptor(cluster, others, instances.next(), phase, point, next));
       }
     }
+    cluster.scenario(
+        "An accept arrives during the sync of its promise",
+        "overlapping-syncs",
+        () -> acceptDuringASync(cluster, others, instances.next()));
+    cluster.scenario(
+        "The acceptor crashes during a sync that takes a second",
+        "slow-sync",
+        () -> {
+          for (Function<Round, Record> phase : phases) {
+            crashDuringASlowSync(cluster, others, instances.next(), phase);
+          }
+        });
+  }
+
+  /** The sync that is running began before the accept's write, so it doesn't cover that write. */
+  private static void acceptDuringASync(Cluster cluster, ScriptedProposers others, int seq) {
+    Round first = others.round(1, seq, "a");
+    cluster.say(first.proposer(), 0, first.prepare());
+    cluster.run(millis(1));
+    others.deliver(first, first.accept());
+    CrashGroup.crash(cluster, 0);
+    Round last = others.round(2, seq, "b");
+    others.deliver(last, last.prepare());
+  }
+
+  /** p0 must not reply before the sync ends, even if its caller's timeout passes meanwhile. */
+  private static void crashDuringASlowSync(
+      Cluster cluster, ScriptedProposers others, int seq, Function<Round, Record> phase) {
+    Round late = others.round(1, seq, "a");
+    Round interrupted = others.round(2, seq, "b");
+    cluster.disks().delaySyncs(seconds(1));
+    others.deliver(interrupted, phase.apply(interrupted));
+    cluster.run(millis(940));
+    cluster.disks().delaySyncs(Duration.ZERO);
+    CrashGroup.crash(cluster, 0);
+    others.deliver(late, late.accept());
+    Round last = others.round(3, seq, "c");
+    others.deliver(last, last.prepare());
   }
 
   /**

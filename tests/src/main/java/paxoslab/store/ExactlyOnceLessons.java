@@ -5,8 +5,10 @@ import static paxoslab.graded.Durations.seconds;
 
 import java.time.Duration;
 import java.util.List;
+import paxoslab.api.AcceptArgs;
 import paxoslab.api.AppendArgs;
 import paxoslab.api.GetArgs;
+import paxoslab.api.PrepareArgs;
 import paxoslab.api.PutArgs;
 import paxoslab.graded.MessageFilter;
 import paxoslab.graded.Silence;
@@ -106,6 +108,13 @@ class ExactlyOnceLessons {
     store.run(seconds(1));
     store.partition("c0 | s0 s1 s2");
     store.clearRules();
+    store.scenario(
+        "A put is cut off from the servers too",
+        "waiting-put",
+        () -> {
+          store.partition("c0 c2 | s0 s1 s2");
+          store.client(2).put("k2", "(waited)");
+        });
     store.runUpTo(Duration.ofMinutes(15));
     ClientGroup.read(store, 1, "k");
     store.heal();
@@ -129,6 +138,41 @@ class ExactlyOnceLessons {
     store.await();
     ClientGroup.read(store, 0, "k");
     store.run(seconds(5));
+    ClientGroup.read(store, 0, "k");
+    store.scenario(
+        "A put is retried after another client has overwritten it",
+        "retried-put",
+        () -> retryAnOverwrittenPut(store));
+    store.scenario(
+        "A duplicate of a get arrives between an append and its retry",
+        "late-get",
+        () -> duplicateAGet(store));
+  }
+
+  private static void retryAnOverwrittenPut(Store store) {
+    store.clearRules();
+    store.rule(MessageFilter.repliesTo(PutArgs.class).to(store.node("c0")).lost());
+    store.client(0).put("k", "third");
+    store.run(seconds(1));
+    // This read shows that the put has taken effect, so it must not do so again later.
+    store.client(1).get("k");
+    store.client(1).put("k", "fourth");
+    store.await(List.of(store.client(1)));
+    store.run(seconds(3));
+    store.clearRules();
+    store.await();
+    ClientGroup.read(store, 1, "k");
+  }
+
+  /** The old get must not replace the append in the duplicate table. */
+  private static void duplicateAGet(Store store) {
+    store.rule(MessageFilter.requests(GetArgs.class).twice(seconds(2)));
+    ClientGroup.read(store, 0, "k");
+    store.clearRules();
+    store.rule(MessageFilter.repliesTo(AppendArgs.class).lost());
+    store.client(0).append("k", "(retried)");
+    store.run(seconds(5));
+    store.clearRules();
     ClientGroup.read(store, 0, "k");
   }
 
@@ -268,10 +312,9 @@ class ExactlyOnceLessons {
     store.scenario(
         "Client ids and opIds collide if they are combined carelessly",
         () -> {
-          // Different operations must not get the same key in a duplicate table. For example, "c1"
-          // + "12"
-          // equals "c11" + "2", and 31 * client + opId collides once a client has over 31
-          // operations.
+          // Different operations must not get the same key in a duplicate table. For example,
+          // "c1" + "12" equals "c11" + "2", and 31 * client + opId collides once a client has
+          // over 31 operations.
           store.client(11).append("m", ClientGroup.mark(11, 0));
           store.client(11).append("m", ClientGroup.mark(11, 1));
           store.await();
@@ -281,6 +324,24 @@ class ExactlyOnceLessons {
           store.await();
           ClientGroup.read(store, 0, "m");
         });
+    store.scenario(
+        "An operation whose opId is above 127 is retried",
+        "high-op-id",
+        () -> retryWithAHighOpId(store));
+  }
+
+  /** Above 127, two equal Longs are different objects, so comparing them with == fails. */
+  private static void retryWithAHighOpId(Store store) {
+    Client client = store.client(1);
+    for (int operations = client.completed(); operations < 130; operations++) {
+      client.get("k");
+    }
+    store.await();
+    store.rule(MessageFilter.repliesTo(AppendArgs.class).lost());
+    client.append("m", "(retried)");
+    store.run(seconds(2));
+    store.clearRules();
+    ClientGroup.read(store, 1, "m");
   }
 
   @Lesson(
@@ -306,6 +367,18 @@ class ExactlyOnceLessons {
           appendUnknownToFirstServer(store);
           ClientGroup.readAtEach(store, /* client= */ 1, List.of(0), "k");
         });
+    store.scenario(
+        "A get's decision takes longer than a call may",
+        "slow-decision",
+        () -> readWithSlowDecisions(store));
+  }
+
+  /** Only a retry with the same opId can get the result, because a new one would be late too. */
+  private static void readWithSlowDecisions(Store store) {
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 1, /* server= */ 1));
+    store.rule(MessageFilter.requests(PrepareArgs.class).late(millis(300)));
+    store.rule(MessageFilter.requests(AcceptArgs.class).late(millis(300)));
+    ClientGroup.read(store, 1, "k");
   }
 
   @Lesson(

@@ -3,6 +3,7 @@ package paxoslab.store;
 import static paxoslab.graded.Durations.seconds;
 
 import java.util.List;
+import paxoslab.graded.MessageFilter;
 import paxoslab.junit.Client;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
@@ -71,6 +72,25 @@ class OneClientLessons {
         "Keys and values look like separators or placeholders",
         "edge-values",
         () -> storeEdgeValues(store));
+    store.scenario(
+        "A put stores the same strings unchanged", "edge-puts", () -> putEdgeValues(store));
+    store.scenario(
+        "A key equals the name of a client", "client-name", () -> useClientNameAsKey(store));
+  }
+
+  /** The duplicate table is by client, and must not share its keys with the data. */
+  private static void useClientNameAsKey(Store store) {
+    store.client(0).get("c0");
+    store.client(0).put("c0", "value");
+    store.client(0).append("c0", "1");
+    ClientGroup.read(store, 0, "c0");
+  }
+
+  private static void putEdgeValues(Store store) {
+    for (String text : EdgeValues.STRINGS) {
+      store.client(0).put(text, text);
+      ClientGroup.read(store, 0, text);
+    }
   }
 
   /** Each string is both a key and a part of that key's value. */
@@ -93,6 +113,30 @@ class OneClientLessons {
       client.append("k", "s" + server);
       ClientGroup.read(store, 0, "k");
     }
+    store.scenario(
+        "The client finds the only server that it can reach",
+        "only-server",
+        () -> {
+          for (int server = 0; server < store.servers(); server++) {
+            readAtTheOnlyServer(store, server);
+          }
+        });
+  }
+
+  /** Unlike {@code reachesOnly}, this never lets a request through to another server. */
+  private static void readAtTheOnlyServer(Store store, int server) {
+    store.clearRules();
+    for (int other = 0; other < store.servers(); other++) {
+      if (other != server) {
+        store.rule(MessageFilter.requests().from(store.node("c0")).to(other).lost());
+      }
+    }
+    store.client(0).get("k");
+    // A client that picks its servers at random may need many attempts.
+    for (int waited = 0; waited < 200 && !store.client(0).isFree(); waited++) {
+      store.run(seconds(1));
+    }
+    store.await();
   }
 
   @Lesson(

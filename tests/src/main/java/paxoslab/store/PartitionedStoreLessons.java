@@ -108,6 +108,31 @@ class PartitionedStoreLessons {
         "An append waits at an isolated server for 15 minutes",
         "long-outage",
         () -> outlastTimeouts(store));
+    store.scenario(
+        "A write that would change nothing at the isolated server",
+        "idle-writes",
+        () -> repeatStaleValues(store));
+  }
+
+  /** Such a write may still change the value that the other servers have, so it must wait. */
+  private static void repeatStaleValues(Store store) {
+    Client isolated = store.client(0);
+    List<Runnable> writes =
+        List.of(() -> isolated.put("same", "old"), () -> isolated.append("same", ""));
+    for (Runnable write : writes) {
+      store.client(1).put("same", "old");
+      store.await();
+      ClientGroup.readAtEach(store, /* client= */ 0, List.of(0), "same");
+      store.partition("s0 c0 | s1 s2 c1");
+      store.client(1).put("same", "new");
+      store.await();
+      write.run();
+      store.run(seconds(3));
+      store.expectStalled(isolated);
+      store.heal();
+      store.await();
+      ClientGroup.read(store, 1, "same");
+    }
   }
 
   /**
@@ -157,6 +182,30 @@ class PartitionedStoreLessons {
         "A request waits at the server while it falls behind",
         "waiting-request",
         () -> catchUpWithAWaitingRequest(store));
+    store.scenario(
+        "The server catches up on empty keys and values",
+        "empty-writes",
+        () -> catchUpOnEmptyStrings(store));
+  }
+
+  /** A server must not take a client's write for one of its own no-ops. */
+  private static void catchUpOnEmptyStrings(Store store) {
+    store.clearRules();
+    store.client(0).put("emptied", "old");
+    store.await();
+    store.run(seconds(1));
+    store.partition("s2 | s0 s1");
+    store.client(0).put("emptied", "");
+    store.client(0).put("", "no key");
+    store.client(0).append("", "");
+    store.await();
+    store.run(seconds(15)); // Longer than peers resend a decision.
+    store.heal();
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 0, /* server= */ 0));
+    ClientGroup.read(store, 0, "emptied");
+    store.run(seconds(5));
+    ClientGroup.readAtEach(store, /* client= */ 1, List.of(2), "emptied");
+    ClientGroup.readAtEach(store, /* client= */ 1, List.of(2), "");
   }
 
   /**
@@ -227,6 +276,24 @@ class PartitionedStoreLessons {
         "A get goes to a server that has missed an instance",
         "missed-instance",
         () -> readAboveAHole(store));
+    store.scenario(
+        "A no-op that is chosen changes nothing", "chosen-no-op", () -> leaveAHole(store));
+  }
+
+  /**
+   * s0 prepares an instance and is cut off. A server that proposes above it must fill that hole.
+   */
+  private static void leaveAHole(Store store) {
+    store.client(0).put("", "no key");
+    ClientGroup.readAtEach(store, /* client= */ 0, List.of(0), "");
+    store.rule(ClientGroup.reachesOnly(store, /* client= */ 0, /* server= */ 0));
+    store.rule(MessageFilter.requests(AcceptArgs.class).from(0).lost());
+    store.client(0).put("k", "(abandoned)");
+    store.run(seconds(1));
+    store.partition("s0 | s1 s2 s3 s4");
+    store.clearRules();
+    store.await();
+    ClientGroup.read(store, 1, "");
   }
 
   /** s0 misses an instance for longer than peers resend a decision, and then hears of the next. */
@@ -246,7 +313,8 @@ class PartitionedStoreLessons {
       title = "Changing partitions under load",
       points = 10,
       seeds = 2,
-      decideSeconds = 60)
+      decideSeconds = 60,
+      minSeconds = 15)
   void repartitionsUnderLoad(@Servers(value = 5, clients = 5) Store store) {
     ClientGroup.mix(store, /* operations= */ 25, /* keys= */ 2);
     repartition(store, 25);
@@ -256,6 +324,7 @@ class PartitionedStoreLessons {
         "A get goes to a server that has missed an instance",
         "missed-instance",
         () -> readAboveAHole(store));
+    catchUp(store);
   }
 
   @Lesson(
@@ -263,12 +332,27 @@ class PartitionedStoreLessons {
       title = "Changing partitions under load and loss",
       points = 10,
       seeds = 2,
-      decideSeconds = 90)
+      decideSeconds = 90,
+      minSeconds = 15)
   void repartitionsUnderLoadAndLoss(@Servers(value = 5, clients = 10) Store store) {
     store.lossyChannel(Channel.mitUnreliable());
     ClientGroup.mix(store, /* operations= */ 12, /* keys= */ 3);
+    store.scenario(
+        "Each client also puts a long value", "long-values", () -> QuietStore.putLongValues(store));
     repartition(store, 25);
     store.await();
+    catchUp(store);
+    store.scenario(
+        "Values that were put during the faults are freed",
+        "quiet-memory",
+        () -> QuietStore.expectLongValuesFreed(store));
+  }
+
+  private static void catchUp(Store store) {
+    store.scenario(
+        "The faults end, and servers must catch up by themselves",
+        "quiet-catch-up",
+        () -> QuietStore.expectCatchUp(store));
   }
 
   /**
@@ -394,6 +478,7 @@ class PartitionedStoreLessons {
       points = 5,
       seeds = 18,
       decideSeconds = 60,
+      minSeconds = 15,
       splitFrom = "N12")
   void bareMajority(
       @Servers(
@@ -415,6 +500,7 @@ class PartitionedStoreLessons {
     }
     // Runs random operations and faults, under which a bare majority must make progress.
     Swarm.of(store).play();
+    catchUp(store);
   }
 
   /**

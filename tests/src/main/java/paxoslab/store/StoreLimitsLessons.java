@@ -3,6 +3,7 @@ package paxoslab.store;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 
+import java.time.Duration;
 import java.util.List;
 import paxoslab.api.AppendArgs;
 import paxoslab.graded.MessageFilter;
@@ -16,12 +17,6 @@ import paxoslab.sim.Channel;
 /** Tests the store's limits on memory, messages, tasks and latency. */
 @Topic(value = "Limits", stage = 5)
 class StoreLimitsLessons {
-  /**
-   * Long enough for the simulator to track whether a server still holds the value, and short enough
-   * for all values of a test to fit into one message or disk record.
-   */
-  private static final int LONG_VALUE_LENGTH = 20_000;
-
   @Lesson(
       id = "O01",
       title = "Applied instances are forgotten",
@@ -35,15 +30,21 @@ class StoreLimitsLessons {
     }
     store.await();
     int highest = store.highestInstance();
-    readAfterAPause(store);
+    QuietStore.readAfterAPause(store);
     store.awaitMin(highest - 2);
+    store.scenario(
+        "A server without clients fills the holes in its log",
+        "idle-holes",
+        () -> missInstancesWhileIdle(store));
   }
 
-  /** Idle servers need time to call done, and their peers may send it with the next decision. */
-  private static void readAfterAPause(Store store) {
-    store.run(seconds(12));
-    store.client(0).get("k");
+  /** s2 misses decisions for longer than peers resend them, and then gets no request. */
+  private static void missInstancesWhileIdle(Store store) {
+    store.partition("s0 s1 c0 | s2");
+    ClientGroup.appendMarks(store, "missed", 5);
     store.await();
+    store.runUpTo(Duration.ofMinutes(2));
+    QuietStore.expectCatchUp(store);
   }
 
   @Lesson(
@@ -56,18 +57,44 @@ class StoreLimitsLessons {
     // 20 long values on few keys, as in MIT's lab. Overwritten values must be freed.
     store.followTexts();
     for (int i = 0; i < 20; i++) {
-      store
-          .client(i % 2)
-          .put("k" + i % 4, String.valueOf((char) ('a' + i)).repeat(LONG_VALUE_LENGTH));
+      store.client(i % 2).put("k" + i % 4, QuietStore.longValue(i));
     }
     store.await();
     for (int i = 0; i < 8; i++) {
       store.client(i % 2).put("k" + i % 4, "small");
     }
     store.await();
-    readAfterAPause(store);
-    store.run(seconds(12));
-    store.expectTextsReleased();
+    QuietStore.expectFreed(store);
+    store.scenario(
+        "Requests that timed out, and replies for other keys, are freed",
+        "timed-out-writes",
+        () -> {
+          writeWithoutAMajority(store);
+          QuietStore.expectFreed(store);
+        });
+  }
+
+  /**
+   * A long put and a long append wait at s0 until it has a majority, and are then read and
+   * overwritten.
+   */
+  private static void writeWithoutAMajority(Store store) {
+    store.partition("s0 c0 c1 | s1 s2");
+    store.client(0).put("k0", QuietStore.longValue(20));
+    store.client(1).append("k1", QuietStore.longValue(21));
+    store.run(seconds(5));
+    QuietStore.expectCatchUp(store);
+    store.client(0).get("k1");
+    store.client(1).get("k0");
+    store.await();
+    for (int client = 0; client < 2; client++) {
+      store.client(client).put("k" + client, "small");
+      // These replace the client's last reply, and the instances that a server may still keep.
+      for (int i = 0; i < 3; i++) {
+        store.client(client).get("k");
+      }
+    }
+    store.await();
   }
 
   @Lesson(id = "O03", title = "Old replies are freed", points = 5, seeds = 1, decideSeconds = 20)
@@ -76,15 +103,30 @@ class StoreLimitsLessons {
     store.followTexts();
     Client client = store.client(0);
     for (int i = 0; i < 10; i++) {
-      client.put("k", String.valueOf((char) ('a' + i)).repeat(LONG_VALUE_LENGTH));
+      client.put("k", QuietStore.longValue(i));
       client.get("k");
     }
     client.put("k", "small");
     client.get("k");
     store.await();
-    readAfterAPause(store);
-    store.run(seconds(12));
-    store.expectTextsReleased();
+    QuietStore.expectFreed(store);
+    store.scenario(
+        "Past operations should leave nothing behind",
+        "small-entries",
+        () -> {
+          overwriteOneKey(store, 40);
+          store.warnIfMemoryGrows(40, () -> overwriteOneKey(store, 40));
+        });
+  }
+
+  private static void overwriteOneKey(Store store, int operations) {
+    for (int i = 0; i < operations; i += 2) {
+      store.client(0).put("k", ClientGroup.mark(0, i));
+      store.client(0).get("k");
+    }
+    store.await();
+    QuietStore.readAfterAPause(store);
+    store.run(QuietStore.IDLE_TIME);
   }
 
   /** Part A allows an instance nine calls, and three peers report a new done number in six. */
@@ -102,6 +144,24 @@ class StoreLimitsLessons {
     long callsBefore = store.remoteCalls();
     for (int i = 0; i < 20; i++) {
       store.client(0).append("k", ClientGroup.mark(0, i));
+    }
+    store.await();
+    store.expectCallsFor(callsBefore, 20);
+    store.scenario(
+        "A put needs few calls too",
+        "puts",
+        () -> expectFewCalls(store, () -> store.client(0).put("k", "v")));
+    store.scenario(
+        "A get needs few calls too",
+        "gets",
+        () -> expectFewCalls(store, () -> store.client(0).get("k")));
+  }
+
+  private static void expectFewCalls(Store store, Runnable operation) {
+    store.run(seconds(1));
+    long callsBefore = store.remoteCalls();
+    for (int i = 0; i < 20; i++) {
+      operation.run();
     }
     store.await();
     store.expectCallsFor(callsBefore, 20);
@@ -168,12 +228,27 @@ class StoreLimitsLessons {
     store.await();
     for (int i = 0; i < 20; i++) {
       store.client(0).append("k", ClientGroup.mark(0, i));
-      store.run(millis(400));
-      store.expectComplete(millis(400));
+      expectQuickReply(store);
     }
+    store.scenario(
+        "Puts and gets are fast too",
+        "puts-and-gets",
+        () -> {
+          for (int i = 0; i < 5; i++) {
+            store.client(0).put("other", ClientGroup.mark(0, i));
+            expectQuickReply(store);
+            store.client(0).get("other");
+            expectQuickReply(store);
+          }
+        });
     store.scenario(
         "Each server has applied the appends",
         () -> ClientGroup.readAtEach(store, /* client= */ 0, List.of(0, 1, 2, 3, 4), "k"));
+  }
+
+  private static void expectQuickReply(Store store) {
+    store.run(millis(400));
+    store.expectComplete(millis(400));
   }
 
   @Lesson(
@@ -215,6 +290,22 @@ class StoreLimitsLessons {
     int tasksBefore = store.tasksAlive();
     appendDuringFaults(store, "k", store.clients());
     store.expectNobodyWaits(tasksBefore);
+    store.scenario(
+        "Handlers of gets and puts end after a partition too",
+        "gets-and-puts",
+        () -> {
+          store.clearRules();
+          store.partition("s0 c0 c1 c2 c3 c4 | s1 s2");
+          for (int client = 0; client < 2; client++) {
+            store.client(client).get("k");
+            store.client(client + 2).put("other", ClientGroup.mark(client, 0));
+          }
+          store.run(seconds(10));
+          store.heal();
+          store.await();
+          store.run(seconds(15));
+          store.expectNobodyWaits(tasksBefore);
+        });
   }
 
   /** This many clients append during four faults in turn. Then their tasks get time to end. */

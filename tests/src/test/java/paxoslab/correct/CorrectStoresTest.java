@@ -52,7 +52,7 @@ class CorrectStoresTest {
   private static final Set<String> LONGEST = Set.of("N07", "N08", "N12", "N13");
   private static final int STORMS = 5;
   private static final List<String> STYLES =
-      List.of("batching", "eachhandler", "askall", "patient");
+      List.of("batching", "eachhandler", "askall", "patient", "abovemax");
 
   /**
    * By style: the test that it must fail, with the rule. A client that sends each operation to all

@@ -58,6 +58,8 @@ class GradedSuiteTest {
             .filter(call -> call.getTargetOwner().isEquivalentTo(Cluster.class))
             .filter(call -> inside.contains(call.getName()))
             .forEach(call -> addTestsThatReach(call.getOrigin(), ask));
+    // F15's points rest mainly on messages, and marking it could put a course above its limit.
+    assertThat(ask.remove("manyForgetUnderLoss")).isTrue();
     assertThat(LESSONS.stream().filter(LessonMethod::attested))
         .extracting(lesson -> lesson.method().getName())
         .containsExactlyInAnyOrderElementsOf(ask);

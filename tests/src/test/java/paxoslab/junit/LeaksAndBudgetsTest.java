@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.child.ChildHosts;
@@ -24,6 +26,7 @@ import paxoslab.diagnose.Hints;
 import paxoslab.host.CarrierPool;
 import paxoslab.localize.BugKey;
 import paxoslab.rules.Cause;
+import paxoslab.rules.Rules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
@@ -76,7 +79,7 @@ class LeaksAndBudgetsTest {
   }
 
   private static LessonMethod test(String id) {
-    return Stream.of(Part.A, Part.B)
+    return Stream.of(Part.values())
         .flatMap(part -> part.lessons().stream())
         .filter(lesson -> lesson.id().equals(id))
         .findFirst()
@@ -116,6 +119,47 @@ class LeaksAndBudgetsTest {
     assertThat(failure(trace).withoutLines().toString()).doesNotContain(".java");
     // The replay shows only the steps, so the last one has the number of other tasks.
     assertThat(failure(trace).steps().get(2).text()).containsPattern("\\d+ other");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"F08", "F14", "F15", "F19", "F22", "Q01", "Q04", "S05", "S07"})
+  void peerMayFreeMemoryAndDiskInALaterSweepWithoutASync(String id) throws IOException {
+    use("durable/names/PaxosPeer.java");
+    edit(
+        "instances.headMap(min).clear();",
+        """
+          int below = min;
+          env.spawn(() -> { env.sleep(Duration.ofSeconds(25)); sweep(below); });
+        }
+
+        private void sweep(int min) {
+          instances.headMap(min).clear();
+        """);
+    edit("instances.containsKey(seq)", "seq >= min");
+    edit("= instances.get(seq);", "= seq < min ? null : instances.get(seq);");
+
+    assertThat(run(solution(), id).failure()).isEmpty();
+  }
+
+  @Test
+  void smallEntryForEachInstanceOnlyWarnsAndNamesItsField() throws IOException {
+    use(PEER);
+    assertThat(run(solution(), "G08").findings()).noneMatch(LeaksAndBudgetsTest::isMemoryWarning);
+    edit("this.env = env;\n", "this.env = env;\n    everStarted = new java.util.HashSet<>();\n");
+    edit("  public PaxosPeer(", "  final java.util.Set<Integer> everStarted;\n  public PaxosPeer(");
+    edit("max = Math.max(max, seq);", "max = Math.max(max, seq); everStarted.add(seq);");
+
+    Trace trace = run(solution(), "G08");
+
+    assertThat(trace.failure()).isEmpty();
+    assertThat(trace.findings())
+        .filteredOn(LeaksAndBudgetsTest::isMemoryWarning)
+        .singleElement()
+        .satisfies(warning -> assertThat(warning.text()).contains("everStarted"));
+  }
+
+  private static boolean isMemoryWarning(Finding finding) {
+    return finding.rule().equals(Rules.MEMORY_BOUNDED.id());
   }
 
   @Test
