@@ -4,9 +4,9 @@ package paxoslab.api;
  * The client's side of the store. It runs one operation at a time: the application makes a call
  * only after the previous one has returned.
  *
- * <p>The methods wait, in virtual time, and try one server after another, forever if need be: there
- * is no error that they could report. When they return, the operation has taken effect exactly
- * once, however many requests that took.
+ * <p>The methods wait, in virtual time, and try the servers, forever if need be: there is no error
+ * that they could report. When they return, the operation has taken effect exactly once, however
+ * many requests that took.
  */
 public interface KvClient {
   /**

@@ -6,8 +6,9 @@ package paxoslab.api;
  * other.
  *
  * <p>The peers of a group are fixed. They may be cut off from each other, be slow, or stop
- * permanently. They restart only in labs that say so, and then keep only their {@link Disk}.
- * Messages may be lost, be delivered twice, late, and in any order, but are never changed.
+ * permanently. They restart only in labs that say so, and then keep only their {@link Disk}; that
+ * lab's handout says which results of these methods a restart may undo. Messages may be lost, be
+ * delivered twice, late, and in any order, but are never changed.
  *
  * <p>The first six methods are called by the application. They return immediately: no virtual time
  * passes in them, and they may not wait. The last four are called by the network, each in its own
@@ -19,12 +20,12 @@ package paxoslab.api;
  * one of them is decided, and that peer learns the decision.
  *
  * <p>An instance below {@link #min()} is forgotten: the peer holds no memory of it, and replies to
- * a request for it with {@code ok=false} and any {@code n}.
+ * its prepare or accept with {@code ok=false} and any {@code n}.
  */
 public interface Paxos {
   /**
    * Proposes a value for an instance, and returns immediately. The peer keeps trying until the
-   * instance is decided or forgotten, however long that takes.
+   * instance is decided, or its application is done with it, however long that takes.
    *
    * <p>Does nothing, and sends nothing, if {@code seq < min()}. Several peers may start the same
    * instance with different values; one peer may start one instance twice; a peer that missed the
@@ -40,9 +41,9 @@ public interface Paxos {
    * Returns the outcome of an instance, as far as this peer knows it. Local: sends nothing, and
    * changes nothing; asking for an unknown instance doesn't raise {@link #max()}.
    *
-   * <p>CHOSEN from the moment that the peer has handled {@code choose} for the instance, or has
-   * itself counted a majority of accepts; it changes only to FORGOTTEN. FORGOTTEN exactly when
-   * {@code seq < min()}. Else PENDING.
+   * <p>CHOSEN once the peer has learned the decision, at the latest when it has handled {@code
+   * choose} for the instance; it changes only to FORGOTTEN. FORGOTTEN exactly when {@code seq <
+   * min()}. Else PENDING. Only CHOSEN should come with a value.
    *
    * @param seq the instance
    * @return CHOSEN with the value, PENDING or FORGOTTEN
@@ -78,7 +79,7 @@ public interface Paxos {
    * <p>It must be up to date within 10 s of virtual time after all links are healed and one more
    * instance is decided at this peer, even if messages were lost before. When it rises, the peer
    * discards all state of the instances below: their values must be unreachable from this peer, its
-   * tasks included.
+   * tasks included, within 30 s.
    *
    * @return its number
    */
@@ -94,7 +95,7 @@ public interface Paxos {
    * An acceptor's reply to phase 1. Promises {@code args.n()} only if it is above every ballot that
    * this acceptor has promised or accepted for the instance. The promise carries the proposal with
    * the highest ballot that it has accepted. (Paxos Made Simple, section 2.2, phase 1.) A peer that
-   * knows the decision keeps replying like this.
+   * knows the decision keeps replying like this. A duplicate may get the first reply again.
    *
    * @param args the instance and the ballot
    * @return the promise, or a rejection with the ballot that was promised before
@@ -115,13 +116,13 @@ public interface Paxos {
    * from now on. (Paxos Made Simple, section 2.3.)
    *
    * @param args the instance and its chosen value
-   * @return ok, unless the instance is forgotten
+   * @return ok; either answer if the instance is forgotten, or the application is done with it
    */
   ChooseReply choose(ChooseArgs args);
 
   /**
    * Another peer reports up to which instance its application is done. Reports may arrive twice and
-   * out of order: the highest counts. They let {@link #min()} rise; a sender repeats its report
+   * out of order: the highest counts. They let {@link #min()} rise; a sender may repeat its report
    * until it is acknowledged.
    *
    * @param args the sender's index, and the highest number that its application passed to done
