@@ -39,6 +39,7 @@ final class SteadyPingLaw {
         Law.of(
                 "steady-pings",
                 "A server pings four times a second, even if its pings get no reply.")
+            .notAboutSafety()
             .from("handout, \"What you write\"")
             .asks(
                 "What determines the time between two pings of {p}, even if the first gets no reply?")

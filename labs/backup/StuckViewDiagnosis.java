@@ -74,6 +74,7 @@ final class StuckViewDiagnosis {
     return Law.of(
             "view-ends",
             "The first server that pings becomes the primary. A primary reports that it is ready for its view. After that, the view service starts a new view if the primary or the backup stops pinging, or if there is no backup and a server is idle.")
+        .notAboutSafety()
         .from("handout, \"Views\"")
         .asks(
             "What must happen before {p} puts the view's number into its pings, and which server must do that?")

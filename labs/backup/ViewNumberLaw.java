@@ -23,6 +23,7 @@ final class ViewNumberLaw {
     ViewNumberLaw check = new ViewNumberLaw();
     return Law.of(
             "view-number", "The first view has number 1, and each new view has the next number.")
+        .notAboutSafety()
         .from("handout, \"Views\"")
         .asks("Which number does {p} give a view when it changes the primary or the backup?")
         .answers(PingArgs.class, (now, ping, reply) -> check.recordView(now, reply.view()))

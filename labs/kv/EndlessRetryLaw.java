@@ -41,6 +41,7 @@ final class EndlessRetryLaw {
     return Law.of(
             "retries-end",
             "Once an operation has been applied, the server replies ok, and the client stops retrying.")
+        .notAboutSafety()
         .from("kv handout §1")
         .asks("What does {p} do with a reply whose ok is true?")
         .sends(Operation.class, check::checkRetry)

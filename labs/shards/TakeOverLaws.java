@@ -97,6 +97,7 @@ final class TakeOverLaws {
     return Law.of(
             "group-takes-over",
             "Once a group has acknowledged a shard, each of its servers serves that shard until it moves again.")
+        .notAboutSafety()
         .from(SOURCE)
         .asks(
             "What does {p} do with a shard before it acknowledges it, and how do the other servers of its group get it?")

@@ -50,6 +50,7 @@ final class AfterSnapshotLaw {
     return Law.of(
             "after-snapshot",
             "A leader resumes replication right after the snapshot that the follower acknowledged.")
+        .notAboutSafety()
         .from("Raft, section 7, and figure 2, Leaders rule 3")
         .asks("Which entry must {p} send next to a follower that has installed a snapshot?")
         .receivesAnswer(

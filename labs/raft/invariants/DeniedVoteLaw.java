@@ -61,6 +61,7 @@ final class DeniedVoteLaw {
     return Law.of(
             "good-candidate",
             "A server that hasn't voted in a term votes for a candidate whose log is up-to-date.")
+        .notAboutSafety()
         .from("Raft, figure 2, RequestVote step 2, and section 5.4.1")
         .shows("term", "vote")
         .asks(

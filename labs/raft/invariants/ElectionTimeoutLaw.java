@@ -31,6 +31,7 @@ final class ElectionTimeoutLaw {
     return Law.of(
             "election-timeout",
             "A server starts an election at least 300 ms after it last heard from its leader, granted a vote or started an election.")
+        .notAboutSafety()
         .from("Raft, figure 2, Followers rule 2 and Candidates rule 1")
         .shows("vote")
         .asks(

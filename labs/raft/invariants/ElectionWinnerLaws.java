@@ -73,6 +73,7 @@ final class ElectionWinnerLaws {
   /** Votes are counted by address, so a server must use its own address as its id. */
   static Law ownAddress() {
     return Law.of("own-address", "A server sends its own address as candidateId and leaderId.")
+        .notAboutSafety()
         .from("Raft handout §1")
         .asks("What does the list of servers hold, and which element is {p}'s own address?")
         .sends(VoteArgs.class, (now, vote) -> checkAddress(now, "candidateId", vote.candidateId()))
@@ -93,6 +94,7 @@ final class ElectionWinnerLaws {
     return Law.of(
             "leads-on",
             "A candidate votes for itself. With the votes of a majority, it sends heartbeats immediately, and continues until it sees a higher term.")
+        .notAboutSafety()
         .from("Raft, figure 2, Candidates, and Leaders rule 1")
         .countsVotes()
         .shows("term", "vote")

@@ -42,6 +42,7 @@ final class FollowsLeaderLaw {
     return Law.of(
             "follows-leader",
             "A follower or candidate accepts AppendEntries from the leader of its term if its log matches at prevLogIndex.")
+        .notAboutSafety()
         .from("Raft, figure 2, AppendEntries step 2 and Candidates rule 3")
         .asks(
             "Which conditions make {p} reject AppendEntries, and can one of them hold for its leader and prevLogIndex 0?")

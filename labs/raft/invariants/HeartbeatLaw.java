@@ -64,6 +64,7 @@ final class HeartbeatLaw {
     return Law.of(
             "heartbeats",
             "A leader sends each other server a message ten times a second, even if some don't reply.")
+        .notAboutSafety()
         .from("Raft, figure 2, Leaders rule 1")
         .shows("term", "vote")
         .asks(

@@ -104,6 +104,7 @@ final class IdleLeaderDiagnosis {
             "leader-serves",
             "A leader appends a client's command to its log, replicates it, commits it, and"
                 + " replies.")
+        .notAboutSafety()
         .from("Raft, figure 2, Leaders rules 2 to 4")
         .asks(
             "Which condition keeps {p} from sending the right entries, committing them, or replying?")

@@ -80,6 +80,7 @@ final class MatchIndexDiagnosis {
     return Law.of(
             "match-index",
             "A leader uses no index that is out of bounds: a successful reply acknowledges only the entries up to the end of its request, and only in that request's term.")
+        .notAboutSafety()
         .from("Raft, figure 2, Leaders rule 3, and Volatile state on leaders")
         .shows("term", "vote")
         .asks(

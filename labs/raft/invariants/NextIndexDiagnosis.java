@@ -29,6 +29,7 @@ final class NextIndexDiagnosis {
     return Law.of(
             "next-index",
             "A leader uses no index that is out of bounds: nextIndex stays at least 1, however many rejections arrive.")
+        .notAboutSafety()
         .from("Raft, figure 2, Leaders rule 3")
         .shows("prevLogIndex")
         .asks(

@@ -105,6 +105,7 @@ final class OverdueElectionLaw {
     return Law.of(
             "overdue-election",
             "A server that doesn't hear from a leader starts an election. Its timer is reset only when it hears from the current leader, grants a vote or starts an election.")
+        .notAboutSafety()
         .from("Raft, figure 2, Followers rule 2 and Candidates rule 4")
         .shows("vote")
         .asks(

@@ -53,6 +53,8 @@ final class SnapshotCoversLaw {
                 "snapshot-covers",
                 "The entries in a snapshot still count as entries of the log, with their indexes"
                     + " and terms, and no entry after them has a lower term.")
+            // A needless rejection violates it too.
+            .notAboutSafety()
             .from("Raft, section 7 and figure 12")
             .shows("term")
             .asks(

@@ -48,6 +48,7 @@ final class VoteRequestLaw {
   static Law law() {
     VoteRequestLaw checker = new VoteRequestLaw();
     return Law.of("asks-at-once", "A candidate requests all votes in parallel.")
+        .notAboutSafety()
         .from("Raft, section 5.2")
         .shows("term", "vote")
         .asks("What does {p} wait for between the vote requests of one election?")

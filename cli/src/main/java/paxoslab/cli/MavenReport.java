@@ -107,7 +107,7 @@ public final class MavenReport implements LessonListener {
   @Override
   public Optional<LessonMethod> taught(LessonMethod lesson) {
     return course.grades(lesson)
-        ? course.includedTests(List.of(lesson)).stream()
+        ? course.pointsOf(List.of(lesson)).counted().lessons().stream()
             .findFirst()
             .map(one -> counts(one) ? one : one.with(0, one.seeds(), one.partial(), one.bounds()))
         : Optional.of(lesson);
@@ -244,14 +244,15 @@ public final class MavenReport implements LessonListener {
     return results.stream().filter(r -> counts(r.lesson()) == graded).toList();
   }
 
-  private static Grading grading(Header played, List<LessonResult> some) {
+  private Grading grading(Header played, List<LessonResult> some) {
     return new Grading(
         solution(played),
         Objects.requireNonNull(played.solutionSha256(), "the replayed run has a digest"),
         some,
         /* notRun= */ 0,
         /* numbered= */ List.of(),
-        LabProperties.fromSystem().options().inThisJvm().debugged());
+        LabProperties.fromSystem().options().inThisJvm().debugged(),
+        course.unsafeShare(some.stream().map(LessonResult::lesson).toList()));
   }
 
   private void print(Section section, String text) {

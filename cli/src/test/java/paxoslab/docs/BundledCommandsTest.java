@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.StaffTree;
+import paxoslab.cli.bundle.BundledCourse;
 import paxoslab.cli.bundle.StudentsCourse;
 import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.LessonChoice;
@@ -47,7 +48,10 @@ class BundledCommandsTest {
       // The list of all labs precedes the Paxos handout.
       Markdown page =
           Markdown.of(
-              lab.handout(), text.substring(text.indexOf("\n# Paxos Lab") + 1).lines().toList());
+              lab.handout(),
+              text.substring(text.indexOf("\n## " + BundledCourse.PAXOS_SECTION) + 1)
+                  .lines()
+                  .toList());
       List<String> commands = new ArrayList<>(page.spans());
       page.blocks("sh").forEach(block -> commands.addAll(block.text().lines().toList()));
       commands.removeIf(command -> !command.matches("(\\./lab|mvn) .*"));

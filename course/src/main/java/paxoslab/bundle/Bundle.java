@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import paxoslab.lab.Labs;
 import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.SolutionFinder;
@@ -23,7 +25,7 @@ import paxoslab.solution.SolutionFinder;
  *     content gives another name, so that a corrected lab never overwrites a student's work in the
  *     old one
  * @param contents the student's files by path
- * @param leftOut the number of files left out, by directory or by name
+ * @param leftOut the directories with files that were left out, and such files at the top level
  * @param problems the reasons why it must not be handed out; empty if it may
  * @param untracked files that would be included if git tracked them
  * @param unreadable files that aren't text, such as pictures: the check can't vouch for them
@@ -32,7 +34,7 @@ import paxoslab.solution.SolutionFinder;
 public record Bundle(
     String folder,
     SortedMap<String, byte[]> contents,
-    SortedMap<String, Integer> leftOut,
+    SortedSet<String> leftOut,
     List<Problem> problems,
     List<String> untracked,
     List<String> unreadable,
@@ -73,7 +75,7 @@ public record Bundle(
       Path root, Map<String, byte[]> others, ExcludedLabFiles untaught, LabJars jars, Instant made)
       throws IOException {
     SortedMap<String, byte[]> files = new TreeMap<>();
-    SortedMap<String, Integer> leftOut = new TreeMap<>();
+    SortedSet<String> leftOut = new TreeSet<>();
     Optional<String> labTestsJar = LabTestsJar.path(others);
     StudentProject project =
         new StudentProject(
@@ -83,7 +85,7 @@ public record Bundle(
         byte[] content = Files.readAllBytes(root.resolve(path));
         files.put(StudentTree.placeOf(path), project.adapt(path, content));
       } else if (!JarKind.isPacked(path)) {
-        leftOut.merge(part(path), 1, Integer::sum);
+        leftOut.add(part(path));
       }
     }
     for (Map.Entry<String, byte[]> other : others.entrySet()) {
@@ -95,7 +97,7 @@ public record Bundle(
         page.setValue(untaught.filterPage(page.getKey(), text).getBytes(StandardCharsets.UTF_8));
       }
     }
-    leftOut.keySet().removeAll(others.keySet());
+    leftOut.removeAll(others.keySet());
     StaffTexts staff = StaffTexts.of(root);
     LeakCheck leaks = new LeakCheck(staff);
     List<Problem> problems = problems(files, jars, leaks);

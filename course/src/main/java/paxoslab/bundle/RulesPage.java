@@ -2,6 +2,7 @@ package paxoslab.bundle;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.lab.InstalledLab;
@@ -48,11 +49,12 @@ final class RulesPage {
 
             %s
             """
-                .formatted(table(lab.taughtLaws()));
+                .formatted(table(lab.taughtLaws(), lab.safetyRules()));
     return """
     # The rules of the lab "%s"
 
     A report names the violated rule. [The handout](%s) describes the tests.
+    A solution that violates a safety rule is unsafe, and a course may limit its points.
 
     %s## Answers
 
@@ -71,14 +73,14 @@ final class RulesPage {
             lab.title(),
             InstalledLab.HANDOUT,
             invariantsSection,
-            table(CLIENT_RESULT_RULES),
+            table(CLIENT_RESULT_RULES, lab.safetyRules()),
             HostRules.ALL.stream()
                 .filter(rule -> !PAXOS_ONLY_RULES.contains(rule))
                 .map(RulesPage::requirementRow)
                 .collect(Collectors.joining()));
   }
 
-  private static String table(List<RuleEntry> rules) {
+  private static String table(List<RuleEntry> rules, Set<String> safetyRules) {
     return Stream.concat(
             Stream.of("| id | the rule | source |\n|---|---|---|\n"),
             rules.stream()
@@ -87,10 +89,17 @@ final class RulesPage {
                         "| `%s`%s | %s | %s |\n"
                             .formatted(
                                 rule.id(),
-                                rule.severity() == Severity.ADVICE ? " (warning)" : "",
+                                mark(rule, safetyRules),
                                 cell(rule.sentence()),
                                 cell(rule.source()))))
         .collect(Collectors.joining());
+  }
+
+  private static String mark(RuleEntry rule, Set<String> safetyRules) {
+    if (rule.severity() == Severity.ADVICE) {
+      return " (warning)";
+    }
+    return safetyRules.contains(rule.id()) ? " (safety)" : "";
   }
 
   private static String requirementRow(RuleEntry rule) {

@@ -58,16 +58,15 @@ public record CourseZone(@Nullable ZoneId zoneId, List<OffsetDateTime> dueDates)
         .toInstant();
   }
 
-  /** Formats a time, such as {@code Thursday 8 October 2026, 23:59 (UTC+02:00)}. */
+  /**
+   * Formats a time, such as {@code Thursday 8 October 2026, 23:59 (Europe/Berlin)}. Without a named
+   * zone, it ends in an offset, such as {@code (UTC+02:00)}.
+   */
   public String format(Instant moment) {
     OffsetDateTime time = toLocalTime(moment);
     String offset = time.getOffset().equals(ZoneOffset.UTC) ? "" : time.getOffset().getId();
-    return DATE_AND_TIME.format(time) + " (UTC" + offset + ")";
-  }
-
-  /** Formats a due date taken from a valid rubric. */
-  public String format(String due) {
-    return format(DateColumn.parseWithOffset(due).orElseThrow().toInstant());
+    return "%s (%s)"
+        .formatted(DATE_AND_TIME.format(time), zoneId == null ? "UTC" + offset : zoneId);
   }
 
   /** Formats a day, such as {@code 8 October 2026}. */

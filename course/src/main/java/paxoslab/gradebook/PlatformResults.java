@@ -22,6 +22,7 @@ import paxoslab.course.rubric.Visibility;
 import paxoslab.course.scores.Grade;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.ResultsFile;
+import paxoslab.report.SafetyVerdict;
 import paxoslab.report.ScoredBug;
 import paxoslab.wire.Place;
 
@@ -64,6 +65,9 @@ record PlatformResults(CourseRubric rubric) {
     extra.addProperty("lab", grade.result().inputs().lab());
     extra.addProperty("days_late", grade.daysLate());
     extra.add("status", ResultsFile.GSON.toJsonTree(grade.result().status()));
+    if (grade.safety().isUnsafe()) {
+      extra.add("unsafe", ResultsFile.unsafe(grade.safety()));
+    }
     json.add("extra_data", extra);
     return ResultsFile.GSON.toJson(json) + "\n";
   }
@@ -119,7 +123,8 @@ record PlatformResults(CourseRubric rubric) {
   }
 
   private String summary(Grade grade) {
-    return GradeText.bugList(grade.result(), rubric.hints()) + submissionNotes(grade);
+    String unsafe = grade.safety().isUnsafe() ? grade.safety().describe() + "\n" : "";
+    return GradeText.bugList(grade.result(), rubric.hints()) + unsafe + submissionNotes(grade);
   }
 
   /**
@@ -146,7 +151,7 @@ record PlatformResults(CourseRubric rubric) {
       return "";
     }
     String days = ScoredBug.formatCount(grade.daysLate(), "day") + " late";
-    int earned = grade.result().earned();
+    int earned = grade.safety().earned();
     return earned == 0
         ? days + ".\n"
         : "%s: %s of %d points remain.\n"
@@ -177,6 +182,9 @@ record PlatformResults(CourseRubric rubric) {
     result.addProperty("max_score", grade.result().points());
     JsonArray tests = new JsonArray();
     parts.forEach(part -> tests.add(classroomTest(grade, part, ranAllTests)));
+    if (grade.safety().cost() > 0) {
+      tests.add(classroomLimit(grade.safety()));
+    }
     result.add("tests", tests);
     return ONE_LINE.toJson(result) + "\n";
   }
@@ -188,6 +196,17 @@ record PlatformResults(CourseRubric rubric) {
   String classroomOutput(Grade grade) {
     byte[] json = classroom(grade).strip().getBytes(StandardCharsets.UTF_8);
     return "result=" + Base64.getEncoder().encodeToString(json) + "\n";
+  }
+
+  private static JsonObject classroomLimit(SafetyVerdict safety) {
+    JsonObject entry = new JsonObject();
+    entry.addProperty("name", "The limit for an unsafe solution");
+    entry.addProperty("status", "fail");
+    entry.addProperty("score", -safety.cost());
+    entry.addProperty("max_score", 0);
+    entry.addProperty("message", safety.describe());
+    entry.addProperty("test_code", "./lab test");
+    return entry;
   }
 
   private JsonObject classroomTest(Grade grade, PartResult part, boolean ranAllTests) {
@@ -235,10 +254,17 @@ record PlatformResults(CourseRubric rubric) {
       out.append(autolabRow(part)).append('\n');
       scores.merge(part.topic(), part.earned(), Integer::sum);
     }
+    // Autolab knows only the topics, so the limit's cost comes off them, in order.
+    int cost = grade.safety().cost();
+    for (Map.Entry<String, Integer> topic : scores.entrySet()) {
+      int deducted = Math.min(cost, topic.getValue());
+      topic.setValue(topic.getValue() - deducted);
+      cost -= deducted;
+    }
     JsonObject lastLine = new JsonObject();
     lastLine.add("scores", ONE_LINE.toJsonTree(scores));
     JsonArray scoreboard = new JsonArray();
-    scoreboard.add(grade.result().earned());
+    scoreboard.add(grade.safety().earned());
     grade.result().leaderboard().forEach(measure -> scoreboard.add(measure.value()));
     lastLine.add("scoreboard", scoreboard);
     return out.append('\n').append(ONE_LINE.toJson(lastLine)).append('\n').toString();

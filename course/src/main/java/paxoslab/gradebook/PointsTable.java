@@ -14,10 +14,12 @@ import paxoslab.course.rubric.LatePolicy;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.PointChange;
 import paxoslab.diagnose.Hints;
+import paxoslab.report.SafetyVerdict;
 
 /**
  * Renders the table on a grade page that shows how the score adds up: the points of all tests,
- * minus each bug's cost and the late penalty, plus manual changes. An instance renders one table.
+ * minus each bug's cost, the limit for an unsafe solution and the late penalty, plus manual
+ * changes. An instance renders one table.
  */
 final class PointsTable {
   private final CourseRubric rubric;
@@ -53,6 +55,15 @@ final class PointsTable {
       int points = notRun.stream().mapToInt(PartResult::points).sum();
       addRow("", formatCount(testsNotRun, "test") + " not run", minus(points));
     }
+    SafetyVerdict safety = members.get(0).safety();
+    if (safety.cost() > 0) {
+      addRow(
+          "",
+          HtmlTable.withSubtitle(
+              "The limit for an unsafe solution",
+              "%d%% of %d is %d.".formatted(safety.share(), safety.maximum(), safety.earned())),
+          minus(safety.cost()));
+    }
     boolean membersAgree =
         members.stream()
                 .map(member -> List.of(member.scoreText(), member.changes()))
@@ -69,7 +80,7 @@ final class PointsTable {
 
   private void addSumRows(Grade grade, String sumLabel) {
     if (grade.daysLate() > 0) {
-      addRow("sum", "Points from the tests", grade.result().earned());
+      addRow("sum", "Points from the tests", grade.safety().earned());
       addLateRow(grade);
     }
     for (PointChange change : grade.changes()) {
@@ -97,7 +108,7 @@ final class PointsTable {
   }
 
   static String lateCost(Grade grade) {
-    return BigDecimal.valueOf(grade.result().earned())
+    return BigDecimal.valueOf(grade.safety().earned())
         .subtract(grade.pointsAfterPenalty())
         .stripTrailingZeros()
         .toPlainString();
@@ -140,7 +151,7 @@ final class PointsTable {
             calculation,
             late.percentPerDay().toPlainString(),
             percent,
-            grade.result().earned(),
+            grade.safety().earned(),
             cost);
   }
 

@@ -61,8 +61,13 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
             .filter(grade -> grade.partsPassed() == grade.result().parts().size())
             .count();
     String median = Grade.median(grades).map(points -> " · median " + points).orElse("");
-    return "<p>%s%s · %d passed everything</p>\n"
-        .formatted(ScoredBug.formatCount(grades.size(), "submission"), median, passedAll);
+    long unsafe = grades.stream().filter(grade -> grade.safety().isUnsafe()).count();
+    return "<p>%s%s · %d passed everything%s</p>\n"
+        .formatted(
+            ScoredBug.formatCount(grades.size(), "submission"),
+            median,
+            passedAll,
+            unsafe == 0 ? "" : " · " + unsafe + " unsafe");
   }
 
   private String gradedLabNotes() {
@@ -197,6 +202,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
               .collect(Collectors.joining(", ", "<small>", "</small>"));
       table.addRow(
           HtmlTable.withSubtitle(id, descriptions.getOrDefault(id, ""))
+              + (rubric.unsafe().safetyRules().contains(id) ? " <em>safety</em>" : "")
               + (attested.contains(id) ? " <em>attested</em>" : ""),
           HtmlTable.bar(violators.size(), grades.size()) + links,
           String.valueOf(violators.size()));
@@ -212,7 +218,9 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
           studentGrades.stream().filter(member -> member.name().equals(grade.name())).toList();
       table.addRow(
           link(grade) + (name.isEmpty() ? "" : "<small>" + GradeHtml.escape(name) + "</small>"),
-          GradeHtml.escape(grade.comment()),
+          grade.safety().isUnsafe()
+              ? HtmlTable.withSubtitle(grade.comment(), grade.safety().describe())
+              : GradeHtml.escape(grade.comment()),
           (grade.isFinal() ? GradeText.scores(members) : "open") + " / " + grade.result().points());
     }
     return table.html();

@@ -125,6 +125,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
           case OUT_OF_TIME -> "This submission ran out of time. " + grade.result().headline();
           case GRADED -> grade.result().headline();
         };
+    headline = (headline + " " + grade.safety().describe()).strip();
     String late = ScoredBug.formatCount(grade.daysLate(), "day");
     boolean hasSamePenalty =
         members.stream().map(Grade::pointsAfterPenalty).distinct().count() == 1;

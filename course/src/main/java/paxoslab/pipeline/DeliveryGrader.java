@@ -102,7 +102,7 @@ record DeliveryGrader(
               lab.options().settings(),
               folder,
               lab.options().workers(),
-              pipeline.listener.newRoundListener());
+              pipeline.listener.newRoundListener(lab));
       rounds.put(round, pendingSubmissions(round, folder, slots));
     }
     int alreadyGraded = versions.size() - rounds.values().stream().mapToInt(List::size).sum();

@@ -49,7 +49,7 @@ public interface PipelineListener {
   default void testsBegin(CourseLab lab) {}
 
   /** Returns a listener for the progress of the next batch of submissions. */
-  default RoundListener newRoundListener() {
+  default RoundListener newRoundListener(CourseLab lab) {
     return new RoundListener() {};
   }
 

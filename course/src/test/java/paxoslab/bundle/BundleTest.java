@@ -108,10 +108,7 @@ class BundleTest {
             "pom.xml");
     assertThat(bundle.leftOut())
         .containsOnly(
-            Map.entry("lab-skeleton/", 1),
-            Map.entry("reference-solution/", 2),
-            Map.entry("tests/src/test/", 1),
-            Map.entry("notes-for-staff.md", 1));
+            "lab-skeleton/", "reference-solution/", "tests/src/test/", "notes-for-staff.md");
   }
 
   @Test

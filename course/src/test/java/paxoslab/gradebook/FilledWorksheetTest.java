@@ -73,6 +73,7 @@ class FilledWorksheetTest {
     Grade above =
         new Grade(
             GRADE.result(),
+            GRADE.safety(),
             GRADE.student(),
             GRADE.due(),
             GRADE.daysLate(),

@@ -92,7 +92,7 @@ class PagesOfGradesTest {
     write(Hints.FULL, before(), false);
 
     assertThat(page("students", NAME))
-        .contains("More is shown after Wednesday 7 October 2026, 00:00 (UTC+02:00)")
+        .contains("More is shown after Wednesday 7 October 2026, 00:00 (Europe/Berlin)")
         .contains("<h1>2 of 12 points</h1>", "1 problem costs 10 of 12 points in 2 tests.")
         .doesNotContain("HIDDEN-TEXT", "secret seeds", "of 20 points", "2 problems", "mistake-2");
     assertThat(page("staff", NAME)).contains("HIDDEN-TEXT", "<h1>5 of 20 points</h1>");
@@ -135,7 +135,7 @@ class PagesOfGradesTest {
             "All 3 tests",
             "Points from the tests",
             "2 days late",
-            "handed in Saturday 3 October 2026, 06:00 (UTC+02:00)",
+            "handed in Saturday 3 October 2026, 06:00 (Europe/Berlin)",
             "2 days, at 10% a day: 20% of 2 is 0.4.",
             "Your points");
   }

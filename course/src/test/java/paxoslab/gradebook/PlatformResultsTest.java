@@ -91,7 +91,7 @@ class PlatformResultsTest {
     assertThat(all.get("output").getAsString()).contains("2 days late: 1.6 of 2 points remain.");
     assertThat(forms.autolab(late))
         .as("Autolab counts lateness")
-        .doesNotContain("late", "5 points");
+        .doesNotContain(" late", "5 points");
   }
 
   @Test

@@ -183,6 +183,16 @@ public final class JsonFile {
       return get(name) != null;
     }
 
+    /** The names of this object's own fields. */
+    public Set<String> names() {
+      return json.keySet();
+    }
+
+    /** True if this object itself has the field, even as null, so the fallback's doesn't apply. */
+    public boolean hasOwn(String name) {
+      return json.has(name);
+    }
+
     /** True if the field is explicitly null. */
     public boolean isNull(String name) {
       return objectWith(name).json.get(name) instanceof JsonNull;

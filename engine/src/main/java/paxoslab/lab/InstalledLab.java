@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import paxoslab.history.ServiceChecks;
 import paxoslab.intake.DecodedText;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
+import paxoslab.rules.SafetyRules;
 import paxoslab.solution.LabKit;
 import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.Solution;
@@ -137,6 +139,19 @@ public record InstalledLab(
   /** As {@link #laws}, without those that a later lab teaches. */
   public List<RuleEntry> taughtLaws() {
     return declaration.laws().stream().filter(law -> law.isTaughtIn(name)).map(Law::rule).toList();
+  }
+
+  /** The ids of the rules that protect safety in its runs, including those of its base. */
+  public Set<String> safetyRules() {
+    Set<String> ids = new HashSet<>(baseLab == null ? SafetyRules.BUILT_IN : baseLab.safetyRules());
+    for (Law law : declaration.laws()) {
+      if (law.protectsSafety()) {
+        ids.add(law.rule().id());
+      } else {
+        ids.remove(law.rule().id());
+      }
+    }
+    return ids;
   }
 
   /** All rules that its runs can violate, with its invariants first. */

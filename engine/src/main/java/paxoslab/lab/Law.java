@@ -102,6 +102,8 @@ public final class Law {
   /** The later lab that teaches this invariant; null if the lab that declares it does. */
   private @Nullable String taughtIn;
 
+  private boolean isAboutSafety = true;
+
   private Law(RuleEntry rule) {
     this.rule = rule;
   }
@@ -121,6 +123,19 @@ public final class Law {
   /** Makes a violation only a warning. The run continues, and loses no points. */
   public Law asAdvice() {
     return replaceRule(Severity.ADVICE, rule.source(), rule.question());
+  }
+
+  /**
+   * Declares that a violation only delays or stops the service, as a late heartbeat does. The run
+   * still fails, but the solution doesn't count as unsafe.
+   */
+  public Law notAboutSafety() {
+    isAboutSafety = false;
+    return this;
+  }
+
+  boolean protectsSafety() {
+    return isAboutSafety && rule.severity() == Severity.HARD;
   }
 
   /** Sets the invariant's source, such as "Raft, figure 2". */

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonResult;
@@ -17,6 +19,7 @@ import paxoslab.runner.RunOptions;
  * @param notRun the number of selected tests without a result; unless it is 0, this is no grade
  * @param numbered the ids of failed tests that the user has seen as problems 1, 2 and so on
  * @param debugged true if a debugger turned off some checks; see {@link RunOptions#debugged}
+ * @param unsafeShare the percentage of the points that an unsafe solution can earn
  */
 public record Grading(
     String solution,
@@ -24,7 +27,8 @@ public record Grading(
     List<LessonResult> results,
     int notRun,
     List<String> numbered,
-    boolean debugged) {
+    boolean debugged,
+    int unsafeShare) {
   public Grading {
     results = List.copyOf(results);
     numbered = List.copyOf(numbered);
@@ -32,7 +36,7 @@ public record Grading(
 
   /** A grading in which every selected test ran. */
   public Grading(String solution, String sha256, List<LessonResult> results) {
-    this(solution, sha256, results, 0, List.of(), /* debugged= */ false);
+    this(solution, sha256, results, 0, List.of(), /* debugged= */ false, SafetyVerdict.NO_LIMIT);
   }
 
   public boolean isComplete() {
@@ -43,8 +47,28 @@ public record Grading(
     return results.stream().mapToInt(r -> r.lesson().points()).sum();
   }
 
+  /** The points after the limit for an unsafe solution. */
   public int earned() {
-    return results.stream().mapToInt(LessonResult::earned).sum();
+    return safety().earned();
+  }
+
+  public SafetyVerdict safety() {
+    Set<String> violatedRules = new TreeSet<>();
+    int earnedByTests = 0;
+    for (LessonResult result : results) {
+      earnedByTests += result.earned();
+      for (String rule : result.hardViolations()) {
+        if (result.lesson().safetyRules().contains(rule)) {
+          violatedRules.add(rule);
+        }
+      }
+    }
+    return new SafetyVerdict(List.copyOf(violatedRules), unsafeShare, earnedByTests, points());
+  }
+
+  /** This grading under a course's limit for unsafe solutions. */
+  public Grading withUnsafeShare(int share) {
+    return new Grading(solution, sha256, results, notRun, numbered, debugged, share);
   }
 
   public int passed() {

@@ -354,7 +354,11 @@ public record Report(
   public String total(String name, Grading grading) {
     String points = points(grading.earned(), grading.points());
     String lessons = "%d of %d tests passed".formatted(grading.passed(), grading.results().size());
-    return "\n" + highlighted(line(name, lessons, points), grading);
+    SafetyVerdict safety = grading.safety();
+    boolean isUnsafe = safety.isUnsafe() && grading.points() > 0;
+    return "\n"
+        + highlighted(line(name, lessons, points), grading)
+        + (isUnsafe ? palette.bad(LineWrap.hangingIndent(0, safety.describe())) + "\n" : "");
   }
 
   /** The reason why one lesson failed: in full, or in one line if there is no more to say. */

@@ -41,12 +41,25 @@ public record ResultsFile(Path root, Function<LessonMethod, Optional<Path>> trac
     all.addProperty("solutionSha256", grading.sha256());
     all.addProperty("points", grading.points());
     all.addProperty("earned", grading.earned());
+    SafetyVerdict safety = grading.safety();
+    if (safety.isUnsafe()) {
+      all.add("unsafe", unsafe(safety));
+    }
     all.addProperty("lessonCount", grading.results().size());
     all.addProperty("passedCount", grading.passed());
     JsonArray lessons = new JsonArray();
     grading.results().forEach(result -> lessons.add(lesson(result)));
     all.add("lessons", lessons);
     return GSON.toJson(all) + "\n";
+  }
+
+  /** The field {@code unsafe}. */
+  public static JsonObject unsafe(SafetyVerdict safety) {
+    JsonObject json = new JsonObject();
+    json.add("rules", GSON.toJsonTree(safety.violatedRules()));
+    json.addProperty("share", safety.share());
+    json.addProperty("earnedByTests", safety.earnedByTests());
+    return json;
   }
 
   private JsonObject lesson(LessonResult result) {

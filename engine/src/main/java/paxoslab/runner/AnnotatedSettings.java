@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ final class AnnotatedSettings {
     requireAtLeast(0, lesson.decideSeconds(), "decideSeconds", lesson);
     requireAtLeast(0, lesson.minSeconds(), "minSeconds", lesson);
     requireAtLeast(0, lesson.calls(), "calls", lesson);
-    Set<String> noted = new HashSet<>(List.of(lesson.noted()));
+
     boolean hasTopic = test.getDeclaringClass().isAnnotationPresent(Topic.class);
     Rubric rubric = packageRubric.orElse(null);
     if (rubric != null && (rubric.knows(lesson.id()) || !hasTopic)) {
@@ -38,9 +39,19 @@ final class AnnotatedSettings {
       if (rubric.overrides(lesson.id()) || !hasTopic || lesson.title().isEmpty()) {
         return entry;
       }
-      noted.addAll(entry.noted());
     }
-    return annotated(test, lesson, Set.copyOf(noted));
+    return annotated(test, lesson);
+  }
+
+  /** The rules that only warn in a test: those that it notes, and the laws that don't list it. */
+  static Set<String> notedRules(Lesson test, Map<String, Set<String>> laws) {
+    Set<String> noted = new HashSet<>(List.of(test.noted()));
+    for (Map.Entry<String, Set<String>> law : laws.entrySet()) {
+      if (!law.getValue().contains(test.id())) {
+        noted.add(law.getKey());
+      }
+    }
+    return Set.copyOf(noted);
   }
 
   private static void requireAtLeast(int least, int value, String name, Lesson lesson) {
@@ -51,7 +62,7 @@ final class AnnotatedSettings {
   }
 
   /** The names of class and method stand in for whatever the annotations leave out. */
-  private static Rubric.Entry annotated(Method test, Lesson lesson, Set<String> noted) {
+  private static Rubric.Entry annotated(Method test, Lesson lesson) {
     Class<?> type = test.getDeclaringClass();
     Topic topic = type.getAnnotation(Topic.class);
     Bounds.Changes limits =
@@ -65,8 +76,7 @@ final class AnnotatedSettings {
         lesson.points(),
         lesson.seeds(),
         lesson.partial(),
-        Bounds.USUAL.with(limits),
-        noted);
+        Bounds.USUAL.with(limits));
   }
 
   private static @Nullable Integer nullIfZero(int seconds) {

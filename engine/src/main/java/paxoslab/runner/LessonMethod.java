@@ -18,6 +18,7 @@ import paxoslab.junit.Lesson;
 import paxoslab.junit.Topic;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
+import paxoslab.rules.SafetyRules;
 import paxoslab.scenario.Bounds;
 import paxoslab.solution.SolutionException;
 
@@ -104,7 +105,7 @@ public record LessonMethod(
         played.get().sizes(),
         played.get().clients(),
         entry.bounds(),
-        entry.noted(),
+        AnnotatedSettings.notedRules(lesson, rubric.map(Rubric::laws).orElse(Map.of())),
         method,
         null);
   }
@@ -118,7 +119,7 @@ public record LessonMethod(
 
   /** The same lesson where these laws cost other lessons. */
   public LessonMethod withLaws(Map<String, Set<String>> laws) {
-    Set<String> others = Rubric.noted(id, laws);
+    Set<String> others = AnnotatedSettings.notedRules(method.getAnnotation(Lesson.class), laws);
     return new LessonMethod(
         id, title, topic, stage, points, seeds, partial, sizes, clients, bounds, others, method,
         lab);
@@ -320,5 +321,28 @@ public record LessonMethod(
   public String splitFrom() {
     Lesson lesson = method.getAnnotation(Lesson.class);
     return lesson == null ? "" : lesson.splitFrom();
+  }
+
+  /** The points in its annotation. */
+  public int declaredPoints() {
+    return method.getAnnotation(Lesson.class).points();
+  }
+
+  /** True if its package's {@code rubric.json} has an entry for it. */
+  public boolean hasRubricEntry() {
+    return Rubric.beside(method.getDeclaringClass()).filter(rubric -> rubric.knows(id)).isPresent();
+  }
+
+  /** True if a user's entry in {@code rubric.json} has other points than its annotation. */
+  public boolean hasEditedPoints() {
+    return Rubric.beside(method.getDeclaringClass())
+        .filter(rubric -> rubric.knows(id) && rubric.entry(id).points() != declaredPoints())
+        .filter(rubric -> rubric.overrides(id))
+        .isPresent();
+  }
+
+  /** The ids of the rules that protect safety in its lab. */
+  public Set<String> safetyRules() {
+    return lab == null ? SafetyRules.BUILT_IN : lab.safetyRules();
   }
 }

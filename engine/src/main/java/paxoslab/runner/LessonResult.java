@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.rules.Severity;
 import paxoslab.scenario.Measurement;
+import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
 /**
@@ -50,13 +51,18 @@ public record LessonResult(
 
   /** True if it earns nothing, whatever further seeds would show. */
   boolean isLost() {
-    return !passed() && (!lesson.partial() || brokeHardRule());
+    return !passed() && (!lesson.partial() || !hardViolations().isEmpty());
   }
 
-  private boolean brokeHardRule() {
+  /** The ids of the hard rules whose violation failed a run, sorted. */
+  public List<String> hardViolations() {
     return runs.stream()
         .flatMap(run -> run.failure().stream())
-        .anyMatch(finding -> finding.severity() == Severity.HARD);
+        .filter(finding -> finding.severity() == Severity.HARD)
+        .map(Finding::rule)
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** Each cost that its runs measured: the mean, rounded to a tenth. */

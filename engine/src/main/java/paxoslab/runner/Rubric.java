@@ -41,10 +41,16 @@ import paxoslab.scenario.Bounds;
  * file {@code rubric.generated} has a checksum of each.
  *
  * @param hints how much a report tells, unless its reader says otherwise
+ * @param laws they apply to every test of the package, with or without an entry
  * @param entries by the lesson's id
  * @param generated the checksums of the entries as they were generated
  */
-record Rubric(String file, Hints hints, Map<String, Entry> entries, Set<String> generated) {
+record Rubric(
+    String file,
+    Hints hints,
+    Map<String, Set<String>> laws,
+    Map<String, Entry> entries,
+    Set<String> generated) {
   static final String FILE = "rubric.json";
   static final String CHECKSUM_FILE = "rubric.generated";
   private static final Set<String> LESSON_FIELDS =
@@ -52,6 +58,15 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries, Set<String> 
 
   /** By address: all classes of a package ask for the same file, and each command asks again. */
   private static final Map<String, Rubric> READ = new ConcurrentHashMap<>();
+
+  /** Finding a resource searches the whole class path. */
+  private static final ClassValue<Optional<Rubric>> BESIDE =
+      new ClassValue<>() {
+        @Override
+        protected Optional<Rubric> computeValue(Class<?> type) {
+          return find(type);
+        }
+      };
 
   /** The entry of one lesson. */
   record Entry(
@@ -62,11 +77,10 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries, Set<String> 
       int points,
       int seeds,
       boolean partial,
-      Bounds bounds,
-      Set<String> noted) {
+      Bounds bounds) {
     /** The id, and a hash of everything that an annotation states too. */
     String checksum() {
-      String facts = List.of(title, topic, stage, points, seeds, partial, bounds).toString();
+      String facts = List.of(title, topic, stage, points, seeds, partial, bounds.key()).toString();
       return id + " " + Integer.toHexString(facts.hashCode());
     }
   }
@@ -77,6 +91,10 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries, Set<String> 
    * @throws IllegalArgumentException if it is wrong, as {@link JsonFile#read}
    */
   static Optional<Rubric> beside(Class<?> type) {
+    return BESIDE.get(type);
+  }
+
+  private static Optional<Rubric> find(Class<?> type) {
     URL file = type.getResource(FILE);
     // A student's copy of a graded test may have kept its package.
     return file == null || type.getClassLoader() instanceof OwnTestLoader
@@ -92,7 +110,7 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries, Set<String> 
 
   /** This rubric, with the text of its {@link #CHECKSUM_FILE}. */
   Rubric withChecksums(String text) {
-    return new Rubric(file, hints, entries, text.lines().collect(Collectors.toSet()));
+    return new Rubric(file, hints, laws, entries, text.lines().collect(Collectors.toSet()));
   }
 
   private static String text(URL file) {
@@ -112,20 +130,21 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries, Set<String> 
             new Rubric(
                 file,
                 requireNonNullElse(top.hints(), Hints.FULL),
+                top.laws(Rules.ALL),
                 entries(top.require("topics")),
                 Set.of()));
   }
 
   private static Map<String, Entry> entries(Fields top) {
     Bounds usual = Bounds.USUAL.with(Bounds.Changes.in(top.object("bounds")));
-    Map<String, Set<String>> laws = top.laws(Rules.ALL);
+
     Map<String, Entry> entries = new LinkedHashMap<>();
     for (Fields topic : top.items("topics", "a topic")) {
       String name =
           requireNonNullElse(topic.require("topic", "stage", "lessons").text("topic"), "");
       int stage = requireNonNullElse(topic.integer("stage", 1), 1);
       for (Fields lesson : topic.items("lessons", "a test")) {
-        Entry entry = entry(lesson, name, stage, usual, laws);
+        Entry entry = entry(lesson, name, stage, usual);
         if (entries.put(entry.id(), entry) != null && lesson.has("id")) {
           lesson.reportError("id", "test " + entry.id() + " appears twice; remove one");
         }
@@ -134,8 +153,7 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries, Set<String> 
     return entries;
   }
 
-  private static Entry entry(
-      Fields lesson, String topic, int stage, Bounds usual, Map<String, Set<String>> laws) {
+  private static Entry entry(Fields lesson, String topic, int stage, Bounds usual) {
     lesson.require("id", "title", "points", "seeds").allowOnly(LESSON_FIELDS);
     String id = requireNonNullElse(lesson.text("id"), "");
     return new Entry(
@@ -146,8 +164,7 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries, Set<String> 
         requireNonNullElse(lesson.integer("points", 0), 0),
         requireNonNullElse(lesson.integer("seeds", 1), 1),
         requireNonNullElse(lesson.flag("partial"), false),
-        usual.with(Bounds.Changes.in(lesson)),
-        noted(id, laws));
+        usual.with(Bounds.Changes.in(lesson)));
   }
 
   boolean knows(String id) {
@@ -187,13 +204,5 @@ record Rubric(String file, Hints hints, Map<String, Entry> entries, Set<String> 
 
   private IllegalArgumentException wrong(String what) {
     return new IllegalArgumentException(file + ": " + what);
-  }
-
-  /** The laws that a lesson is not about. */
-  static Set<String> noted(String id, Map<String, Set<String>> laws) {
-    return laws.entrySet().stream()
-        .filter(law -> !law.getValue().contains(id))
-        .map(Map.Entry::getKey)
-        .collect(Collectors.toUnmodifiableSet());
   }
 }

@@ -41,6 +41,11 @@ public record Bounds(Duration decide, Duration min, int calls) {
         changes.calls() == null ? calls : changes.calls());
   }
 
+  /** The text that saved checksums include, so its format must not change. */
+  public String key() {
+    return "Bounds[decide=" + decide + ", min=" + min + ", calls=" + calls + "]";
+  }
+
   /** The same bounds, or the others if these are the usual ones. */
   public Bounds usual(Bounds others) {
     return new Bounds(

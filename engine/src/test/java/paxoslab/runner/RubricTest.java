@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import paxoslab.diagnose.Hints;
+import paxoslab.junit.Cluster;
+import paxoslab.junit.Lesson;
 import paxoslab.scenario.Bounds;
 
 /** A rubric says what lessons are worth, and is refused with a clear line if it is wrong. */
@@ -38,8 +40,7 @@ class RubricTest {
                 5,
                 3,
                 false,
-                new Bounds(Duration.ofSeconds(20), Duration.ofSeconds(10), 0),
-                Set.of()));
+                new Bounds(Duration.ofSeconds(20), Duration.ofSeconds(10), 0)));
   }
 
   @Test
@@ -96,8 +97,22 @@ class RubricTest {
         .hasMessageStartingWith("r.json:" + message);
   }
 
+  static class Annotated {
+    @Lesson(id = "A01")
+    void listed(Cluster cluster) {}
+
+    @Lesson(id = "A40", noted = "stable")
+    void withoutEntry(Cluster cluster) {}
+  }
+
+  private static Set<String> noted(String method, Rubric rubric) throws NoSuchMethodException {
+    Lesson test =
+        Annotated.class.getDeclaredMethod(method, Cluster.class).getAnnotation(Lesson.class);
+    return AnnotatedSettings.notedRules(test, rubric.laws());
+  }
+
   @Test
-  void lawCostsOnlyTheLessonsThatAreAboutIt() {
+  void lawCostsOnlyTheLessonsThatAreAboutIt() throws NoSuchMethodException {
     String text =
         """
         {"laws": {"max-law": "A01 A03", "min-bound": "none"},
@@ -105,9 +120,9 @@ class RubricTest {
         """;
     Rubric rubric = Rubric.read("r.json", text.formatted(GOOD, GOOD.replace("A01", "A02")));
 
-    assertThat(rubric.entry("A01").noted()).containsExactly("min-bound");
-    assertThat(rubric.entry("A02").noted()).containsExactlyInAnyOrder("max-law", "min-bound");
-    assertThat(rubric(GOOD).entry("A01").noted()).isEmpty();
+    assertThat(noted("listed", rubric)).containsExactly("min-bound");
+    assertThat(noted("withoutEntry", rubric)).containsOnly("max-law", "min-bound", "stable");
+    assertThat(noted("listed", rubric(GOOD))).isEmpty();
     assertThatThrownBy(() -> Rubric.read("r.json", text.replace("max-law", "max")))
         .hasMessageContaining("laws has no field max;");
   }

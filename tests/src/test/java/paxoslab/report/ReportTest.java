@@ -222,6 +222,7 @@ class ReportTest {
                5 points, 1 test                                           more: ./lab why 2
 
             Total                                               0 of 3 tests passed  0 / 15
+            Unsafe: a run violates agreement (and 1 more safety rule).
             graded      your code
             """);
   }
@@ -304,6 +305,7 @@ class ReportTest {
             5  F01: bug 5                                                          5 points
 
             Total                                              0 of 15 tests passed  0 / 75
+            Unsafe: a run violates agreement.
             graded      your code
             """);
     assertThat(report.text(grading(results.toArray(LessonResult[]::new))))

@@ -76,7 +76,9 @@ class RubricFilesTest {
 
     assertThat(AnnotatedSettings.of(A01, withChecksumsOf(generated, slower)).bounds().min())
         .isEqualTo(Duration.ofSeconds(99));
-    assertThat(AnnotatedSettings.of(A01, withChecksumsOf(generated, stricter)).noted())
+    assertThat(
+            AnnotatedSettings.notedRules(
+                A01.getAnnotation(Lesson.class), Rubric.read(Rubric.FILE, stricter).laws()))
         .contains("min-bound")
         .doesNotContain("max-law");
   }

@@ -76,6 +76,7 @@ public final class AutograderCommand extends ZipCommand {
     options.defaultToCourseFile(List.of());
     // Fail now on settings that would fail on Gradescope.
     options.memory();
+    options.defaultToLabOfSelection();
     List<Assignment> labs = options.readCourseFile().listedLabs();
     if (!labs.isEmpty() && labs.stream().noneMatch(lab -> lab.part() == Part.A)) {
       options.defaultLabTo(labs.get(0).name());
@@ -83,6 +84,10 @@ public final class AutograderCommand extends ZipCommand {
     GradingSettings settings = options.gradingSettings(options.rubric(), secret);
     List<LessonMethod> tests = settings.lessons();
     settings.rubric().late().ambiguities().forEach(field -> printNotice("warning: " + field));
+    options
+        .idleSettings(List.of(options.assignment()))
+        .forEach(warning -> printNotice("warning: " + warning));
+    options.followers().forEach(note -> printNotice("note: " + note));
     // The course file must stay readable, although it may name tests of other labs.
     boolean hasOwnTests = !options.readCourseFile().gradedOwnTests().isEmpty();
     Autograder autograder =
@@ -111,14 +116,10 @@ public final class AutograderCommand extends ZipCommand {
             ? "visible seeds only"
             : "visible and secret seeds; the secret is in the file, so keep it to yourself";
     printWrapped("grades    %d tests, with %s".formatted(tests.size(), seeds));
-    int points =
-        settings.rubric().parts(tests, secret != null).stream()
-            .mapToInt(part -> part.test().points())
-            .sum();
     out()
         .printf(
             "points    %d; enter that as \"Autograder Points\", because scores aren't scaled%n",
-            points);
+            settings.points().maximum());
     if (labs.size() > 1) {
       out()
           .printf(

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.bundle.Bundle;
 import paxoslab.bundle.ExcludedLabFiles;
@@ -23,9 +22,9 @@ import paxoslab.cli.common.LabPrerequisites;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.UserError;
 import paxoslab.cli.run.FaultsCommand;
+import paxoslab.course.rubric.TestPoints;
 import paxoslab.lab.Labs;
 import paxoslab.os.HeldFiles;
-import paxoslab.runner.LessonMethod;
 import paxoslab.solution.SolutionException;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
@@ -104,6 +103,8 @@ public final class BundleCommand extends ZipCommand {
             .sorted()
             .forEach(warnings::add);
         warnings.addAll(RestartRequirement.warnings(course, root()));
+        warnings.addAll(
+            course.idleSettings(root().resolve(CourseFile.NAME), CourseFile.NAME, List.of()));
       }
     } catch (SolutionException | UserError e) {
       printNotice("not written: " + e.getMessage());
@@ -128,7 +129,7 @@ public final class BundleCommand extends ZipCommand {
     BundledCourse.ofProject(root()).summary().forEach(out()::println);
     out().println("folder    " + bundle.folder());
     out().println("sha256    " + ZipFile.sha256(zip));
-    printWrapped("left out  " + leftOut(bundle));
+    printWrapped("left out  " + describeLeftOut(bundle));
 
     out()
         .printf(
@@ -166,9 +167,9 @@ public final class BundleCommand extends ZipCommand {
     Path file = Files.createTempFile("course-", ".json");
     try {
       CourseFile students = CourseFile.read(Files.write(file, json), root(), null);
-      return Part.all().stream()
-          .filter(test -> students.includedTests(List.of(test)).isEmpty())
-          .map(LessonMethod::id)
+      return students.pointsOf(Part.all()).tests().stream()
+          .filter(test -> !test.counts())
+          .map(TestPoints::id)
           .toList();
     } finally {
       HeldFiles.delete(file);
@@ -190,9 +191,11 @@ public final class BundleCommand extends ZipCommand {
     }
   }
 
-  private static String leftOut(Bundle bundle) {
-    return bundle.leftOut().entrySet().stream()
-        .map(part -> part.getKey() + (part.getKey().endsWith("/") ? " " + part.getValue() : ""))
-        .collect(Collectors.joining(", "));
+  /** Names only the files at the top level, where an instructor may have put one for students. */
+  private static String describeLeftOut(Bundle bundle) {
+    List<String> parts =
+        new ArrayList<>(List.of("other labs", "hidden tests", "the staff's sources and pages"));
+    bundle.leftOut().stream().filter(path -> !path.contains("/")).forEach(parts::add);
+    return String.join(", ", parts);
   }
 }

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.LabPrerequisites;
 import paxoslab.course.rubric.CourseRubric;
+import paxoslab.course.rubric.LabPoints;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
@@ -18,6 +20,9 @@ import paxoslab.store.Assignment;
  * course's website share these texts.
  */
 public record BundledCourse(CourseFile course, Path root) {
+  /** The heading of part A's text, in a handout that begins with the list of labs. */
+  public static final String PAXOS_SECTION = "Part A: Paxos";
+
   public static BundledCourse ofProject(Path root) throws IOException {
     return new BundledCourse(CourseFile.ofProject(root), root);
   }
@@ -35,6 +40,9 @@ public record BundledCourse(CourseFile course, Path root) {
     String hint =
         course.listedLabs().isEmpty() ? " (Paxos); \"labs\" in course.json chooses others" : "";
     List<String> lines = new ArrayList<>(List.of("labs      " + labs + hint));
+    List<String> maximums =
+        course.labs().stream().map(lab -> lab.name() + " " + course.points(lab).maximum()).toList();
+    lines.add("points    " + String.join(", ", maximums));
     List<String> prerequisites = LabPrerequisites.of(course.labs(), root).ungradedLabs();
     if (!prerequisites.isEmpty()) {
       lines.add("ungraded  " + String.join(" ", prerequisites));
@@ -45,29 +53,43 @@ public record BundledCourse(CourseFile course, Path root) {
     return lines;
   }
 
-  /** Sentences on the due dates of a lab or its stages, and on late work; none without a date. */
-  public List<String> deadlines(String lab) {
-    CourseRubric rubric =
-        course.labRubrics().getOrDefault(lab, course.rubric().orElse(CourseRubric.DEFAULT));
-    List<LessonMethod> tests =
-        course.labs().stream()
-            .filter(assignment -> assignment.name().equals(lab))
-            .flatMap(assignment -> course.includedTests(assignment).stream())
-            .toList();
-    List<LessonMethod> visible = tests.stream().filter(test -> !course.hides(test)).toList();
+  /** Sentences on a lab's stages and due date; none if the course doesn't grade it. */
+  public List<String> dueDates(String lab) {
+    CourseRubric rubric = course.rubricOf(lab);
+    LabPoints tests = graded(lab).map(course::points).orElse(new LabPoints(List.of())).counted();
     List<String> sentences = new ArrayList<>();
     for (CourseRubric.Stage stage : rubric.stages()) {
       // A lab inherits the course's stages, also those with only another lab's tests.
-      if (stage.due() != null && !rubric.forStage(stage.name()).selectTests(visible).isEmpty()) {
-        sentences.add("%s: due %s.".formatted(stage.name(), rubric.zone().format(stage.due())));
+      List<LessonMethod> inStage =
+          tests.shown().only(test -> test.stages().contains(stage.name())).lessons();
+      String due = stage.due() == null ? "" : "; due " + rubric.zone().format(stage.due());
+      if (!inStage.isEmpty()) {
+        sentences.add(
+            "%s: tests %s%s.".formatted(stage.name(), HandoutAdapter.idRanges(inStage), due));
       }
     }
-    if (rubric.due() != null && !tests.isEmpty()) {
+    if (rubric.due() != null && !tests.tests().isEmpty()) {
       sentences.add("Due %s.".formatted(rubric.zone().format(rubric.due())));
     }
-    if (!sentences.isEmpty() && !rubric.late().describe().isEmpty()) {
-      sentences.add(rubric.late().describe());
+    return sentences;
+  }
+
+  /** As {@link #dueDates}, followed by the penalties for late and unsafe solutions. */
+  public List<String> terms(String lab) {
+    List<String> sentences = dueDates(lab);
+    Assignment graded =
+        graded(lab).filter(found -> !course.includedTests(found).isEmpty()).orElse(null);
+    if (graded != null) {
+      String lateWork = course.rubricOf(lab).late().describe();
+      if (!lateWork.isEmpty()) {
+        sentences.add(lateWork);
+      }
+      course.describeUnsafeLimit(graded).ifPresent(sentences::add);
     }
     return sentences;
+  }
+
+  private Optional<Assignment> graded(String name) {
+    return course.labs().stream().filter(lab -> lab.name().equals(name)).findFirst();
   }
 }

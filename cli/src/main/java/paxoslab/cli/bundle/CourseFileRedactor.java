@@ -4,24 +4,33 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.UserError;
 import paxoslab.config.JsonFile;
 import paxoslab.course.rubric.CourseRubric;
-import paxoslab.course.rubric.TopicPoints;
+import paxoslab.course.rubric.LabPoints;
+import paxoslab.course.rubric.TestPoints;
 import paxoslab.report.ResultsFile;
 import paxoslab.runner.LessonMethod;
+import paxoslab.runner.OwnLessons;
 import paxoslab.store.Assignment;
+import paxoslab.store.Part;
 
 /**
- * Turns the staff's {@code course.json} into the students' copy. It removes the settings for secret
- * seeds and other checks that only the grader makes. It also lists the hidden tests under {@code
- * leaveOut}, so that they look like tests that the course doesn't use. Students learn only which
- * labs have such tests.
+ * Turns the staff's {@code course.json} into the students' copy. The copy lacks the settings for
+ * secret seeds and for other checks that only the grader makes.
+ *
+ * <p>It states each test's resolved points instead of the settings behind them, so that removing a
+ * secret can't change them. Hidden tests are listed under {@code leaveOut}, like tests that the
+ * course doesn't use. Students learn only their total.
  */
 final class CourseFileRedactor {
   private static final List<String> SECRET_FIELDS =
@@ -29,11 +38,13 @@ final class CourseFileRedactor {
 
   private final CourseFile course;
 
-  /** The ids of the hidden tests whose entries were removed. */
-  private final List<String> hiddenIds = new ArrayList<>();
+  /** The staff's file without its secret fields. */
+  private final JsonObject original;
 
-  private CourseFileRedactor(CourseFile course) {
+  private CourseFileRedactor(CourseFile course, JsonObject json) {
     this.course = course;
+    original = json.deepCopy();
+    removeSecrets(original);
   }
 
   /**
@@ -41,176 +52,191 @@ final class CourseFileRedactor {
    * from.
    */
   static String redact(CourseFile course, JsonObject json) {
-    JsonObject copy = json.deepCopy();
-    CourseFileRedactor redactor = new CourseFileRedactor(course);
-    redactor.removeSecrets(copy);
-    redactor.removeWithheldIds(copy);
-    objects(copy, "labs").forEach(redactor::removeWithheldIds);
-    redactor.leaveOutHiddenTests(copy);
-    redactor.subtractHiddenPoints(copy);
-    redactor.nameLabsWithHiddenTests(copy);
-    redactor.liftAttestedLimit(copy);
     // A null in a lab's entry cancels the course's setting.
-    return ResultsFile.GSON.newBuilder().serializeNulls().create().toJson(copy) + "\n";
+    return ResultsFile.GSON
+            .newBuilder()
+            .serializeNulls()
+            .create()
+            .toJson(new CourseFileRedactor(course, json).copy())
+        + "\n";
   }
 
-  /**
-   * Without the course's own limit or the hidden tests' points, the copy could exceed the default
-   * limit.
-   */
-  private void liftAttestedLimit(JsonObject json) {
-    boolean hasHigherLimit =
-        Stream.concat(course.rubric().stream(), course.labRubrics().values().stream())
-            .anyMatch(rubric -> rubric.attestedShare() > CourseRubric.DEFAULT.attestedShare());
-    if (hasHigherLimit || course.allTests().stream().anyMatch(this::isRemoved)) {
-      JsonObject attested = new JsonObject();
-      attested.addProperty("share", 100);
-      json.add("attested", attested);
-    }
-  }
-
-  /**
-   * Removes the ids and prefixes that match no test in a student's folder, where they would be
-   * errors.
-   */
-  private void removeWithheldIds(JsonObject settings) {
-    removeWithheldIds(settings, "leaveOut");
-    for (JsonObject stage : objects(settings, "stages")) {
-      removeWithheldIds(stage, "lessons");
-      if (textOrEmpty(stage, "lessons").isEmpty()) {
-        settings.getAsJsonArray("stages").remove(stage);
-      }
-    }
-  }
-
-  private void removeWithheldIds(JsonObject settings, String field) {
-    List<LessonMethod> handedOut =
-        course.allTests().stream().filter(test -> !test.isWithheld()).toList();
-    List<String> prefixes = new ArrayList<>(JsonFile.splitNames(textOrEmpty(settings, field)));
-    if (prefixes.removeIf(
-        prefix -> handedOut.stream().noneMatch(test -> test.id().startsWith(prefix)))) {
-      settings.addProperty(field, prefixes.isEmpty() ? null : String.join(" ", prefixes));
-    }
-  }
-
-  private void nameLabsWithHiddenTests(JsonObject json) {
-    List<String> names = new ArrayList<>();
-    for (Assignment lab : course.labs()) {
-      if (course.includedTests(lab).stream()
-          .anyMatch(test -> test.points() > 0 && isRemoved(test))) {
-        names.add(lab.name());
-      }
-    }
-    if (!names.isEmpty()) {
-      json.addProperty("hiddenTests", String.join(" ", names));
-    }
-  }
-
-  /** True for a test that only the grader runs. */
-  private boolean isRemoved(LessonMethod test) {
-    return test.isWithheld()
-        || hiddenIds.contains(test.id())
-        || (hiddenIds.contains(test.splitFrom()) && course.hides(test));
-  }
-
-  /** Takes the hidden tests' points off their topics, or the other tests would get them. */
-  private void subtractHiddenPoints(JsonObject json) {
-    for (Assignment lab : course.labs()) {
-      JsonObject settings =
-          objects(json, "labs").stream()
-              .filter(
-                  entry ->
-                      textOrEmpty(entry, "lab").equalsIgnoreCase(lab.name()) && entry.has("topics"))
-              .findFirst()
-              .orElse(json);
-      for (JsonObject topic : objects(settings, "topics")) {
-        String points = textOrEmpty(topic, "points");
-        if (!points.isEmpty()) {
-          int hiddenPoints =
-              course.includedTests(lab).stream()
-                  .filter(
-                      test ->
-                          isRemoved(test) && TopicPoints.covers(textOrEmpty(topic, "topic"), test))
-                  .mapToInt(LessonMethod::points)
-                  .sum();
-          topic.addProperty("points", new BigDecimal(points).intValueExact() - hiddenPoints);
-        }
-      }
-    }
-  }
-
-  /** Removes secret fields and the entries of hidden tests, at any depth. */
-  private void removeSecrets(JsonElement element) {
+  private static void removeSecrets(JsonElement element) {
     if (element instanceof JsonObject object) {
       SECRET_FIELDS.forEach(object::remove);
       object.entrySet().forEach(field -> removeSecrets(field.getValue()));
     } else if (element instanceof JsonArray array) {
-      for (JsonElement item : List.copyOf(array.asList())) {
-        if (item instanceof JsonObject test && isSourceWithheld(test)) {
-          // This test doesn't exist in a student's folder, so it needn't be left out.
-          array.remove(item);
-        } else if (item instanceof JsonObject test && isHidden(test)) {
-          String id = textOrEmpty(test, "id");
-          // A lab's own list of tests may replace the one with this entry.
-          if (course.allTests().stream()
-              .anyMatch(known -> known.id().equals(id) && course.hides(known))) {
-            hiddenIds.add(id);
-          }
-          array.remove(item);
-        } else {
-          removeSecrets(item);
+      array.forEach(CourseFileRedactor::removeSecrets);
+    }
+  }
+
+  private JsonObject copy() {
+    JsonObject copy = original.deepCopy();
+    List<Assignment> unlistedParts =
+        Stream.of(Part.values())
+            .map(Assignment::of)
+            .filter(part -> !course.listedLabs().contains(part))
+            .toList();
+    writeTests(copy, unlistedParts, /* inherited= */ new JsonObject());
+    JsonArray labs = new JsonArray();
+    for (Assignment lab : course.listedLabs()) {
+      JsonObject entry = entryOf(lab).deepCopy();
+      writeTests(entry, List.of(lab), copy);
+      labs.add(entry);
+    }
+    if (!labs.isEmpty()) {
+      copy.add("labs", labs);
+    }
+    List<String> hidden = new ArrayList<>();
+    for (Assignment lab : course.labs()) {
+      if (course.hiddenPoints(lab) > 0) {
+        hidden.add(lab.name() + "=" + course.hiddenPoints(lab));
+      }
+    }
+    if (!hidden.isEmpty()) {
+      copy.addProperty("hiddenTests", String.join(" ", hidden));
+    }
+    if (copy.has("lessons")
+        || objects(copy, "labs").stream().anyMatch(lab -> lab.has("lessons"))
+        || !hidden.isEmpty()) {
+      // The staff's file has passed this check, which the copy's fewer points could fail.
+      JsonObject attested = new JsonObject();
+      attested.addProperty("share", 100);
+      copy.add("attested", attested);
+    }
+    return copy;
+  }
+
+  /** A lab's entry in the staff's file, which may have only named it. */
+  private JsonObject entryOf(Assignment lab) {
+    JsonObject onlyName = new JsonObject();
+    onlyName.addProperty("lab", lab.name());
+    return objects(original, "labs").stream()
+        .filter(entry -> textOrEmpty(entry, "lab").equalsIgnoreCase(lab.name()))
+        .findFirst()
+        .orElse(onlyName);
+  }
+
+  /** Replaces the settings for tests in the course's object, or in a lab's. */
+  private void writeTests(JsonObject settings, List<Assignment> labs, JsonObject inherited) {
+    JsonArray entries = new JsonArray();
+    List<String> leftOut = new ArrayList<>();
+    labs.forEach(lab -> addTests(lab, entries, leftOut));
+    settings.remove("topics");
+    replace(settings, "lessons", entries.isEmpty() ? null : entries, inherited);
+    replace(
+        settings,
+        "leaveOut",
+        leftOut.isEmpty() ? null : new JsonPrimitive(String.join(" ", leftOut)),
+        inherited);
+    objects(settings, "stages").forEach(stage -> rewriteStage(stage, settings));
+  }
+
+  private static void replace(
+      JsonObject settings, String field, @Nullable JsonElement value, JsonObject inherited) {
+    if (value == null && !inherited.has(field)) {
+      settings.remove(field);
+    } else {
+      settings.add(field, value);
+    }
+  }
+
+  private void addTests(Assignment lab, JsonArray entries, List<String> leftOut) {
+    LabPoints staffPoints = course.points(lab);
+    Map<String, JsonObject> staffEntries = staffEntries(lab);
+    List<TestPoints> defaults =
+        LabPoints.resolve(handedOutTests(lab), CourseRubric.DEFAULT).tests();
+    // The tests that were split from these must be listed, or they would follow them.
+    Set<String> changedIds = new HashSet<>();
+    for (TestPoints byDefault : defaults) {
+      TestPoints test = staffPoints.get(byDefault.id());
+      if (isOmitted(test) || test.points() != byDefault.points()) {
+        changedIds.add(test.id());
+      }
+    }
+    for (TestPoints byDefault : defaults) {
+      TestPoints test = staffPoints.get(byDefault.id());
+      JsonObject entry = new JsonObject();
+      entry.addProperty("id", test.id());
+      if (isOmitted(test)) {
+        leftOut.add(test.id());
+      } else {
+        entry = staffEntries.getOrDefault(test.id(), entry).deepCopy();
+        entry.remove("points");
+        if (changedIds.contains(test.id())) {
+          entry.addProperty("points", test.points());
         }
+      }
+      boolean hasSettings =
+          staffEntries.containsKey(test.id())
+              || changedIds.contains(test.id())
+              || changedIds.contains(test.test().splitFrom());
+      // Only an entry makes an own test known to the course.
+      if (byDefault.test().isOwn() || (hasSettings && !isOmitted(test))) {
+        entries.add(entry);
       }
     }
   }
 
-  private void leaveOutHiddenTests(JsonObject json) {
-    if (hiddenIds.isEmpty()) {
-      return;
+  private static boolean isOmitted(TestPoints test) {
+    if (test.isHidden() && test.test().isOwn() && !test.test().isWithheld()) {
+      throw new UserError(
+          "test %s is hidden, but students would get its source; move it to lessons/src/hidden"
+              .formatted(test.id()));
     }
-    extendLeaveOut(json);
-    // A lab's own list replaces the course's, so it needs the ids too.
-    objects(json, "labs").stream().filter(lab -> lab.has("leaveOut")).forEach(this::extendLeaveOut);
+    return test.isHidden() || test.standing() == TestPoints.Standing.LEFT_OUT;
   }
 
-  private void extendLeaveOut(JsonObject settings) {
-    String ids = textOrEmpty(settings, "leaveOut") + " " + String.join(" ", hiddenIds);
-    settings.addProperty("leaveOut", ids.strip());
+  /** The tests of a lab in a student's folder. */
+  private List<LessonMethod> handedOutTests(Assignment lab) {
+    return OwnLessons.merge(
+        lab.lessons().stream().filter(test -> !test.isWithheld()).toList(),
+        course.testsOf(lab).stream().filter(test -> test.isOwn() && !test.isWithheld()).toList());
+  }
+
+  /** The entries that apply to a lab, by id. */
+  private Map<String, JsonObject> staffEntries(Assignment lab) {
+    JsonObject own = entryOf(lab);
+    List<JsonObject> entries =
+        new ArrayList<>(objects(own.has("lessons") ? own : original, "lessons"));
+    for (JsonObject topic : objects(own.has("topics") ? own : original, "topics")) {
+      entries.addAll(objects(topic, "lessons"));
+    }
+    Map<String, JsonObject> byId = new HashMap<>();
+    entries.forEach(entry -> byId.put(textOrEmpty(entry, "id"), entry));
+    return byId;
   }
 
   /**
-   * Returns true for a test that the instructor wrote in {@code lessons/src/hidden}, which students
-   * don't get.
-   *
-   * @throws UserError if the instructor's test is marked as hidden, but its source is elsewhere
+   * Removes the prefixes that match no test in a student's folder, where they would be errors, and
+   * names the tests that are in the stage only through their origin.
    */
-  private boolean isSourceWithheld(JsonObject entry) {
-    for (LessonMethod test : course.gradedOwnTests()) {
-      if (test.id().equals(textOrEmpty(entry, "id"))) {
-        if (!test.isWithheld() && isHidden(entry)) {
-          throw new UserError(
-              "test %s is hidden, but students would get its source; move it to"
-                      .formatted(test.id())
-                  + " lessons/src/hidden");
-        }
-        return test.isWithheld();
+  private void rewriteStage(JsonObject stage, JsonObject settings) {
+    List<TestPoints> handedOut =
+        course.pointsOf(course.allTests()).only(test -> !test.test().isWithheld()).tests();
+    List<String> prefixes = new ArrayList<>(JsonFile.splitNames(textOrEmpty(stage, "lessons")));
+    prefixes.removeIf(prefix -> handedOut.stream().noneMatch(test -> test.id().startsWith(prefix)));
+    for (TestPoints test : handedOut) {
+      if (test.isShown()
+          && test.stages().contains(textOrEmpty(stage, "stage"))
+          && test.followed().contains(TestPoints.Followed.STAGE)) {
+        prefixes.add(test.id());
       }
     }
-    return false;
+    stage.addProperty("lessons", String.join(" ", prefixes));
+    if (prefixes.isEmpty()) {
+      settings.getAsJsonArray("stages").remove(stage);
+    }
   }
 
-  private static boolean isHidden(JsonObject entry) {
-    return entry.has("id") && textOrEmpty(entry, "visibility").equalsIgnoreCase("hidden");
-  }
-
-  static String textOrEmpty(JsonObject object, String field) {
+  private static String textOrEmpty(JsonObject object, String field) {
     return object.get(field) instanceof JsonPrimitive value
         ? JsonFile.strip(value.getAsString())
         : "";
   }
 
   /** The objects in a list, which may be absent, or end in the null of a trailing comma. */
-  static List<JsonObject> objects(JsonObject parent, String field) {
+  private static List<JsonObject> objects(JsonObject parent, String field) {
     if (!(parent.get(field) instanceof JsonArray list)) {
       return List.of();
     }

@@ -1,6 +1,5 @@
 package paxoslab.cli.bundle;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -23,11 +22,8 @@ import paxoslab.store.Part;
  * the Paxos pages.
  *
  * @param title the title of the pages
- * @param labs the course's labs in order; each is a part of Paxos (A, B or D), or a lab with its
- *     own folder
- * @param root the project's directory
  */
-record CoursePages(String title, List<Assignment> labs, Path root) {
+record CoursePages(String title, BundledCourse course) {
   /**
    * Matches {@code ./lab test} or {@code ./lab submit} (group 1) if no option selects a lab or
    * test. It also consumes eight spaces of padding, if present, so that inserting " --lab A" keeps
@@ -81,7 +77,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
    */
   String readme(String paxosReadme) {
     String[] parts = CODE_BLOCK.split(paxosReadme, 2);
-    CourseExamples examples = CourseExamples.of(labs.get(0));
+    CourseExamples examples = CourseExamples.of(labs().get(0));
     return README_TEMPLATE
             .replace("{test}", examples.testId())
             .replace("{labs}", labList("[handout.md](handout.md)"))
@@ -89,17 +85,19 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
         + examples.rewrite(parts[parts.length - 1]);
   }
 
-  /**
-   * The handout of a course with Paxos: the list of labs, followed by the Paxos handout.
-   *
-   * @param dates a paragraph on due dates, which may be empty
-   */
-  String handoutWithPaxos(String dates, String paxosHandout) {
-    // The list refers to the Paxos handout by its title, so the two titles must differ.
-    boolean titlesClash = heading(paxosHandout).equals("# " + title);
-    String overview = overview(titlesClash ? "The labs of this course" : title, dates);
-    boolean beginsWithPaxos = isPaxosPart(labs.get(0));
-    return overview + (beginsWithPaxos ? paxosHandout : selectPartAInCommands(paxosHandout));
+  /** The handout of a course with Paxos: the list of labs, followed by the Paxos handout. */
+  String handoutWithPaxos(String paxosHandout) {
+    String body = paxosHandout.substring(heading(paxosHandout).length());
+    boolean beginsWithPaxos = isPaxosPart(labs().get(0));
+    return overview()
+        + "## "
+        + BundledCourse.PAXOS_SECTION
+        + (beginsWithPaxos ? body : selectPartAInCommands(body));
+  }
+
+  /** The course's labs in order; each is a part of Paxos, or a lab with its own folder. */
+  private List<Assignment> labs() {
+    return course.course().labs();
   }
 
   private static boolean isPaxosPart(Assignment lab) {
@@ -112,7 +110,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
    */
   private String selectPartAInCommands(String handout) {
     // If Paxos is only an ungraded prerequisite, students test it but don't submit it.
-    boolean paxosIsSubmitted = labs.stream().anyMatch(CoursePages::isPaxosPart);
+    boolean paxosIsSubmitted = labs().stream().anyMatch(CoursePages::isPaxosPart);
     String withMavenOption =
         UNQUALIFIED_MAVEN_COMMAND.matcher(handout).replaceAll("$0 \"-Dlab.part=A\"");
     return UNQUALIFIED_COMMAND
@@ -128,7 +126,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
    * @param template a page with those sections. A section that has only a heading is replaced by
    *     the section with the same number from the Paxos handout
    */
-  String handoutWithoutPaxos(String dates, String template, String paxosHandout) {
+  String handoutWithoutPaxos(String template, String paxosHandout) {
     Map<String, String> paxosSections =
         SECTION_START
             .splitAsStream(paxosHandout)
@@ -143,7 +141,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
       sections.append(
           isPlaceholder ? paxosSections.getOrDefault(sectionNumber(section), section) : section);
     }
-    return overview(title, dates) + CourseExamples.of(labs.get(0)).rewrite(sections.toString());
+    return overview() + CourseExamples.of(labs().get(0)).rewrite(sections.toString());
   }
 
   private static String heading(String section) {
@@ -156,9 +154,8 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
     return number.lookingAt() ? number.group(1) : heading(section);
   }
 
-  private String overview(String heading, String dates) {
-    String datesParagraph = dates.isEmpty() ? "" : dates + "\n\n";
-    return "# " + heading + "\n\n" + datesParagraph + labList("this page") + "\n";
+  private String overview() {
+    return "# " + title + "\n\n" + labList("this page") + "\n";
   }
 
   /**
@@ -167,17 +164,20 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
    */
   private String labList(String handoutReference) {
     StringBuilder list = new StringBuilder("Work through these labs in this order:\n\n");
-    for (Assignment assignment : labs) {
+    for (Assignment assignment : labs()) {
       InstalledLab labWithFolder = assignment.lab();
       String item =
           labWithFolder == null
               ? paxosPartItem(assignment, handoutReference)
               : labItem(labWithFolder);
-      list.append(labs.indexOf(assignment) + 1)
+      list.append(labs().indexOf(assignment) + 1)
           .append(". ")
           .append(item)
           .append(referenceNote(assignment))
           .append('\n');
+      course
+          .dueDates(assignment.name())
+          .forEach(date -> list.append("   - ").append(date).append('\n'));
     }
     return list + prerequisiteList();
   }
@@ -186,9 +186,9 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
    * Lists the prerequisite labs that students must write although the course doesn't grade them.
    */
   private String prerequisiteList() {
-    List<String> names = LabPrerequisites.of(labs, root).ungradedLabs();
+    List<String> names = LabPrerequisites.of(labs(), course.root()).ungradedLabs();
     String items =
-        LabContents.all(root).stream()
+        LabContents.all(course.root()).stream()
             .filter(lab -> names.contains(lab.name()))
             .map(CoursePages::prerequisiteItem)
             .collect(Collectors.joining());
@@ -211,7 +211,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
   private String referenceNote(Assignment assignment) {
     InstalledLab lab = assignment.lab();
     String protocol = ConsensusProtocol.baseOf(lab).title();
-    return Labs.runsOnReferenceBase(lab, root.resolve(CourseFile.NAME))
+    return Labs.runsOnReferenceBase(lab, course.root().resolve(CourseFile.NAME))
         ? ".\n   You write no %s: where the handout speaks of yours, the tests use the reference"
             .formatted(protocol)
         : "";
@@ -241,7 +241,9 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
   private static String paxosPartItem(Assignment part, String handoutReference) {
     String pageLink = "Read [its page](docs/student/%s.md)";
     return switch (String.valueOf(part.part())) {
-          case "A" -> "**Paxos.** Read %s from \"Paxos Lab\" on".formatted(handoutReference);
+          case "A" ->
+              "**Paxos.** Read %s from \"%s\" on"
+                  .formatted(handoutReference, BundledCourse.PAXOS_SECTION);
           case "B" -> "**A store on your Paxos.** " + pageLink.formatted("store");
           default -> "**Crash recovery.** " + pageLink.formatted("crashes");
         }

@@ -1,14 +1,9 @@
 package paxoslab.cli.bundle;
 
-import static paxoslab.cli.bundle.CourseFileRedactor.objects;
-import static paxoslab.cli.bundle.CourseFileRedactor.textOrEmpty;
-
-import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -16,19 +11,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.cli.common.CourseFile;
-import paxoslab.config.JsonFile;
+import paxoslab.course.rubric.LabPoints;
 import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
 /**
  * Adapts the Markdown pages of the Paxos handout to a course. It regenerates the tables of tests
- * and points, removes the advice on topics that the course leaves out, and states the due dates. A
- * <i>topic</i> is a group of related tests. The ids of hidden tests are omitted.
- *
- * @param json the content of the {@code course.json} that {@code course} was read from
+ * and points, and removes the advice on topics that the course leaves out. A <i>topic</i> is a
+ * group of related tests. Hidden tests share one row, without their ids.
  */
-record HandoutAdapter(CourseFile course, JsonObject json) {
+record HandoutAdapter(CourseFile course) {
+  static final String HIDDEN_TESTS = "Hidden tests";
+
   /** Matches a table of tests. Group 1 is its header, and group 2 its rows. */
   private static final Pattern TEST_TABLE =
       Pattern.compile(
@@ -50,14 +45,6 @@ record HandoutAdapter(CourseFile course, JsonObject json) {
     int bodyStart = page.indexOf('\n') + 1;
     return withCourseTables(
         page.substring(0, bodyStart) + withoutOmittedTopics(page.substring(bodyStart)));
-  }
-
-  /** As {@link #adapt}, but also puts the course's title and dates below the page's heading. */
-  String adaptWithDates(String page, String courseTitle) {
-    int bodyStart = page.indexOf('\n') + 1;
-    String dates = "\n" + titleAndDates(courseTitle) + "\n";
-    return withCourseTables(
-        page.substring(0, bodyStart) + dates + withoutOmittedTopics(page.substring(bodyStart)));
   }
 
   private String withoutOmittedTopics(String text) {
@@ -87,75 +74,15 @@ record HandoutAdapter(CourseFile course, JsonObject json) {
         .orElse(Part.A);
   }
 
-  /**
-   * Returns a paragraph with the course's title and overall due date, followed by {@link #dates}.
-   */
-  String titleAndDates(String courseTitle) {
-    return ("**" + courseTitle + "**" + dueClause(json) + "." + dateSentences()).strip();
-  }
-
-  /**
-   * Returns a paragraph on the due dates of the course's stages (milestones) and labs, and on late
-   * work.
-   */
-  String dates() {
-    return dateSentences().strip();
-  }
-
-  /** Returns the sentences of {@link #dates}, each preceded by a space. */
-  private String dateSentences() {
-    StringBuilder text = new StringBuilder();
-    for (JsonObject stage : objects(json, "stages")) {
-      String testIds =
-          JsonFile.splitNames(textOrEmpty(stage, "lessons")).stream()
-              .filter(id -> !hiddenTestIds().contains(id.toUpperCase(Locale.ROOT)))
-              .collect(Collectors.joining(" "));
-      if (!testIds.isEmpty()) {
-        text.append(
-            " %s: tests %s%s.".formatted(textOrEmpty(stage, "stage"), testIds, dueClause(stage)));
-      }
-    }
-    for (JsonObject lab : objects(json, "labs")) {
-      if (!textOrEmpty(lab, "due").isEmpty()) {
-        String name = textOrEmpty(lab, "lab");
-        String kind = name.length() == 1 ? "Part " : "Lab ";
-        text.append(" %s%s: due %s.".formatted(kind, name, dueDate(lab)));
-      }
-    }
-    return text + " " + course.rubric().orElseThrow().late().describe();
-  }
-
-  private String dueClause(JsonObject settings) {
-    return textOrEmpty(settings, "due").isEmpty() ? "" : ", due " + dueDate(settings);
-  }
-
-  private String dueDate(JsonObject settings) {
-    return course.rubric().orElseThrow().zone().format(textOrEmpty(settings, "due"));
-  }
-
-  private Set<String> hiddenTestIds() {
-    return course.allTests().stream()
-        .filter(this::isHidden)
-        .map(LessonMethod::id)
-        .collect(Collectors.toSet());
-  }
-
-  private boolean isHidden(LessonMethod test) {
-    return course.hides(test) || test.isWithheld();
-  }
-
-  private List<LessonMethod> visibleTests(Assignment lab) {
-    return course.includedTests(lab).stream().filter(test -> !isHidden(test)).toList();
-  }
-
   /** Returns the handout of a lab with its own folder, with the course's tests and points. */
   String adaptLab(String page, Assignment lab) {
-    List<LessonMethod> visible = visibleTests(lab);
+    LabPoints points = course.points(lab);
     List<LessonMethod> defaults =
         lab.lessons().stream().filter(test -> !test.isWithheld()).toList();
-    return pointsById(visible).equals(pointsById(defaults))
+    boolean isDefault = pointsById(points.shown().lessons()).equals(pointsById(defaults));
+    return isDefault && points.hiddenPoints() == 0
         ? page
-        : new LabPointsTable(visible).updateIn(page);
+        : new LabPointsTable(points).updateIn(page);
   }
 
   private static Map<String, Integer> pointsById(List<LessonMethod> tests) {
@@ -164,7 +91,8 @@ record HandoutAdapter(CourseFile course, JsonObject json) {
 
   /** Returns a row for each topic of a part, and a row with the totals. */
   private String tableRows(Part part) {
-    List<LessonMethod> visible = visibleTests(Assignment.of(part));
+    LabPoints points = course.points(Assignment.of(part));
+    List<LessonMethod> visible = points.shown().lessons();
     Map<String, List<LessonMethod>> byTopic =
         visible.stream()
             .collect(
@@ -175,7 +103,16 @@ record HandoutAdapter(CourseFile course, JsonObject json) {
         (topic, tests) ->
             rows.append(
                 "| %s | %s | %d |\n".formatted(topic, idRanges(tests), totalPoints(tests))));
-    return rows + "| all | %d | %d |\n".formatted(visible.size(), totalPoints(visible));
+    if (points.hiddenPoints() > 0) {
+      rows.append("| %s | | %d |\n".formatted(HIDDEN_TESTS, points.hiddenPoints()));
+    }
+    return rows + "| all | %s | %d |\n".formatted(testCount(points), points.maximum());
+  }
+
+  /** The number of tests in the row with a lab's maximum. */
+  static String testCount(LabPoints points) {
+    return points.shown().tests().size()
+        + (points.hiddenPoints() > 0 ? " and the hidden ones" : "");
   }
 
   /** Formats the tests' ids as ranges, such as {@code A01 to A04, A06}. */

@@ -8,15 +8,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import paxoslab.course.rubric.LabPoints;
 import paxoslab.runner.LessonMethod;
 
 /**
  * Updates the table of tests and points in the handout of a lab with its own folder. The rows keep
  * their author's descriptions.
- *
- * @param tests the tests that students see, with the course's points
  */
-record LabPointsTable(List<LessonMethod> tests) {
+record LabPointsTable(LabPoints points) {
+  private static final String TOTAL = "all";
+
   /** Matches a table whose last column is "points". Group 1 is its header, and group 2 its rows. */
   private static final Pattern TABLE =
       Pattern.compile(
@@ -35,18 +36,14 @@ record LabPointsTable(List<LessonMethod> tests) {
   private String rows(String header, String oldRows) {
     List<String> columns = cells(header.lines().findFirst().orElseThrow());
     int testColumn = columns.indexOf("tests");
-    List<LessonMethod> unlisted = new ArrayList<>(tests);
+    List<LessonMethod> unlisted = new ArrayList<>(points.shown().lessons());
     StringBuilder rows = new StringBuilder();
-    String total = "";
+
     for (String line : oldRows.lines().toList()) {
       List<String> cells = cells(line);
       if (cells.size() != columns.size()) {
         return oldRows;
-      } else if (cells.get(0).equals("all")) {
-        if (testColumn > 0) {
-          cells.set(testColumn, String.valueOf(tests.size()));
-        }
-        total = row(cells, tests);
+      } else if (cells.get(0).equals(TOTAL)) {
         continue;
       }
       List<LessonMethod> listed =
@@ -54,15 +51,22 @@ record LabPointsTable(List<LessonMethod> tests) {
       if (!listed.isEmpty()) {
         unlisted.removeAll(listed);
         cells.set(testColumn, HandoutAdapter.idRanges(listed));
-        rows.append(row(cells, listed));
+        rows.append(row(cells, HandoutAdapter.totalPoints(listed)));
       }
     }
     if (!unlisted.isEmpty()) {
       List<String> cells = new ArrayList<>(Collections.nCopies(columns.size(), "Further tests"));
       cells.set(testColumn, HandoutAdapter.idRanges(unlisted));
-      rows.append(row(cells, unlisted));
+      rows.append(row(cells, HandoutAdapter.totalPoints(unlisted)));
     }
-    return rows + total;
+    List<String> cells = new ArrayList<>(Collections.nCopies(columns.size(), ""));
+    if (points.hiddenPoints() > 0) {
+      cells.set(0, HandoutAdapter.HIDDEN_TESTS);
+      rows.append(row(cells, points.hiddenPoints()));
+    }
+    cells.set(testColumn, HandoutAdapter.testCount(points));
+    cells.set(0, TOTAL);
+    return rows + row(cells, points.maximum());
   }
 
   private static boolean names(String cell, String id) {
@@ -82,10 +86,8 @@ record LabPointsTable(List<LessonMethod> tests) {
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
-  private static String row(List<String> cells, List<LessonMethod> listed) {
+  private static String row(List<String> cells, int points) {
     return "| %s | %d |\n"
-        .formatted(
-            String.join(" | ", cells.subList(0, cells.size() - 1)),
-            HandoutAdapter.totalPoints(listed));
+        .formatted(String.join(" | ", cells.subList(0, cells.size() - 1)), points);
   }
 }

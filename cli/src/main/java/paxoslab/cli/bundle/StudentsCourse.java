@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 import paxoslab.bundle.ExcludedLabFiles;
 import paxoslab.bundle.FileTexts;
 import paxoslab.bundle.StudentLabs;
@@ -58,6 +59,7 @@ public final class StudentsCourse {
   private final CourseFile course;
   private final JsonObject courseJson;
   private final HandoutAdapter adapter;
+  private final BundledCourse bundled;
 
   /**
    * The names of the labs and parts that students get only because the course's labs build on them.
@@ -75,7 +77,8 @@ public final class StudentsCourse {
     this.course = course;
     courseJson =
         JsonFile.readObject(CourseFile.NAME, FileTexts.read(root.resolve(CourseFile.NAME)));
-    adapter = new HandoutAdapter(course, courseJson);
+    adapter = new HandoutAdapter(course);
+    bundled = new BundledCourse(course, root);
     prerequisites = LabPrerequisites.of(course.labs(), root).ungradedLabs();
     otherLabs = course.labs().stream().map(Assignment::lab).filter(Objects::nonNull).toList();
   }
@@ -125,8 +128,8 @@ public final class StudentsCourse {
     }
     addPartPages();
     addNotesOnBases();
-    addDeadlines();
-    // The main handout states the dates itself, so it must not exist yet when deadlines are added.
+    putText(HANDOUT, adapter.adapt(FileTexts.read(root.resolve(HANDOUT))));
+    addTerms();
     addReadmeAndHandout();
     putText(CourseFile.NAME, CourseFileRedactor.redact(course, courseJson));
     return files;
@@ -204,44 +207,62 @@ public final class StudentsCourse {
       boolean isPaxosPart = lab.lab() == null;
       String page = isPaxosPart ? PART_B_PAGE : Labs.FOLDER + "/" + lab.name() + "/" + HANDOUT;
       GradedBase.of(lab, course, root)
-          .ifPresent(base -> insertBelowHeading(page, base.describe(lab)));
+          .ifPresent(base -> insertBelowHeading(page, "**" + base.describe(lab) + "**"));
     }
   }
 
-  private void addDeadlines() throws IOException {
+  /** States each lab's dates and penalties on its page. */
+  private void addTerms() throws IOException {
     for (LabContents lab : TaughtLabs.listedOrAll(root)) {
-      String dates = String.join(" ", new BundledCourse(course, root).deadlines(lab.name()));
-      if (!dates.isEmpty()) {
-        insertBelowHeading(lab.handout(), dates);
+      List<String> terms = bundled.terms(lab.name());
+      if (lab.handout().equals(HANDOUT) && isPlainPaxosCourse()) {
+        terms.addAll(datesOfLaterParts());
+      }
+      if (!terms.isEmpty()) {
+        insertBelowHeading(
+            lab.handout(),
+            terms.stream().map(sentence -> "- " + sentence).collect(Collectors.joining("\n")));
       }
     }
   }
 
+  /** Such a course keeps the standard README, and its handout has no list of labs. */
+  private boolean isPlainPaxosCourse() {
+    return otherLabs.isEmpty() && course.labs().get(0).part() == Part.A;
+  }
+
+  private List<String> datesOfLaterParts() {
+    List<String> dates = new ArrayList<>();
+    for (Assignment part : course.labs()) {
+      List<String> ownDates = bundled.dueDates(part.name());
+      ownDates.removeAll(bundled.dueDates(Part.A.name()));
+      ownDates.forEach(date -> dates.add("Part %s: %s".formatted(part.name(), date)));
+    }
+    return dates;
+  }
+
   private void addReadmeAndHandout() throws IOException {
-    String paxosHandout = FileTexts.read(root.resolve(HANDOUT));
-    if (otherLabs.isEmpty() && course.labs().get(0).part() == Part.A) {
-      // A plain Paxos course keeps the standard README.
-      putText(HANDOUT, adapter.adaptWithDates(paxosHandout, title()));
+    String paxosHandout =
+        new String(Objects.requireNonNull(files.get(HANDOUT)), StandardCharsets.UTF_8);
+    if (isPlainPaxosCourse()) {
+      insertBelowHeading(HANDOUT, "**" + title() + "**");
       return;
     }
-    CoursePages pages = new CoursePages(title(), course.labs(), root);
+    CoursePages pages = new CoursePages(title(), bundled);
     Path templates = root.resolve("docs/templates");
     putText(README, pages.readme(FileTexts.read(templates.resolve("student-" + README))));
-    // Without a due date, the title would only repeat the heading above it.
-    String dates = courseJson.has("due") ? adapter.titleAndDates(title()) : adapter.dates();
     putText(
         HANDOUT,
         hasPaxos()
-            ? pages.handoutWithPaxos(dates, adapter.adapt(paxosHandout))
-            : pages.handoutWithoutPaxos(
-                dates, FileTexts.read(templates.resolve(HANDOUT)), paxosHandout));
+            ? pages.handoutWithPaxos(paxosHandout)
+            : pages.handoutWithoutPaxos(FileTexts.read(templates.resolve(HANDOUT)), paxosHandout));
   }
 
-  /** Inserts a bold paragraph after the first line of a page, if that page has been generated. */
+  /** Inserts a paragraph after the first line of a page, if that page has been generated. */
   private void insertBelowHeading(String path, String paragraph) {
     byte[] page = files.get(path);
     if (page != null) {
-      String insertion = Matcher.quoteReplacement("\n\n**" + paragraph + "**\n");
+      String insertion = Matcher.quoteReplacement("\n\n" + paragraph + "\n");
       putText(path, new String(page, StandardCharsets.UTF_8).replaceFirst("\\R", insertion));
     }
   }

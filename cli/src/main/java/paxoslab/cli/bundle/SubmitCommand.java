@@ -250,7 +250,7 @@ public final class SubmitCommand extends ZipCommand {
             .filter(one -> one.base() != Base.OWN && one.isTaught())
             .orElse(null);
     if (base == null) {
-      printPoints(submission, lessons, name);
+      printPoints(submission, lessons, course, name);
       return;
     }
     if (base.isHandedOut()) {
@@ -260,20 +260,24 @@ public final class SubmitCommand extends ZipCommand {
               ? submission
               : SubmissionArchive.withoutBase(graded.lab(), solution, root()).solution();
       printPoints(
-          alone.onPeersOf(reference), lessons, name + " on the reference " + base.protocol());
+          alone.onPeersOf(reference),
+          lessons,
+          course,
+          name + " on the reference " + base.protocol());
     }
     if (hasOwnBase && (base.base() == Base.BETTER || !base.isHandedOut())) {
-      printPoints(submission, lessons, name + " on your " + base.protocol());
+      printPoints(submission, lessons, course, name + " on your " + base.protocol());
     }
   }
 
-  private void printPoints(Solution submission, List<LessonMethod> lessons, String name) {
+  private void printPoints(
+      Solution submission, List<LessonMethod> lessons, CourseFile course, String name) {
     String total;
     try (Progress progress = progress()) {
       Grading grading = new Grader(submission, RunOptions.defaults()).score(lessons, progress);
       total =
           new Report(palette(), rerunCommands(solution), lesson -> Optional.empty())
-              .total(name, grading);
+              .total(name, grading.withUnsafeShare(course.unsafeShare(lessons)));
     }
     out().println(total.strip());
   }

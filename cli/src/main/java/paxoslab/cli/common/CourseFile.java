@@ -1,27 +1,32 @@
 package paxoslab.cli.common;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.rubric.CourseLabs;
 import paxoslab.course.rubric.CourseRubric;
-import paxoslab.course.rubric.SeedKind;
-import paxoslab.course.rubric.Visibility;
+import paxoslab.course.rubric.IdleSettings;
+import paxoslab.course.rubric.LabPoints;
+import paxoslab.course.rubric.TestPoints;
 import paxoslab.course.versions.AttemptDetector;
 import paxoslab.diagnose.Hints;
 import paxoslab.graded.GradedSuite;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
+import paxoslab.report.SafetyVerdict;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
 import paxoslab.solution.SolutionFinder;
@@ -48,7 +53,8 @@ import paxoslab.store.Part;
  * @param labRubrics the rubric of each lab that the file lists, by the lab's name
  * @param weights the points that a lab counts in the course's total, by the lab's name, if the file
  *     sets them
- * @param labsWithHiddenTests in a student's folder, the labs in which the grader runs further tests
+ * @param removedPoints in a student's folder, the points of the tests that only the grader has, by
+ *     the lab's name
  */
 public record CourseFile(
     Optional<CourseRubric> rubric,
@@ -56,7 +62,7 @@ public record CourseFile(
     List<Assignment> labs,
     Map<String, CourseRubric> labRubrics,
     Map<String, Integer> weights,
-    Set<String> labsWithHiddenTests) {
+    Map<String, Integer> removedPoints) {
   public static final String NAME = "course.json";
 
   private static final List<Assignment> PAXOS_PARTS =
@@ -64,7 +70,7 @@ public record CourseFile(
 
   /** The default settings, without a course file. */
   public static final CourseFile DEFAULT =
-      new CourseFile(Optional.empty(), List.of(), PAXOS_PARTS, Map.of(), Map.of(), Set.of());
+      new CourseFile(Optional.empty(), List.of(), PAXOS_PARTS, Map.of(), Map.of(), Map.of());
 
   /**
    * Reads the course file of the project in {@code root}, or returns the defaults if it has none.
@@ -102,7 +108,7 @@ public record CourseFile(
 
     // Reading a rubric requires the course's tests, so list them with a preliminary instance.
     CourseFile withoutRubrics =
-        new CourseFile(Optional.empty(), ownTests, labs, Map.of(), weights, Set.of());
+        new CourseFile(Optional.empty(), ownTests, labs, Map.of(), weights, Map.of());
     List<LessonMethod> knownTests = withoutRubrics.allTests();
     Map<String, CourseRubric> rubrics = new HashMap<>();
     for (Assignment lab : listedLabs) {
@@ -120,7 +126,7 @@ public record CourseFile(
       rubric = withoutRubrics.readRubricOfUnlistedLab(file, gradedLab, root);
     }
     return new CourseFile(
-        Optional.of(rubric), ownTests, labs, rubrics, weights, declared.withHiddenTests());
+        Optional.of(rubric), ownTests, labs, rubrics, weights, declared.hiddenPoints());
   }
 
   /** Returns the labs that the file lists explicitly; empty if the course defaults to Paxos. */
@@ -139,8 +145,7 @@ public record CourseFile(
   /** This course, reduced to one of its labs. */
   public CourseFile restrictedTo(Assignment lab) {
     requireLab(lab.name());
-    return new CourseFile(
-        rubric, gradedOwnTests, List.of(lab), labRubrics, weights, labsWithHiddenTests);
+    return new CourseFile(rubric, gradedOwnTests, List.of(lab), labRubrics, weights, removedPoints);
   }
 
   private void requireLab(String lab) {
@@ -260,53 +265,80 @@ public record CourseFile(
     return tests;
   }
 
-  /** The tests of a lab that the course includes, with the course's settings. */
-  public List<LessonMethod> includedTests(Assignment lab) {
-    return includedTests(testsOf(lab));
+  /** The rubric of a lab, or else that of the whole course. */
+  public CourseRubric rubricOf(String lab) {
+    return labRubrics.getOrDefault(lab, rubric.orElse(CourseRubric.DEFAULT));
   }
 
-  /**
-   * Drops the tests that the course leaves out, and applies the course's settings to the others.
-   */
-  public List<LessonMethod> includedTests(List<LessonMethod> tests) {
-    return withCourseSettings(tests.stream().filter(this::includes).toList());
+  /** What a lab's tests are worth in this course. */
+  public LabPoints points(Assignment lab) {
+    return LabPoints.resolve(testsOf(lab), rubricOf(lab.name()));
   }
 
-  /** False if the course leaves a test out. */
-  public boolean includes(LessonMethod test) {
-    Optional<CourseRubric> testRubric = rubricFor(test);
-    return testRubric.isEmpty() || !testRubric.get().selectTests(List.of(test)).isEmpty();
-  }
-
-  /** Returns the given tests with the course's points, seeds and bounds. */
-  public List<LessonMethod> withCourseSettings(List<LessonMethod> tests) {
-    // Only own tests can shift points between tests, so without them there is nothing to look up.
-    List<LessonMethod> courseTests = gradedOwnTests.isEmpty() ? List.of() : allTests();
-    return tests.stream()
-        .map(test -> withPointsFrom(courseTests, test))
-        .map(test -> rubricFor(test).map(settings -> settings.forStudents(test)).orElse(test))
-        .toList();
-  }
-
-  /**
-   * Returns a built-in test with the points that it has in {@code courseTests}. These may differ
-   * from its default: if an own test replaces a built-in test by using its id, the replaced test's
-   * points go to the test that it was once split from.
-   */
-  private static LessonMethod withPointsFrom(List<LessonMethod> courseTests, LessonMethod test) {
-    for (LessonMethod candidate : courseTests) {
-      if (!test.isOwn()
-          && candidate.id().equals(test.id())
-          && labOf(candidate).equals(labOf(test))) {
-        return test.with(candidate.points(), test.seeds(), test.partial(), test.bounds());
-      }
+  /** What some tests are worth. They may be of several labs, and needn't be the course's. */
+  public LabPoints pointsOf(List<LessonMethod> tests) {
+    Map<String, LabPoints> pointsByLab = new HashMap<>();
+    List<TestPoints> points = new ArrayList<>();
+    for (LessonMethod test : tests) {
+      LabPoints ofLab = pointsByLab.computeIfAbsent(labOf(test), lab -> pointsWith(test, tests));
+      points.add(ofLab.get(test.id()));
     }
-    return test;
+    return new LabPoints(points);
   }
 
-  /** Returns the rubric of the test's lab, or else that of the whole course. */
-  private Optional<CourseRubric> rubricFor(LessonMethod test) {
-    return Optional.ofNullable(labRubrics.get(labOf(test))).or(() -> rubric);
+  /** The points of a test's lab, with those of the given tests that are ungraded or edited. */
+  private LabPoints pointsWith(LessonMethod member, List<LessonMethod> tests) {
+    Assignment lab =
+        member.lab() == null ? Assignment.of(Part.of(member)) : new Assignment(null, member.lab());
+    List<LessonMethod> suite = testsOf(lab);
+    Set<Method> methods = suite.stream().map(LessonMethod::method).collect(Collectors.toSet());
+    List<LessonMethod> others =
+        tests.stream()
+            .filter(test -> labOf(test).equals(lab.name()) && !methods.contains(test.method()))
+            .toList();
+    return LabPoints.resolve(OwnLessons.merge(suite, others), rubricOf(lab.name()));
+  }
+
+  /** The tests of a lab that count, with the course's settings. */
+  public List<LessonMethod> includedTests(Assignment lab) {
+    return points(lab).counted().lessons();
+  }
+
+  /** The points of a lab's hidden tests, whether or not this folder has them. */
+  public int hiddenPoints(Assignment lab) {
+    return points(lab).hiddenPoints() + removedPoints.getOrDefault(lab.name(), 0);
+  }
+
+  /** The percentage of these tests' points that an unsafe solution can earn. */
+  public int unsafeShare(List<LessonMethod> tests) {
+    List<String> names = tests.stream().map(CourseFile::labOf).distinct().toList();
+    // The limit belongs to a lab, so it doesn't apply to a sum over several.
+    return names.size() == 1 ? rubricOf(names.get(0)).unsafe().share() : SafetyVerdict.NO_LIMIT;
+  }
+
+  /** A sentence for students on a lab's limit for unsafe solutions; empty if it has none. */
+  public Optional<String> describeUnsafeLimit(Assignment lab) {
+    int share = rubricOf(lab.name()).unsafe().share();
+    int maximum = points(lab).shown().maximum() + hiddenPoints(lab);
+    String sentence =
+        "A solution that violates a safety rule earns at most %d %% (%d of %d points)."
+            .formatted(share, SafetyVerdict.limit(maximum, share), maximum);
+    return share == SafetyVerdict.NO_LIMIT ? Optional.empty() : Optional.of(sentence);
+  }
+
+  /**
+   * The warnings about settings that have no effect.
+   *
+   * @param file the file that this was read from
+   * @param name its name in messages
+   * @param gradedLabs the labs that the command grades, which the course needn't list
+   */
+  public List<String> idleSettings(Path file, String name, List<Assignment> gradedLabs)
+      throws IOException {
+    Map<String, LabPoints> pointsByLab = new LinkedHashMap<>();
+    Stream.concat(labs.stream(), gradedLabs.stream())
+        .forEach(lab -> pointsByLab.computeIfAbsent(lab.name(), key -> points(lab)));
+    return rubric.isEmpty() ? List.of() : IdleSettings.in(file, name, pointsByLab);
   }
 
   /** The name of the lab or part that a test belongs to. */
@@ -314,24 +346,11 @@ public record CourseFile(
     return test.lab() == null ? Part.of(test).name() : test.lab().name();
   }
 
-  /** True if students must never see a test. */
-  public boolean hides(LessonMethod test) {
-    return rubricFor(test)
-        .filter(
-            testRubric -> testRubric.visibility(test.id(), SeedKind.VISIBLE) == Visibility.HIDDEN)
-        .isPresent();
-  }
-
-  /** True if the grader adds tests to a lab's total that this folder lacks. */
-  public boolean hasHiddenTests(String lab) {
-    return labsWithHiddenTests.contains(lab);
-  }
-
   /** The default hint level for a report on these tests. */
   public Hints hints(List<LessonMethod> tests) {
     return tests.stream()
         .findFirst()
-        .flatMap(this::rubricFor)
+        .map(test -> labRubrics.get(labOf(test)))
         .or(() -> rubric)
         .map(CourseRubric::hints)
         .orElseGet(GradedSuite::hints);

@@ -54,9 +54,7 @@ public record GradedBase(Base base, String protocol, boolean isHandedOut, boolea
 
   /** As {@link #of(Assignment, CourseRubric, Path)}, for the project's own course. */
   public static Optional<GradedBase> of(Assignment lab, CourseFile course, Path root) {
-    CourseRubric courseRubric = course.rubric().orElse(CourseRubric.DEFAULT);
-    return of(
-        lab, course.labRubrics().getOrDefault(lab.name(), courseRubric), Labs.courseFile(root));
+    return of(lab, course.rubricOf(lab.name()), Labs.courseFile(root));
   }
 
   /** True if students can choose between their own implementation and the reference. */

@@ -21,6 +21,9 @@ import paxoslab.course.grading.GradingSettings;
 import paxoslab.course.grading.WorkerHeaps;
 import paxoslab.course.rubric.Base;
 import paxoslab.course.rubric.CourseRubric;
+import paxoslab.course.rubric.LabPoints;
+import paxoslab.course.rubric.PointsText;
+import paxoslab.course.rubric.TestPoints;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.report.Shell;
@@ -257,7 +260,8 @@ public final class CourseOptions {
       courseFile =
           CourseFile.read(surroundings().file(rubricPath), surroundings().root(), assignment());
     }
-    CourseRubric allStages = courseFile.rubric().orElseGet(this::defaultRubric);
+    CourseRubric allStages =
+        courseFile.rubric().orElseGet(this::defaultRubric).forLab(assignment().lab());
     return stage == null ? allStages : allStages.forStage(stage);
   }
 
@@ -298,10 +302,69 @@ public final class CourseOptions {
 
   /** The tests of the lab and the course that aren't left out. Call it after {@link #rubric()}. */
   List<LessonMethod> knownTests() {
-    CourseRubric rubric = courseFile.rubric().orElse(CourseRubric.DEFAULT);
-    return Stream.concat(labTests().stream(), courseFile.allTests().stream())
-        .filter(test -> !rubric.leavesOut(test))
-        .toList();
+    return courseFile
+        .pointsOf(Stream.concat(labTests().stream(), courseFile.allTests().stream()).toList())
+        .only(test -> test.standing() != TestPoints.Standing.LEFT_OUT)
+        .lessons();
+  }
+
+  /**
+   * The notes on this lab's tests that follow the settings of others. Call it after {@link
+   * #rubric()}.
+   */
+  public List<String> followers() {
+    return PointsText.followers(courseFile.points(assignment()));
+  }
+
+  /** The warnings about settings that have no effect. */
+  public List<String> idleSettings(List<Assignment> gradedLabs) throws IOException {
+    if (rubricPath == null) {
+      return List.of();
+    }
+    Path file = surroundings().file(rubricPath);
+    CourseFile course = courseFile == CourseFile.DEFAULT ? readCourseFile() : courseFile;
+    return course.idleSettings(file, surroundings().named(file), gradedLabs);
+  }
+
+  /**
+   * Grades the listed lab that has the tests of {@code --stage} and {@code --only}, unless the user
+   * named a lab. Part A stays the default if it has them.
+   */
+  public void defaultToLabOfSelection() throws IOException {
+    if (hasLab() || !selectsSomeTests()) {
+      return;
+    }
+    CourseFile course = readCourseFile();
+    List<Assignment> listed = course.listedLabs();
+    List<String> names =
+        listed.stream()
+            .filter(lab -> hasSelection(course.points(lab)))
+            .map(Assignment::name)
+            .toList();
+    if (names.size() == 1) {
+      defaultLabTo(names.get(0));
+    } else if (names.size() > 1 && !names.contains(Part.A.name())) {
+      throw new UserError(
+          "the labs %s have these tests; name one with --lab"
+              .formatted(String.join(" and ", names)));
+    } else if (listed.size() == 1 && !hasSelection(course.points(Assignment.of(Part.A)))) {
+      // The error about a mistyped name then lists this lab's tests or stages.
+      defaultLabTo(listed.get(0).name());
+    }
+  }
+
+  private boolean hasSelection(LabPoints points) {
+    List<LessonMethod> tests = inStage(points).lessons();
+    return !tests.isEmpty()
+        && testIds.stream().noneMatch(id -> LessonMethod.named(id, tests).isEmpty());
+  }
+
+  /** The tests that count, in the chosen stage if there is one. */
+  private LabPoints inStage(LabPoints points) {
+    String name = stage == null ? null : stage.strip();
+    return points
+        .counted()
+        .only(test -> name == null || test.stages().stream().anyMatch(name::equalsIgnoreCase));
   }
 
   /**
@@ -325,8 +388,10 @@ public final class CourseOptions {
    */
   public GradingSettings gradingSettings(CourseRubric rubric, @Nullable String secret)
       throws IOException {
-    List<LessonMethod> tests = LessonChoice.of(rubric.selectTests(labTests()), testIds);
-    String version = graderVersion(tests);
+    LabPoints candidates = inStage(LabPoints.resolve(labTests(), rubric));
+    List<LessonMethod> chosen = LessonChoice.of(candidates.lessons(), testIds);
+    LabPoints tests = candidates.only(test -> chosen.contains(test.test()));
+    String version = graderVersion(chosen);
     String baseName = base == null ? baseInRubric(rubric) : base;
     if (base != null && !GradedBase.isNeeded(assignment())) {
       throw new UserError(
@@ -335,7 +400,14 @@ public final class CourseOptions {
     // Null if the base is given as a solution's path.
     Base baseKind = Base.named(baseName).orElse(null);
     if (baseKind == Base.OWN) {
-      return new GradingSettings(version, rubric, tests, secret, timeLimit, /* peers= */ null);
+      return new GradingSettings(
+          version,
+          rubric,
+          tests,
+          secret,
+          timeLimit,
+          /* peers= */ null,
+          /* alsoOnOwnPeers= */ false);
     }
     String solutionName = baseKind == null ? baseName : InstalledLab.REFERENCE;
     Solution baseSolution =

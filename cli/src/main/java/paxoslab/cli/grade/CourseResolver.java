@@ -80,10 +80,18 @@ record CourseResolver(
       throw new UserError(
           "--after is for the results of a single lab; this folder has a whole course");
     }
-    return layout == Layout.SINGLE_LAB ? resolveSingleLab() : resolveWholeCourse();
+    Course course = layout == Layout.SINGLE_LAB ? resolveSingleLab() : resolveWholeCourse();
+    List<Assignment> labs = course.labs().stream().map(CourseLab::assignment).toList();
+    options.idleSettings(labs).forEach(warning -> tell("warning: " + warning));
+    return course;
+  }
+
+  private void tell(String line) {
+    program.surroundings().tell("lab grade: " + line);
   }
 
   private Course resolveSingleLab() throws IOException {
+    options.defaultToLabOfSelection();
     CourseLab lab =
         resolveLab(options, CourseLab.SINGLE_LAB_KEY, /* weight= */ 0, /* isChosen= */ true);
     return new Course(
@@ -103,10 +111,7 @@ record CourseResolver(
     List<CourseLab> labs = new ArrayList<>();
     for (Assignment lab : file.labs()) {
       Integer statedWeight = file.weights().get(lab.name());
-      int weight =
-          statedWeight != null
-              ? statedWeight
-              : file.includedTests(lab).stream().mapToInt(LessonMethod::points).sum();
+      int weight = statedWeight != null ? statedWeight : file.points(lab).maximum();
       labs.add(resolveLab(options.copyForLab(lab), lab.name(), weight, selectedLabs.contains(lab)));
     }
     return new Course(
@@ -132,6 +137,7 @@ record CourseResolver(
    * default.
    */
   private Layout chooseLayoutForGrading() throws IOException {
+    new SavedGradingInputs(results).stage().ifPresent(options::defaultStageTo);
     if (options.hasLab() || options.selectsSomeTests()) {
       return Layout.SINGLE_LAB;
     }
@@ -139,7 +145,7 @@ record CourseResolver(
     if (listedLabs.size() == 1) {
       options.defaultLabTo(listedLabs.get(0).name());
     } else if (listedLabs.size() > 1 && hasSingleLabResults()) {
-      program.surroundings().tell("lab grade: " + singleLabFolderMessage());
+      tell(singleLabFolderMessage());
       return Layout.SINGLE_LAB;
     }
     return listedLabs.size() > 1 ? Layout.WHOLE_COURSE : Layout.SINGLE_LAB;
@@ -232,6 +238,9 @@ record CourseResolver(
       inputs.stage().ifPresent(labOptions::defaultStageTo);
     }
     CourseRubric rubric = labOptions.rubric();
+    if (isChosen) {
+      labOptions.followers().forEach(note -> tell("note: " + note));
+    }
     if (GradedBase.isNeeded(labOptions.assignment())) {
       // A saved choice of base lasts until the rubric asks for a different one.
       boolean rubricStatesBase = rubric.base() != null;

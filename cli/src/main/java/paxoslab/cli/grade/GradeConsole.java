@@ -187,8 +187,8 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
-  public RoundListener newRoundListener() {
-    return new GradeProgress(surroundings, jobs);
+  public RoundListener newRoundListener(CourseLab lab) {
+    return new GradeProgress(surroundings, jobs, lab.rubric());
   }
 
   /**

@@ -16,6 +16,8 @@ import paxoslab.course.Submission;
 import paxoslab.course.grading.RoundListener;
 import paxoslab.course.grading.TimeLeft;
 import paxoslab.course.results.GradeResult;
+import paxoslab.course.rubric.CourseRubric;
+import paxoslab.report.SafetyVerdict;
 
 /** Shows grading progress: a row per finished submission and a status line for the rest. */
 final class GradeProgress implements RoundListener {
@@ -32,6 +34,7 @@ final class GradeProgress implements RoundListener {
   private final boolean isTerminal;
   private final Progress statusLine;
   private final int jobs;
+  private final CourseRubric rubric;
   private final Map<String, RunningSubmission> running = new LinkedHashMap<>();
 
   /** How long each finished submission took, if it ran any test; used to estimate the time left. */
@@ -50,7 +53,8 @@ final class GradeProgress implements RoundListener {
     }
   }
 
-  GradeProgress(Surroundings surroundings, int jobs) {
+  GradeProgress(Surroundings surroundings, int jobs, CourseRubric rubric) {
+    this.rubric = rubric;
     this.out = surroundings.out();
     this.isTerminal = surroundings.outTerminal();
     this.err = surroundings.err();
@@ -106,15 +110,20 @@ final class GradeProgress implements RoundListener {
   }
 
   private String row(GradeResult result, Duration time) {
+    SafetyVerdict safety = result.safety(rubric);
     String row =
         "%-20s %5d / %-5d %4d s"
             .formatted(
                 PrintableNames.shorten(result.submission()),
-                result.earned(),
+                safety.earned(),
                 result.points(),
                 time.toSeconds());
     if (result.status() == GradeResult.Status.GRADED) {
-      return row;
+      String limit =
+          safety.cost() == 0
+              ? ""
+              : ", limited to %d %% from %d".formatted(safety.share(), result.earned());
+      return safety.isUnsafe() ? row + "  unsafe" + limit : row;
     }
     String status = result.status().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     String note = row + "  " + status + ": ";

@@ -34,6 +34,7 @@ final class RoundRecord implements AutoCloseable {
   private final Solution solution;
   private final List<String> selectedIds;
   private final boolean debugged;
+  private final int unsafeShare;
   private final Report report;
   private final FirstFailure firstFailure = new FirstFailure();
   private final Surroundings surroundings;
@@ -55,12 +56,14 @@ final class RoundRecord implements AutoCloseable {
       Solution solution,
       List<LessonMethod> selected,
       RunOptions options,
+      int unsafeShare,
       Report report,
       Surroundings surroundings) {
     this.whyFiles = whyFiles;
     this.solution = solution;
     this.selectedIds = selected.stream().map(LessonMethod::id).toList();
     this.debugged = options.debugged();
+    this.unsafeShare = unsafeShare;
     this.report = report;
     this.surroundings = surroundings;
   }
@@ -83,7 +86,8 @@ final class RoundRecord implements AutoCloseable {
         results,
         selectedIds.size() - results.size(),
         firstFailure.announcedTestIds(),
-        debugged);
+        debugged,
+        unsafeShare);
   }
 
   /** Saves the results so far for {@code ./lab why}, with a note that more tests are running. */

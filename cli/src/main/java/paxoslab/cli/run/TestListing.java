@@ -1,7 +1,11 @@
 package paxoslab.cli.run;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import paxoslab.cli.common.CourseFile;
+import paxoslab.course.rubric.LabPoints;
+import paxoslab.course.rubric.PointsText;
+import paxoslab.course.rubric.TestPoints;
 import paxoslab.report.LineWrap;
 import paxoslab.report.Palette;
 import paxoslab.report.RunAgain;
@@ -10,32 +14,81 @@ import paxoslab.report.TestSource;
 import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
 
-/** Formats the output of {@code ./lab test --list}. */
-final class TestListing {
+/**
+ * Formats the output of {@code ./lab test --list}.
+ *
+ * @param showsSources true to say where points come from that aren't the default
+ */
+record TestListing(RunAgain paths, Palette palette, boolean showsSources) {
   private static final int WIDTH = 79;
   private static final String INDENT = " ".repeat(7);
-  private static final String OTHER_LABS = "other labs  ";
+  private static final int LABEL_WIDTH = 12;
 
-  private TestListing() {}
+  /** A lab's tests and its maximum, with the course's notes. */
+  String wholeLab(CourseFile course, Assignment lab) {
+    LabPoints points = course.points(lab);
+    int hiddenPoints = course.hiddenPoints(lab);
+    String hidden =
+        hiddenPoints == 0 ? "" : palette.strong(row("Hidden tests", hiddenPoints)) + "\n";
+    return rows(points.shown())
+        + hidden
+        + total(points.shown(), hiddenPoints)
+        + course.describeUnsafeLimit(lab).map(limit -> note("unsafe", limit)).orElse("")
+        + followers(points);
+  }
+
+  String someTests(LabPoints selected) {
+    return rows(selected.shown()) + total(selected.shown(), 0) + followers(selected);
+  }
 
   /**
    * The tests by topic. Each one's source has a line of its own, which editors turn into a link.
    */
-  static String format(List<LessonMethod> tests, RunAgain paths, Palette palette) {
+  private String rows(LabPoints tests) {
     StringBuilder text = new StringBuilder();
     String topic = "";
-    for (LessonMethod test : tests) {
+    for (TestPoints points : tests.tests()) {
+      LessonMethod test = points.test();
       if (!test.topic().equals(topic)) {
         topic = test.topic();
         text.append(palette.strong(test.topicTitle())).append('\n');
       }
       text.append(row("  %-4s %s".formatted(test.id(), test.title()), test.points())).append('\n');
-      TestSource.find(test, paths)
-          .ifPresent(source -> text.append(INDENT).append(palette.faint(source)).append('\n'));
+      TestSource.find(test, paths).ifPresent(source -> text.append(detail(source)));
+      String reason = PointsText.source(points);
+      text.append(showsSources && !reason.isEmpty() ? detail("points: " + reason) : "");
     }
-    int points = tests.stream().mapToInt(LessonMethod::points).sum();
-    String total = row("Total: " + ScoredBug.formatCount(tests.size(), "test"), points);
-    return text + "\n" + palette.strong(total) + "\n";
+    return text.toString();
+  }
+
+  private String detail(String text) {
+    return INDENT + palette.faint(text) + "\n";
+  }
+
+  private String total(LabPoints shown, int hiddenPoints) {
+    String tests = ScoredBug.formatCount(shown.tests().size(), "test");
+    String label = "Total: " + tests + (hiddenPoints == 0 ? "" : ", and the hidden ones");
+    return "\n" + palette.strong(row(label, shown.maximum() + hiddenPoints)) + "\n";
+  }
+
+  private static String followers(LabPoints points) {
+    return PointsText.followers(points).stream()
+        .map(line -> note("note", line))
+        .collect(Collectors.joining());
+  }
+
+  /** The line below a student's total; empty if the grader runs no further tests. */
+  static String hiddenTests(int shownPoints, int hiddenPoints) {
+    return hiddenPoints == 0
+        ? ""
+        : "hidden      the grader's hidden tests add %s, so the maximum is %d\n"
+            .formatted(ScoredBug.formatCount(hiddenPoints, "point"), shownPoints + hiddenPoints);
+  }
+
+  private static String note(String label, String text) {
+    return ("%-" + LABEL_WIDTH + "s").formatted(label)
+        + LineWrap.hangingIndent(LABEL_WIDTH, text)
+        + "\n";
   }
 
   /** A line on how to list the course's other labs; empty if it has none. */
@@ -50,7 +103,7 @@ final class TestListing {
     }
     String text =
         "%s: ./lab test --list --lab %s".formatted(String.join(", ", names), names.get(0));
-    return OTHER_LABS + LineWrap.hangingIndent(OTHER_LABS.length(), text) + "\n";
+    return note("other labs", text);
   }
 
   private static String row(String label, int points) {

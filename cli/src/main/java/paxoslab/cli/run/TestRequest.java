@@ -13,6 +13,7 @@ import paxoslab.store.Part;
  *
  * @param labs all selected tests, in the order of the report
  * @param onlyFailed true to run only the tests that failed last time, if there are any
+ * @param unsafeShare the percentage of the points that an unsafe solution can earn
  * @param child true to run the solution in a sandboxed child process
  * @param keepsReport true if {@code ./lab why} should still explain the previous round
  */
@@ -22,6 +23,7 @@ record TestRequest(
     boolean onlyFailed,
     RunOptions options,
     Hints hints,
+    int unsafeShare,
     int jobs,
     boolean child,
     boolean failFast,

@@ -151,7 +151,13 @@ final class TestRound {
   Grading run(BooleanSupplier cancelled) throws IOException {
     RoundRecord results =
         new RoundRecord(
-            files.beginWhyFiles(), solution, labs.tests(), options, report, surroundings);
+            files.beginWhyFiles(),
+            solution,
+            labs.tests(),
+            options,
+            request.unsafeShare(),
+            report,
+            surroundings);
     Progress progress = new Progress(surroundings);
     Listener listener = new Listener(progress, results, cancelled);
     if (options.debugged()) {

@@ -60,8 +60,7 @@ class BundleCommandTest {
         .contains("labs      A B D")
         .containsPattern("folder    paxos-lab-[0-9.]+-[0-9a-f]{7}\\R")
         .containsPattern("sha256    [0-9a-f]{64}\\R")
-        .containsPattern(
-            "left out  lab-skeleton/ 1, notes-for-staff.md, reference-solution/\\s+\\d+,")
+        .containsPattern("(?s)left out  \\D+notes-for-staff.md\\R")
         .containsPattern("checked   .* \\d+ staff files\\R.* A01 runs\\R");
     assertThat(lab.out().lines().skip(1)).allMatch(line -> line.length() <= 80);
     assertThat(lab.err())

@@ -21,14 +21,14 @@ class BundledCourseTest {
 
     BundledCourse course = BundledCourse.ofProject(root);
 
-    assertThat(course.deadlines("A"))
+    assertThat(course.terms("A"))
         .containsExactly(
-            "Week 1: due Monday 4 January 2027, 12:00 (UTC).",
+            "Week 1: tests A01 to A11; due Monday 4 January 2027, 12:00 (UTC).",
             "Due Monday 1 February 2027, 12:00 (UTC).");
-    assertThat(course.deadlines("B"))
+    assertThat(course.terms("B"))
         .containsExactly(
             "Due Monday 1 March 2027, 12:00 (UTC).", "Late work: each day costs 10 %.");
-    assertThat(course.deadlines("D")).isEmpty();
+    assertThat(course.terms("D")).isEmpty();
     assertThat(course.references()).containsExactly("Paxos");
   }
 }

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import paxoslab.cli.common.CourseFile;
 import paxoslab.config.ProjectRoot;
 import paxoslab.store.Assignment;
 
@@ -12,7 +15,17 @@ import paxoslab.store.Assignment;
 class CoursePagesTest {
   private final Path root = ProjectRoot.ofProcess();
   private final CoursePages pages =
-      new CoursePages("Systems", List.of(Assignment.of("counter", root)), root);
+      new CoursePages(
+          "Systems",
+          new BundledCourse(
+              new CourseFile(
+                  Optional.empty(),
+                  List.of(),
+                  List.of(Assignment.of("counter", root)),
+                  Map.of(),
+                  Map.of(),
+                  Map.of()),
+              root));
 
   @Test
   void readmeKeepsWhatFollowsTheFirstCodeBlock() {
@@ -26,7 +39,7 @@ class CoursePagesTest {
   void sectionsAreIncludedByNumber() {
     String paxos = "# Paxos\n\n## 6. Das Netz\n\nsix\n\n### 6.1 Mehr\n\nno\n";
 
-    assertThat(pages.handoutWithoutPaxos("", "# All\n\n## 6. The network\n", paxos))
+    assertThat(pages.handoutWithoutPaxos("# All\n\n## 6. The network\n", paxos))
         .endsWith("## 6. Das Netz\n\nsix\n\n");
   }
 
@@ -34,7 +47,7 @@ class CoursePagesTest {
   void commandsOfThePaxosHandoutNameTheirLabUnlessTheyNameATest() {
     assertThat(
             pages.handoutWithPaxos(
-                "", "./lab test --seeds 9 # all\n./lab test --seed 1 --only A01\n"))
+                "# Paxos\n./lab test --seeds 9 # all\n./lab test --seed 1 --only A01\n"))
         .endsWith("./lab test --lab A --seeds 9 # all\n./lab test --seed 1 --only A01\n");
   }
 }

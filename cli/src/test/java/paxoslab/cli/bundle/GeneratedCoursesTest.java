@@ -32,11 +32,18 @@ import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.TaughtLabs;
 import paxoslab.cli.common.VerdictWorkers;
+import paxoslab.config.JsonFile;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.rubric.GeneratedCourse;
+import paxoslab.course.rubric.GeneratedCourse.LabSettings;
+import paxoslab.course.rubric.GeneratedCourse.Suite;
+import paxoslab.course.rubric.LabPoints;
 import paxoslab.junit.TestLevel;
 import paxoslab.lab.InstalledLab;
+import paxoslab.runner.LessonMethod;
+import paxoslab.runner.OwnLessons;
 import paxoslab.store.Assignment;
 import paxoslab.trace.files.Folders;
 import paxoslab.trace.files.WholeFile;
@@ -51,7 +58,7 @@ class GeneratedCoursesTest {
       """
       import paxoslab.junit.*;
       class Test%1$s {
-        @Lesson(id = "%1$s", title = "An instructor's test")
+        @Lesson(id = "%1$s", title = "An instructor's test", points = 7)
         void run(@Peers(3) Cluster cluster) {}
       }
       """;
@@ -91,17 +98,9 @@ class GeneratedCoursesTest {
   @MethodSource("seeds")
   void allCommandsAgreeWithTheCourse(int seed) throws IOException {
     Random random = new Random(new SplittableRandom(seed).nextLong());
-    List<String> others =
-        LabContents.all(root).stream()
-            .map(LabContents::name)
-            .filter(name -> name.length() > 1)
-            .toList();
-    List<String> names = new ArrayList<>(List.of(others.get(seed % others.size())));
-    names.addAll(List.of(List.of("A"), List.<String>of(), List.of("A", "B", "D")).get(seed % 3));
-    Collections.shuffle(names, random);
-    List<Assignment> labs = names.stream().map(name -> Assignment.of(name, root)).toList();
-    GeneratedCourse course = new GeneratedCourse(labs, random);
-    Files.write(root.resolve("course.json"), course.file());
+    List<Assignment> labs = pickLabs(seed, random);
+    List<String> names = labs.stream().map(Assignment::name).toList();
+    GeneratedCourse course = writeCourse(labs, random);
     for (Assignment lab : labs) {
       handIn(lab.lab());
     }
@@ -113,15 +112,85 @@ class GeneratedCoursesTest {
     assertThat(CourseFile.ofProject(student).labs()).map(Assignment::name).isEqualTo(names);
     for (LabContents contents : TaughtLabs.listed(root)) {
       String lab = contents.name();
-      Map<String, Integer> visible = course.visiblePoints(lab);
+      Map<String, Integer> visible = course.lab(lab).shownPoints();
+      int maximum = course.lab(lab).maximum();
       assertThat(listedPoints(staff, lab)).as("the staff's tests").isEqualTo(visible);
-      assertThat(listedPoints(new Lab(student), lab)).as("the students' tests").isEqualTo(visible);
-      assertTableHas(Files.readString(student.resolve(contents.handout())), visible);
+      assertThat(staff.out()).containsPattern("Total.* " + maximum + " points?\\R");
+      Lab studentsLab = new Lab(student);
+      assertThat(listedPoints(studentsLab, lab)).as("the students' tests").isEqualTo(visible);
+      assertThat(studentsLab.out()).containsPattern("Total.* " + maximum + " points?\\R");
+      assertTableHas(Files.readString(student.resolve(contents.handout())), visible, maximum);
       assertThat(gradedPoints(names.size() > 1 ? results.lab(lab) : results))
           .as("grade")
-          .isEqualTo(course.points.get(lab));
+          .isEqualTo(course.lab(lab).points());
     }
-    assertThat(autogradedPoints(names.get(0))).isEqualTo(course.points.get(names.get(0)));
+    assertThat(autogradedPoints(names.get(0))).isEqualTo(course.lab(names.get(0)).points());
+  }
+
+  static IntStream manySeeds() {
+    return IntStream.range(0, Integer.getInteger("lab.courses", TestLevel.NIGHTLY ? 1000 : 40));
+  }
+
+  @ParameterizedTest
+  @MethodSource("manySeeds")
+  void studentsCopyAndHandoutsAgreeWithTheCourse(int seed) throws IOException {
+    Random random = new Random(new SplittableRandom(-1 - seed).nextLong());
+    List<Assignment> labs = pickLabs(seed, random);
+    GeneratedCourse course = writeCourse(labs, random);
+    Path file = root.resolve("course.json");
+    CourseFile staffsCourse = CourseFile.read(file, root);
+
+    String copy =
+        CourseFileRedactor.redact(staffsCourse, JsonFile.readObject("course.json", course.text()));
+    CourseFile studentsCourse = CourseFile.read(Files.writeString(file, copy), root);
+
+    assertThat(copy).doesNotContain("secret", "\"hidden\"", "Y02");
+    HandoutAdapter adapter = new HandoutAdapter(staffsCourse);
+    for (LabContents contents : TaughtLabs.listed(root)) {
+      Assignment lab = Assignment.of(contents.name(), root);
+      LabSettings model = course.lab(lab.name());
+      LabPoints seen = studentsCourse.points(lab);
+      Map<String, Integer> points = new TreeMap<>();
+      seen.counted().tests().forEach(test -> points.put(test.id(), test.points()));
+      assertThat(points).as("%s%n%s", course.text(), copy).isEqualTo(model.shownPoints());
+      assertThat(seen.maximum() + studentsCourse.hiddenPoints(lab)).isEqualTo(model.maximum());
+      assertThat(studentsCourse.describeUnsafeLimit(lab).orElseThrow())
+          .contains(model.maximum() * 70 / 100 + " of " + model.maximum());
+      String page = Files.readString(ProjectRoot.ofProcess().resolve(contents.handout()));
+      assertTableHas(
+          lab.lab() == null ? adapter.adapt(page) : adapter.adaptLab(page, lab),
+          points,
+          model.maximum());
+    }
+  }
+
+  /** One lab with its own folder, and up to three parts of Paxos. */
+  private static List<Assignment> pickLabs(int seed, Random random) {
+    List<String> others =
+        LabContents.all(root).stream()
+            .map(LabContents::name)
+            .filter(name -> name.length() > 1)
+            .toList();
+    List<String> names = new ArrayList<>(List.of(others.get(seed % others.size())));
+    names.addAll(List.of(List.of("A"), List.<String>of(), List.of("A", "B", "D")).get(seed % 3));
+    Collections.shuffle(names, random);
+    return names.stream().map(name -> Assignment.of(name, root)).toList();
+  }
+
+  private static GeneratedCourse writeCourse(List<Assignment> labs, Random random)
+      throws IOException {
+    List<Suite> suites = new ArrayList<>();
+    for (Assignment lab : labs) {
+      List<LessonMethod> tests = new ArrayList<>(lab.lessons());
+      if (lab.name().equals("A")) {
+        tests.addAll(LessonMethod.named("Y", OwnLessons.load(root)));
+      }
+      suites.add(Suite.of(lab.name(), tests));
+    }
+    GeneratedCourse course =
+        GeneratedCourse.of(suites, random, /* hasTopics= */ true).perhapsWithStage(random);
+    Files.write(root.resolve("course.json"), course.file(random));
+    return course;
   }
 
   @ParameterizedTest
@@ -141,8 +210,9 @@ class GeneratedCoursesTest {
     Path student = writeStudentsFiles();
 
     Map<String, Integer> points = listedPoints(staff, "A");
+    int maximum = CourseFile.ofProject(root).points(Assignment.of("A", root)).maximum();
     assertThat(listedPoints(new Lab(student), "A")).isEqualTo(points);
-    assertTableHas(Files.readString(student.resolve("handout.md")), points);
+    assertTableHas(Files.readString(student.resolve("handout.md")), points, maximum);
     assertThat(student.resolve("handout.md")).content(StandardCharsets.UTF_8).doesNotContain("Y02");
   }
 
@@ -221,7 +291,7 @@ class GeneratedCoursesTest {
     return gradedPoints(new ResultFolder(source.resolve("results")));
   }
 
-  private static void assertTableHas(String page, Map<String, Integer> points) {
+  private static void assertTableHas(String page, Map<String, Integer> points, int maximum) {
     List<List<String>> rows =
         page.lines()
             .dropWhile(line -> !line.endsWith("| points |"))
@@ -229,14 +299,20 @@ class GeneratedCoursesTest {
             .map(line -> List.of(line.split(" *\\| *")))
             .toList();
     List<String> listed = new ArrayList<>();
+    int sum = 0;
     for (List<String> row : rows.subList(2, rows.size())) {
       List<String> ids = idsIn(row.get(rows.get(0).indexOf("tests")));
       listed.addAll(ids);
-      List<String> summed = row.contains("all") ? listed : ids;
-      assertThat(Integer.parseInt(row.get(3)))
-          .as("%s", row)
-          .isEqualTo(summed.stream().mapToInt(id -> points.getOrDefault(id, 0)).sum());
+      int expected = ids.stream().mapToInt(id -> points.getOrDefault(id, 0)).sum();
+      if (row.contains("all")) {
+        expected = maximum;
+      } else if (ids.isEmpty()) {
+        expected = maximum - sum;
+      }
+      assertThat(Integer.parseInt(row.get(3))).as("%s", row).isEqualTo(expected);
+      sum += row.contains("all") ? 0 : expected;
     }
+    assertThat(sum).isEqualTo(maximum);
     assertThat(listed).containsExactlyInAnyOrderElementsOf(points.keySet());
   }
 

@@ -56,12 +56,12 @@ class CourseFileTest {
   @Test
   void studentsRunTheCoursesTestsWithTheCoursesPoints() throws IOException {
     CourseFile course = CourseFile.ofProject(root);
-    List<LessonMethod> taught = course.includedTests(Part.A.lessons());
+    List<LessonMethod> taught = course.includedTests(Assignment.of(Part.A));
 
     assertThat(taught).extracting(LessonMethod::id).hasSize(10).doesNotContain("A11");
     assertThat(taught.get(0).points()).isEqualTo(20);
     assertThat(course.hints(List.of())).isEqualTo(Hints.STEPS);
-    assertThat(course.includedTests(Part.B.lessons()).get(0).points()).isEqualTo(1);
+    assertThat(course.includedTests(Assignment.of(Part.B)).get(0).points()).isEqualTo(1);
   }
 
   @Test
@@ -112,8 +112,8 @@ class CourseFileTest {
     assertThat(course.hints(Part.A.lessons())).isEqualTo(Hints.RULE);
     assertThat(course.hints(Part.B.lessons())).isEqualTo(Hints.STEPS);
     assertThat(text(StudentsCourse.files(root), "handout.md"))
-        .contains("**Systems**. Part A: due Friday 8 January 2027", "| One proposer | A01 to A11 |")
-        .contains("Part B: due Monday 8 February 2027");
+        .contains("**Systems**", "- Due Friday 8 January 2027", "| One proposer | A01 to A11 |")
+        .contains("Part B: Due Monday 8 February 2027");
   }
 
   @Test
@@ -144,12 +144,18 @@ class CourseFileTest {
     CourseFile course = CourseFile.ofProject(root);
     CourseRubric first = course.rubric().orElseThrow().forStage("week 1");
 
-    assertThat(course.includedTests(Part.A.lessons())).hasSize(11 + 28 + 1);
-    assertThat(first.selectTests(Part.A.lessons())).hasSize(11 + 28);
+    assertThat(course.includedTests(Assignment.of(Part.A))).hasSize(11 + 28 + 1);
+    assertThat(
+            course
+                .points(Assignment.of(Part.A))
+                .only(test -> test.stages().contains("Week 1"))
+                .tests())
+        .hasSize(11 + 28);
     assertThat(first.due()).isEqualTo("2027-01-08T00:00:00Z");
     assertThat(first.assignment()).isEqualTo("Systems, Week 1");
     assertThat(text(StudentsCourse.files(root), "handout.md"))
-        .contains("Week 1: tests A B, due Friday 8 January 2027, 00:00 (UTC).");
+        .contains(
+            "Week 1: tests A01 to A11, B01 to B27, B30; due Friday 8 January 2027, 00:00 (UTC).");
     assertThatThrownBy(() -> course.rubric().orElseThrow().forStage("Week 3"))
         .hasMessage("the course has no stage 'Week 3'; it has Week 1, Week 2");
   }
@@ -179,7 +185,7 @@ class CourseFileTest {
         """);
     Files.writeString(file, text(StudentsCourse.files(root), "course.json"));
 
-    assertThat(CourseFile.ofProject(root).includedTests(Part.A.lessons()))
+    assertThat(CourseFile.ofProject(root).includedTests(Assignment.of(Part.A)))
         .extracting(lesson -> lesson.id())
         .contains("A01")
         .doesNotContain("A02", "G01");
@@ -189,7 +195,7 @@ class CourseFileTest {
   void withoutACourseFileTestsAndBundleAreUnchanged() throws IOException {
     Files.delete(root.resolve("course.json"));
 
-    assertThat(CourseFile.ofProject(root).includedTests(Part.A.lessons()))
+    assertThat(CourseFile.ofProject(root).includedTests(Assignment.of(Part.A)))
         .isEqualTo(Part.A.lessons());
     assertThat(StudentsCourse.files(root)).isEmpty();
   }
@@ -211,21 +217,24 @@ class CourseFileTest {
             """
             # Lab
 
-            **Systems**, due Friday 15 January 2027, 23:59 (UTC+01:00). Late work: one day costs \
-            nothing; each further day costs 10 %.
+            **Systems**
+
+            - Due Friday 15 January 2027, 23:59 (UTC+01:00).
+            - Late work: one day costs nothing; each further day costs 10 %.
 
             | topic | lessons | points |
             |---|---|---|
             | One proposer | A01, A03 to A10 | 60 |
-            | all | 9 | 60 |
+            | Hidden tests | | 5 |
+            | all | 9 and the hidden ones | 65 |
 
             - **One proposer.** Begin here.
 
             Run `./lab test`.
             """);
     assertThat(text(files, "course.json"))
-        .contains("\"leaveOut\": \"B C D E F G A11 A02\"")
-        .contains("\"hiddenTests\": \"A\"")
+        .contains("\"leaveOut\": \"A02 A11 B01 ")
+        .contains("\"hiddenTests\": \"A=5\"")
         .doesNotContain("secret", "visibility");
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -102,6 +103,46 @@ class ReleasedResultsTest {
     assertThat(folder.grade(0, "--out copy --rubric halved.json"))
         .containsPattern("Cy Cole.*9 of 10.*5 of 5")
         .doesNotContain("lowered");
+  }
+
+  @Test
+  void originKeepsThePointsOfATestThatAResultLacks() throws IOException {
+    folder.unpack("cli/src/test/released/213036229/counter.zip");
+    VerdictWorkers.copy(
+        ProjectRoot.ofProcess().resolve("labs/counter"), root.resolve("labs/counter"));
+    List<String> scores = new ArrayList<>();
+
+    for (String setting :
+        List.of(
+            "",
+            "leaveOut: Z07",
+            "",
+            "topics: [{topic: Z, points: 60}]",
+            "leaveOut: Z05",
+            "leaveOut: Z10",
+            "")) {
+      folder.write("course.json", "{labs: counter, " + setting + "}");
+      assertThat(folder.grade(0, "--out results")).doesNotContain("another rubric");
+      scores.add(folder.scores("results").split(" ")[1]);
+    }
+
+    assertThat(scores).containsExactly("30", "27", "30", "60", "26", "29", "30");
+  }
+
+  @Test
+  void limitForUnsafeSolutionsAppliesToAFolderFromBeforeIt() throws IOException {
+    folder.unpack("cli/src/test/released/94f55f277/results.zip");
+    String rubric = folder.read("rubric.json");
+    folder.grade(0, "--out results");
+    assertThat(folder.scores("results")).isEqualTo("ada 205, bob 195");
+
+    folder.write(
+        "limited.json", "{unsafe: {share: 70}, " + rubric.substring(1).replace("190", "85"));
+    folder.grade(0, "--out results --rubric limited.json");
+    assertThat(folder.scores("results")).isEqualTo("ada 100, bob 70");
+
+    folder.grade(0, "--out results --rubric rubric.json");
+    assertThat(folder.scores("results")).isEqualTo("ada 205, bob 195");
   }
 
   private void unpackCourse(String release) throws IOException {

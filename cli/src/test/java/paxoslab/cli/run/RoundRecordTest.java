@@ -53,7 +53,8 @@ class RoundRecordTest {
         new Surroundings(root, root, screen, screen, false, false, Map.of(), List.of());
     List<LessonMethod> tests =
         Collections.nCopies(104, LessonMethod.in(List.of(Tiny.class)).get(1));
-    return new RoundRecord(List.of(file), peer, tests, RunOptions.defaults(), report, surroundings);
+    return new RoundRecord(
+        List.of(file), peer, tests, RunOptions.defaults(), 100, report, surroundings);
   }
 
   private LessonResult runFailingTest() {

@@ -120,7 +120,7 @@ class TestGuidanceTest {
     assertThat(lab.run("test", "--solution", firstStepPeer)).isOne();
     assertThat(lab.out()).containsSubsequence("Total", "hidden tests").doesNotContain("A02");
     assertThat(lab.run("test", "--list")).isZero();
-    assertThat(lab.out()).containsSubsequence("Total", "hidden tests");
+    assertThat(lab.out()).containsPattern("Hidden tests +5 points\\s+Total.* 15 points");
     assertThat(lastLine()).endsWith("./lab test --list --lab B");
     assertThat(lab.run("test", "--list", "--lab", "B")).isZero();
     assertThat(lab.out()).doesNotContain("hidden");

@@ -156,9 +156,11 @@ class GeneratedTermsTest {
     for (int lab = 0; lab < labCount; lab++) {
       results.downloads.addAll(term.writeAssignment(lab, lab, labCount));
       String leftOut = lab < LEFT_OUT.size() ? ", 'leaveOut': '" + LEFT_OUT.get(lab) + "'" : "";
+      String limit =
+          lab == 1 ? ", 'unsafe': {'share': " + GradeModel.SECOND_LABS_UNSAFE_SHARE + "}" : "";
       labs.add(
           "{'lab': '%s', 'weight': 1000, 'due': '%s'%s}"
-              .formatted(TermFiles.LABS.get(lab), term.deadline(lab), leftOut));
+              .formatted(TermFiles.LABS.get(lab), term.deadline(lab), leftOut + limit));
     }
     writeCourseFile("'labs': " + labs);
     if (namesLabs) {
@@ -188,7 +190,7 @@ class GeneratedTermsTest {
           results -> IntStream.range(0, results.labCount).forEach(results.publishedLabs::add));
     }
     String course =
-        "{'assignment': 'Systems', 'zone': '%s', 'visibility': '%s', 'late': {'percentPerDay': %d}, %s}";
+        "{'assignment': 'Systems', 'zone': '%s', 'visibility': '%s', 'late': {'percentPerDay': %d}, 'unsafe': {'share': %d}, %s}";
     Files.writeString(
         root.resolve("course.json"),
         course
@@ -196,6 +198,7 @@ class GeneratedTermsTest {
                 TermPlatform.ZONE,
                 isVisible ? "visible" : "after_published",
                 GradeModel.PERCENT_PER_DAY,
+                GradeModel.UNSAFE_SHARE,
                 fields)
             .replace('\'', '"'));
   }

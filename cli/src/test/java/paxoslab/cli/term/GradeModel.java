@@ -23,6 +23,11 @@ import paxoslab.cli.term.TermDownload.Upload;
 final class GradeModel {
   static final int PERCENT_PER_DAY = 10;
 
+  /** The course's limit for an unsafe solution, and the second lab's own. */
+  static final int UNSAFE_SHARE = 70;
+
+  static final int SECOND_LABS_UNSAFE_SHARE = 30;
+
   /** When the grader sees the files: after all deadlines, or in a trial run before all of them. */
   private static final Instant NOW = Instant.parse("2070-01-01T00:00:00Z");
 
@@ -76,6 +81,9 @@ final class GradeModel {
   private final Map<List<Integer>, Integer> appeals = new HashMap<>();
   private final Map<Team, Instant> waitingExtensions = new HashMap<>();
   private final Map<List<Integer>, Integer> freeDays = new HashMap<>();
+
+  /** The points of each lab. */
+  int maximum = 1000;
 
   /** Models one results folder, with a deadline for each of its labs. */
   GradeModel(TermFiles term, List<Instant> deadlines, boolean namesLabs) {
@@ -365,6 +373,10 @@ final class GradeModel {
 
   private int afterPenalty(Version version) {
     int earned = version.files.isRejected() ? 0 : version.files.points().get(version.lab);
+    if (TermFiles.isUnsafe(version.files.content())) {
+      int share = version.lab == 1 ? SECOND_LABS_UNSAFE_SHARE : UNSAFE_SHARE;
+      earned = Math.min(earned, maximum * share / 100);
+    }
     int chargedDays =
         Math.max(
             0, daysLate(version) - freeDays.getOrDefault(List.of(version.student, version.lab), 0));

@@ -13,11 +13,16 @@ import paxoslab.course.grading.Verdicts;
 import paxoslab.course.grading.WorkerHeaps;
 import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.course.results.GradeResult;
+import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.solution.SolutionFinder;
 
 /** Workers that run no test, and read the points off the sources of {@link TermFiles}. */
 public final class PreparedWorkers implements WorkerCommands.Factory {
+  private static final PartFailure BROKEN_PROMISE =
+      new PartFailure(
+          "promise-kept", "hard", "p1 broke its promise.", null, 1, null, null, false, null, null);
+
   private final Map<List<String>, GradingSettings> settingsByOptions = new HashMap<>();
 
   /** The number of results after which the workers are interrupted. */
@@ -38,7 +43,9 @@ public final class PreparedWorkers implements WorkerCommands.Factory {
         settingsByOptions.put(options, settings);
       }
       GradeResult result = Verdicts.pointsIn(settings, submission, settings.gradedPart().part());
-      if (isRejected(submission)) {
+      PartFailure failure = contains(submission, "breakPromise") ? BROKEN_PROMISE : null;
+      if (contains(submission, "System.exit")) {
+        failure = null;
         result =
             settings
                 .notRun(submission, GradeResult.Status.REFUSED, "forbidden")
@@ -48,16 +55,16 @@ public final class PreparedWorkers implements WorkerCommands.Factory {
           resultFile,
           result.with(
               result.inputs(),
-              List.of(result.parts().get(0).with(maximum, result.earned(), null))));
+              List.of(result.parts().get(0).with(maximum, result.earned(), failure))));
       return EndedProcess.doing(secret -> {});
     };
   }
 
-  private static boolean isRejected(Submission submission) {
+  private static boolean contains(Submission submission, String code) {
     return SolutionFinder.sources(submission.path().toString(), submission.path())
         .files()
         .values()
         .stream()
-        .anyMatch(source -> source.contains("System.exit"));
+        .anyMatch(source -> source.contains(code));
   }
 }

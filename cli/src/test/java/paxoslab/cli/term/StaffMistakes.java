@@ -119,6 +119,7 @@ record StaffMistakes(ModelledResults results, TermStaff staff, TermConsole conso
 
     int maximum = pick(List.of(500, 2000));
     console.workers.maximum = maximum;
+    results.model.maximum = maximum;
     Path course = results.term.root.resolve("course.json");
     String test =
         "{'lessons': [{'id': 'A01', 'seeds': 7, 'points': %d}], "

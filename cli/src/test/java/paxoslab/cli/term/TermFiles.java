@@ -245,6 +245,11 @@ final class TermFiles {
     return mailed;
   }
 
+  /** True if the files with this number violate safety, in all their labs. */
+  static boolean isUnsafe(int content) {
+    return content % 3 == 1;
+  }
+
   private static void writeSources(Upload upload, Function<String, Path> pathOf)
       throws IOException {
     // Parts B and D and the lab shards need a peer, if only a stub.
@@ -261,6 +266,7 @@ final class TermFiles {
               + upload.content()
               + ";";
       members += LABS.get(lab).equals("D") ? " void disk() {}" : "";
+      members += isUnsafe(upload.content()) ? " void breakPromise() {}" : "";
       members += upload.isRejected() ? " void quit() { System.exit(0); }" : "";
       WholeFile.write(
           pathOf.apply(CLASSES.get(lab) + ".java"),

@@ -29,7 +29,7 @@ public final class BetterBaseGrader {
       GradeResult result = attempt.grade(settings, Files.createDirectories(attempts.first()));
       if (settings.alsoOnOwnPeers()
           && result.status() == Status.GRADED
-          && result.earned() < result.points()) {
+          && result.safety(settings.rubric()).earned() < result.points()) {
         long secondsLeft =
             settings.limitSeconds()
                 - TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);

@@ -104,7 +104,9 @@ final class FailureFiles {
         result.passed() ? null : describeFailure(result, part.label(lesson.id())),
         warnings.map(Finding::rule).distinct().sorted().toList(),
         lesson.attested(),
-        lesson.topicTitle());
+        lesson.topicTitle(),
+        result.passed() ? null : result.hardViolations(),
+        /* asGraded= */ null);
   }
 
   private PartFailure describeFailure(LessonResult result, String label) {

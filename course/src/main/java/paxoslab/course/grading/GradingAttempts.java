@@ -47,7 +47,7 @@ record GradingAttempts(GradingSettings settings, Path file) {
    * time, it might have earned more, so the staff must decide.
    */
   GradeResult finish(GradeResult first, GradeResult second) throws IOException {
-    if (second.earned() > first.earned()) {
+    if (second.safety(settings.rubric()).earned() > first.safety(settings.rubric()).earned()) {
       return finish(second.with(first.inputs(), second.parts()), second());
     } else if (second.status() == Status.OUT_OF_TIME) {
       String reason =

@@ -1,10 +1,8 @@
 package paxoslab.course.grading;
 
-import java.util.List;
-import paxoslab.course.rubric.CourseRubric.PartPlan;
+import paxoslab.course.rubric.LabPoints.PartPlan;
 import paxoslab.report.Grader;
 import paxoslab.report.GradingListener;
-import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
@@ -27,11 +25,10 @@ public final class GradingCost {
 
   /** The CPU-seconds of all processes, for all seeds. */
   public static double seconds(GradingSettings settings, Solution solution) {
-    List<LessonMethod> tests =
-        settings.lessons().stream().map(settings.rubric()::forStudents).toList();
+
     Grader grader = new Grader(solution, new RunOptions(0, 1L, false));
     long events = 0;
-    for (LessonResult result : grader.score(tests, GradingListener.SILENT).results()) {
+    for (LessonResult result : grader.score(settings.lessons(), GradingListener.SILENT).results()) {
       for (PartPlan plan : settings.parts()) {
         if (plan.test().id().equals(result.lesson().id())) {
           events += (long) plan.test().seeds() * result.runs().get(0).events();

@@ -11,7 +11,8 @@ import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.ResultInputs;
 import paxoslab.course.rubric.Base;
 import paxoslab.course.rubric.CourseRubric;
-import paxoslab.course.rubric.CourseRubric.PartPlan;
+import paxoslab.course.rubric.LabPoints;
+import paxoslab.course.rubric.LabPoints.PartPlan;
 import paxoslab.intake.LeftOut;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
@@ -23,7 +24,7 @@ import paxoslab.solution.Solution;
  * The grading settings that all submissions of a course share.
  *
  * @param graderVersion the grader's version, from {@link Digests#ofLab}
- * @param lessons the tests to run, in order
+ * @param points the tests to run, in order
  * @param secret the secret seed, or null to use only the visible seeds
  * @param limitSeconds the wall-clock limit for one submission
  * @param peers the consensus implementation that the submitted servers run on; null for the
@@ -34,21 +35,11 @@ import paxoslab.solution.Solution;
 public record GradingSettings(
     String graderVersion,
     CourseRubric rubric,
-    List<LessonMethod> lessons,
+    LabPoints points,
     @Nullable String secret,
     int limitSeconds,
     @Nullable Solution peers,
     boolean alsoOnOwnPeers) {
-  public GradingSettings(
-      String lab,
-      CourseRubric rubric,
-      List<LessonMethod> lessons,
-      @Nullable String secret,
-      int limitSeconds,
-      @Nullable Solution peers) {
-    this(lab, rubric, lessons, secret, limitSeconds, peers, false);
-  }
-
   public GradingSettings {
     if (secret != null && secret.isEmpty()) {
       throw new CourseException("the secret seed is empty; give a long random string");
@@ -57,16 +48,27 @@ public record GradingSettings(
 
   /** These settings for the submission's own consensus implementation, with a new time limit. */
   GradingSettings onOwnPeers(int seconds) {
-    return new GradingSettings(graderVersion, rubric, lessons, secret, seconds, null);
+    return new GradingSettings(
+        graderVersion,
+        rubric,
+        points,
+        secret,
+        seconds,
+        /* peers= */ null,
+        /* alsoOnOwnPeers= */ false);
+  }
+
+  public List<LessonMethod> lessons() {
+    return points.lessons();
   }
 
   List<PartPlan> parts() {
-    return rubric.parts(lessons, secret != null);
+    return points.parts(secret != null);
   }
 
   /** The lab being graded; null for the parts of the Paxos lab. */
   @Nullable InstalledLab installedLab() {
-    return lessons.isEmpty() ? null : lessons.get(0).lab();
+    return lessons().isEmpty() ? null : lessons().get(0).lab();
   }
 
   public GradedPart gradedPart() {
@@ -76,10 +78,10 @@ public record GradingSettings(
           ? new GradedPart(
               installedLab.name(), consensusName(), ConsensusProtocol.baseOf(installedLab).title())
           : new GradedPart(installedLab.name(), null);
-    } else if (lessons.stream().anyMatch(RestartSuite::has)) {
+    } else if (lessons().stream().anyMatch(RestartSuite::has)) {
       return GradedPart.D;
     }
-    return lessons.stream().anyMatch(LessonMethod::isStore)
+    return lessons().stream().anyMatch(LessonMethod::isStore)
         ? new GradedPart("B", consensusName())
         : GradedPart.A;
   }
@@ -96,9 +98,9 @@ public record GradingSettings(
   public ResultInputs inputs(String submission) {
     return new ResultInputs(
         graderVersion,
-        rubric.digest(lessons),
+        points.digest(rubric),
         secret == null ? "" : new SecretSeeds(secret).fingerprint(),
-        lessons.stream().map(LessonMethod::id).collect(Collectors.joining(" ")),
+        lessons().stream().map(LessonMethod::id).collect(Collectors.joining(" ")),
         submission,
         baseName());
   }

@@ -8,28 +8,48 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import paxoslab.course.results.GradeResult;
+import paxoslab.course.results.GradeResult.AsGraded;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.LeftOutTests;
 import paxoslab.course.results.ResultInputs;
 import paxoslab.course.rubric.CourseRubric;
-import paxoslab.course.rubric.CourseRubric.PartPlan;
+import paxoslab.course.rubric.LabPoints;
+import paxoslab.course.rubric.LabPoints.PartPlan;
+import paxoslab.course.rubric.TestPoints;
+import paxoslab.course.rubric.TestPoints.Standing;
 import paxoslab.runner.LessonMethod;
 
 /**
  * Recomputes results from their saved verdicts when a new rubric changes points, leaves tests out
- * or puts them back.
- *
- * @param settings the settings with the new rubric
- * @param oldRubric the rubric that the folder's results were graded with
- * @param labTests all of the lab's tests, including those that the rubric or the command omits
+ * or puts them back. A result of another release keeps that release's default points.
  */
-public record Repricing(
-    GradingSettings settings, CourseRubric oldRubric, List<LessonMethod> labTests) {
-  /** True if the rubrics differ in something that a result depends on. */
+public final class Repricing {
+  private final GradingSettings settings;
+  private final CourseRubric rubric;
+  private final CourseRubric oldRubric;
+  private final List<LessonMethod> suite;
+
+  /** The points of a new grading under the old rubric. */
+  private final LabPoints oldPoints;
+
+  /**
+   * Prepares the conversion.
+   *
+   * @param settings the settings with the new rubric
+   * @param oldRubric the rubric that the folder's results were graded with
+   * @param suite all of the lab's tests, including those that the rubric or the command omits
+   */
+  public Repricing(GradingSettings settings, CourseRubric oldRubric, List<LessonMethod> suite) {
+    this.settings = settings;
+    this.rubric = settings.rubric();
+    this.oldRubric = oldRubric;
+    this.suite = suite;
+    oldPoints = LabPoints.resolve(suite, oldRubric);
+  }
+
+  /** True if the rubrics differ in something that a result may depend on. */
   public boolean isNeeded() {
-    CourseRubric rubric = settings.rubric();
-    return !oldRubric.digest(labTests).equals(rubric.digest(labTests))
-        || labTests.stream().anyMatch(test -> oldRubric.leavesOut(test) != rubric.leavesOut(test));
+    return !oldRubric.gradesLike(rubric);
   }
 
   /** True if grading the submission again would give the same result. */
@@ -39,45 +59,51 @@ public record Repricing(
 
   /** The repriced result; empty if the change doesn't affect it, or it must be regraded. */
   public Optional<GradeResult> reprice(GradeResult old) {
-    CourseRubric rubric = settings.rubric();
+    Map<String, Integer> defaults = defaultPointsIn(old);
+    LabPoints before = LabPoints.resolve(suite, oldRubric, defaults);
+    LabPoints after = LabPoints.resolve(suite, rubric, defaults);
     List<String> oldIds = old.inputs().lessonIds();
-    List<LessonMethod> oldTests =
-        labTests.stream().filter(test -> oldIds.contains(test.id())).toList();
     // An earlier change of seeds or limits may still await a regrading. Digests are comparable
     // only within one version of the grader.
     boolean wasOutdated =
-        old.inputs().lab().equals(settings.graderVersion())
-            && !old.inputs().rubric().equals(oldRubric.digest(oldTests));
+        isOfThisVersion(old)
+            && !old.inputs().rubric().equals(only(oldIds, before).digest(oldRubric));
     LeftOutTests saved = leftOutTestsOf(old);
     Map<String, String> leftOut = new TreeMap<>(saved.verdictDigests());
-    List<LessonMethod> tests = updateTests(oldIds, leftOut, wasOutdated);
-    boolean isUnaffected =
-        leftOut.equals(saved.verdictDigests())
-            && oldRubric.digest(tests).equals(rubric.digest(tests));
-    if (isUnaffected || tests.isEmpty()) {
+    List<String> ids = updateTests(oldIds, leftOut, wasOutdated, after);
+    boolean hasSameTests = leftOut.equals(saved.verdictDigests());
+    String digest = only(ids, after).digest(rubric);
+    if (ids.isEmpty() || (hasSameTests && only(ids, before).digest(oldRubric).equals(digest))) {
       return Optional.empty();
     }
 
-    List<LessonMethod> kept = tests.stream().filter(test -> oldIds.contains(test.id())).toList();
-    boolean hasSameVerdicts = oldRubric.verdictDigest(kept).equals(rubric.verdictDigest(kept));
-    if (!hasSameVerdicts && leftOut.equals(saved.verdictDigests())) {
+    List<String> kept = ids.stream().filter(oldIds::contains).toList();
+    boolean hasSameVerdicts =
+        only(kept, before).verdictDigest(oldRubric).equals(only(kept, after).verdictDigest(rubric));
+    if (!hasSameVerdicts && hasSameTests) {
       return Optional.empty();
     }
     // The old digest marks a result that still has to be regraded.
     ResultInputs inputs =
         old.inputs()
-            .withTests(tests.stream().map(LessonMethod::id).toList())
-            .withRubric(
-                hasSameVerdicts && !wasOutdated ? rubric.digest(tests) : old.inputs().rubric());
+            .withTests(ids)
+            .withRubric(hasSameVerdicts && !wasOutdated ? digest : old.inputs().rubric());
+    List<PartResult> allParts = withHistory(saved.allParts(), defaults);
     GradeResult remaining =
-        old.with(inputs, saved.allParts())
-            .restrictedTo(part -> !leftOut.containsKey(part.lesson()));
+        old.with(inputs, allParts).restrictedTo(part -> !leftOut.containsKey(part.lesson()));
     Optional<GradeResult> repriced =
-        repricedParts(remaining, tests).map(parts -> old.with(inputs, parts));
+        repricedParts(remaining, only(ids, after)).map(parts -> old.with(inputs, parts));
     return leftOut.isEmpty()
         ? repriced
-        : repriced.map(
-            result -> result.withLeftOutTests(new LeftOutTests(leftOut, saved.allParts())));
+        : repriced.map(result -> result.withLeftOutTests(new LeftOutTests(leftOut, allParts)));
+  }
+
+  private boolean isOfThisVersion(GradeResult result) {
+    return result.inputs().lab().equals(settings.graderVersion());
+  }
+
+  private static LabPoints only(List<String> ids, LabPoints points) {
+    return points.only(test -> ids.contains(test.id()));
   }
 
   private static LeftOutTests leftOutTestsOf(GradeResult result) {
@@ -85,43 +111,96 @@ public record Repricing(
         result.leftOutTests(), new LeftOutTests(Map.of(), result.parts()));
   }
 
-  /**
-   * Returns a result's tests under the new rubric, and updates its {@link
-   * LeftOutTests#verdictDigests} in {@code leftOut}.
-   */
-  private List<LessonMethod> updateTests(
-      List<String> oldIds, Map<String, String> leftOut, boolean wasOutdated) {
-    CourseRubric rubric = settings.rubric();
-    List<LessonMethod> tests = new ArrayList<>();
-    for (LessonMethod test : labTests) {
-      boolean isDropped = rubric.leavesOut(test) && !oldRubric.leavesOut(test);
-      boolean isPutBack = oldRubric.leavesOut(test) && !rubric.leavesOut(test);
-      if (oldIds.contains(test.id()) && isDropped) {
-        leftOut.put(
-            test.id(),
-            wasOutdated ? LeftOutTests.NO_VERDICT : oldRubric.verdictDigest(List.of(test)));
-      } else if (oldIds.contains(test.id())) {
-        tests.add(test);
-      } else if (isPutBack && rubric.verdictDigest(List.of(test)).equals(leftOut.get(test.id()))) {
-        leftOut.remove(test.id());
-        tests.add(test);
-      } else if (isPutBack) {
-        leftOut.putIfAbsent(test.id(), LeftOutTests.NO_VERDICT);
+  /** The tests of a result with their default points; empty if it is of this version. */
+  private Map<String, Integer> defaultPointsIn(GradeResult result) {
+    if (isOfThisVersion(result)) {
+      return Map.of();
+    }
+    List<PartResult> allParts = leftOutTestsOf(result).allParts();
+    Map<String, Integer> savedPoints = pointsByTest(result.parts());
+    Map<String, Integer> defaults = pointsByTest(allParts);
+    for (TestPoints test : only(List.copyOf(defaults.keySet()), oldPoints).tests()) {
+      if (test.source().isDefault() && savedPoints.containsKey(test.id())) {
+        defaults.put(test.id(), savedPoints.get(test.id()));
+        continue;
+      }
+      // The saved points are the course's, so take today's defaults as they were before a split.
+      int points = test.defaultPoints();
+      for (TestPoints split : oldPoints.tests()) {
+        if (split.test().splitFrom().equals(test.id())
+            && !defaults.containsKey(split.id())
+            && (split.standing() != Standing.LEFT_OUT || !test.counts())) {
+          points += split.defaultPoints();
+        }
+      }
+      defaults.put(test.id(), points);
+    }
+    for (PartResult part : allParts) {
+      if (part.asGraded() != null) {
+        defaults.put(part.lesson(), part.asGraded().defaultPoints());
       }
     }
-    return tests;
+    return defaults;
   }
 
-  private Optional<List<PartResult>> repricedParts(GradeResult result, List<LessonMethod> tests) {
-    Map<String, LessonMethod> lessons = testsByLabel(result, tests);
+  private static Map<String, Integer> pointsByTest(List<PartResult> parts) {
+    Map<String, Integer> points = new HashMap<>();
+    parts.forEach(part -> points.merge(part.lesson(), part.points(), Integer::sum));
+    return points;
+  }
+
+  /** Adds to the parts of another release what a later change needs to undo this one. */
+  private static List<PartResult> withHistory(
+      List<PartResult> parts, Map<String, Integer> defaults) {
+    List<PartResult> recorded = new ArrayList<>();
+    for (PartResult part : parts) {
+      Integer defaultPoints = defaults.get(part.lesson());
+      recorded.add(
+          defaultPoints == null || part.asGraded() != null
+              ? part
+              : part.withAsGraded(new AsGraded(defaultPoints, part.points(), part.earned())));
+    }
+    return recorded;
+  }
+
+  /**
+   * Returns the ids of a result's tests under the new rubric, and updates its {@link
+   * LeftOutTests#verdictDigests} in {@code leftOut}.
+   */
+  private List<String> updateTests(
+      List<String> oldIds, Map<String, String> leftOut, boolean wasOutdated, LabPoints after) {
+    List<String> ids = new ArrayList<>();
+    for (TestPoints test : after.tests()) {
+      String id = test.id();
+      boolean wasLeftOut = oldPoints.get(id).standing() == Standing.LEFT_OUT;
+      boolean isLeftOut = test.standing() == Standing.LEFT_OUT;
+      boolean isPutBack = wasLeftOut && !isLeftOut && test.standing() != Standing.NEWER_THAN_RESULT;
+      if (oldIds.contains(id) && isLeftOut && !wasLeftOut) {
+        leftOut.put(
+            id,
+            wasOutdated
+                ? LeftOutTests.NO_VERDICT
+                : only(List.of(id), oldPoints).verdictDigest(oldRubric));
+      } else if (oldIds.contains(id)) {
+        ids.add(id);
+      } else if (isPutBack
+          && only(List.of(id), after).verdictDigest(rubric).equals(leftOut.get(id))) {
+        leftOut.remove(id);
+        ids.add(id);
+      } else if (isPutBack) {
+        leftOut.putIfAbsent(id, LeftOutTests.NO_VERDICT);
+      }
+    }
+    return ids;
+  }
+
+  private static Optional<List<PartResult>> repricedParts(GradeResult result, LabPoints points) {
+    Map<String, LessonMethod> lessons = testsByLabel(result, points);
     List<PartResult> parts = new ArrayList<>();
     for (PartResult part : result.parts()) {
       LessonMethod lesson = lessons.get(part.label());
-      if (lesson == null) {
-        return Optional.empty();
-      }
-      Optional<Integer> earned = repricedPoints(part, lesson.points(), lesson.partial());
-      if (earned.isEmpty()) {
+      Optional<Integer> earned = lesson == null ? Optional.empty() : repricedPoints(part, lesson);
+      if (lesson == null || earned.isEmpty()) {
         return Optional.empty();
       }
       parts.add(part.with(lesson.points(), earned.get(), part.failure()));
@@ -147,43 +226,59 @@ public record Repricing(
         .anyMatch(leftOutTestsOf(result).verdictDigests()::containsKey);
   }
 
+  /** True if a new grading would give other points, apart from those that a split has moved. */
   private boolean hasOtherPoints(GradeResult result) {
-    Map<String, LessonMethod> lessons = testsByLabel(result, settings.lessons());
-    return result.parts().stream()
-        .anyMatch(
-            part -> {
-              LessonMethod lesson = lessons.get(part.label());
-              return lesson == null || lesson.points() != part.points();
-            });
+    LabPoints asReleased = LabPoints.resolve(suite, rubric, defaultPointsIn(result));
+    Map<String, LessonMethod> lessons = testsByLabel(result, asReleased);
+    for (PartResult part : result.parts()) {
+      LessonMethod lesson = lessons.get(part.label());
+      if (lesson == null || lesson.points() != part.points()) {
+        return true;
+      }
+    }
+    Map<String, Integer> saved = pointsByTest(result.parts());
+    Map<String, Integer> expected = new HashMap<>();
+    for (TestPoints test : settings.points().tests()) {
+      if (saved.containsKey(test.id())) {
+        expected.merge(test.id(), test.points(), Integer::sum);
+      } else if (asReleased.get(test.id()).standing() == Standing.NEWER_THAN_RESULT
+          && test.points() > 0) {
+        expected.merge(test.test().splitFrom(), test.points(), Integer::sum);
+      }
+    }
+    return !expected.equals(saved);
   }
 
-  /** The tests under the new rubric, keyed by the labels of a result's parts. */
-  private Map<String, LessonMethod> testsByLabel(GradeResult result, List<LessonMethod> tests) {
+  /** The tests with the points of each part, keyed by the labels of a result's parts. */
+  private static Map<String, LessonMethod> testsByLabel(GradeResult result, LabPoints points) {
     Map<String, LessonMethod> lessons = new HashMap<>();
-    for (PartPlan plan : settings.rubric().parts(tests, !result.inputs().secret().isEmpty())) {
-      lessons.put(plan.seedKind().label(plan.test().id()), plan.test());
+    for (PartPlan plan : points.parts(!result.inputs().secret().isEmpty())) {
+      lessons.put(plan.label(), plan.test());
     }
     return lessons;
   }
 
   /**
-   * A part's new points. Partial credit is lost if a seed violates a hard rule, which the saved
-   * result shows only by having earned 0. Returns empty if the old partial credit would have
-   * rounded to 0 anyway.
+   * A part's new points. Partial credit is lost if a seed violates a hard rule. An earlier release
+   * may show that only by a part that earned 0, so this returns empty if its partial credit would
+   * have rounded to 0 anyway.
    */
-  private static Optional<Integer> repricedPoints(PartResult part, int points, boolean partial) {
+  private static Optional<Integer> repricedPoints(PartResult part, LessonMethod test) {
+    AsGraded graded =
+        Objects.requireNonNullElse(part.asGraded(), new AsGraded(0, part.points(), part.earned()));
     int passedSeeds = part.seeds().size() - part.failedSeeds().size();
-    if (points == part.points()) {
-      return Optional.of(part.earned());
+    if (test.points() == graded.points()) {
+      return Optional.of(graded.earned());
     } else if (part.passed()) {
-      return Optional.of(points);
-    } else if (!partial || passedSeeds == 0) {
+      return Optional.of(test.points());
+    } else if (!test.partial() || passedSeeds == 0 || !part.violatedHardRules().isEmpty()) {
       return Optional.of(0);
     }
-    int oldPartialPoints = part.points() * passedSeeds / part.seeds().size();
-    if (oldPartialPoints == 0) {
-      return Optional.empty();
+    int partialCredit = test.points() * passedSeeds / part.seeds().size();
+    if (part.hardViolations() != null || graded.earned() > 0 || partialCredit == 0) {
+      return Optional.of(partialCredit);
     }
-    return Optional.of(part.earned() == 0 ? 0 : points * passedSeeds / part.seeds().size());
+    boolean hasForfeited = graded.points() * passedSeeds / part.seeds().size() > 0;
+    return hasForfeited ? Optional.of(0) : Optional.empty();
   }
 }

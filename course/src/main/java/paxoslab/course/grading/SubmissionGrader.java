@@ -26,7 +26,7 @@ import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.Leaderboard;
 import paxoslab.course.results.ResultInputs;
-import paxoslab.course.rubric.CourseRubric.PartPlan;
+import paxoslab.course.rubric.LabPoints.PartPlan;
 import paxoslab.course.rubric.SeedKind;
 import paxoslab.intake.LeftOut;
 import paxoslab.lab.InstalledLab;
@@ -224,7 +224,7 @@ public record SubmissionGrader(
     private GradeResult resultSoFar() {
       String next =
           plans.stream()
-              .map(plan -> plan.seedKind().label(plan.test().id()))
+              .map(PartPlan::label)
               .filter(label -> !finishedParts.containsKey(label))
               .findFirst()
               .orElse("the leaderboard");

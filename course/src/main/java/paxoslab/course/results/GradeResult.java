@@ -9,7 +9,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.child.Jail;
+import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.SeedKind;
+import paxoslab.report.SafetyVerdict;
 import paxoslab.report.ScoredBug;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
@@ -80,8 +82,21 @@ public record GradeResult(
     return parts.stream().mapToInt(PartResult::points).sum();
   }
 
+  /** The sum of the points that it earned in each test. */
   public int earned() {
     return parts.stream().mapToInt(PartResult::earned).sum();
+  }
+
+  /** Whether a run violated safety, and the points under the course's limit for that. */
+  public SafetyVerdict safety(CourseRubric rubric) {
+    List<String> violatedRules =
+        parts.stream()
+            .flatMap(part -> part.violatedHardRules().stream())
+            .filter(rubric.unsafe().safetyRules()::contains)
+            .distinct()
+            .sorted()
+            .toList();
+    return new SafetyVerdict(violatedRules, rubric.unsafe().share(), earned(), points());
   }
 
   /** This result with different inputs, and with parts whose points may have been recomputed. */
@@ -272,6 +287,9 @@ public record GradeResult(
    * @param attested true if the test relies on the student's process to report its own violations,
    *     such as leaked memory
    * @param topicTitle the heading of its group of tests; null in results from earlier releases
+   * @param hardViolations the ids of the hard rules that failed any of its runs; null if it passed,
+   *     and in results from earlier releases
+   * @param asGraded null unless another release graded it, and its points have changed since
    */
   public record PartResult(
       String lesson,
@@ -286,7 +304,52 @@ public record GradeResult(
       @Nullable PartFailure failure,
       List<String> advice,
       boolean attested,
-      @Nullable String topicTitle) {
+      @Nullable String topicTitle,
+      @Nullable List<String> hardViolations,
+      @Nullable AsGraded asGraded) {
+    /** A part that violated no hard rule, or only that of its failure. */
+    public PartResult(
+        String lesson,
+        String title,
+        String topic,
+        SeedKind part,
+        int points,
+        int earned,
+        boolean passed,
+        List<Long> seeds,
+        List<Long> failedSeeds,
+        @Nullable PartFailure failure,
+        List<String> advice,
+        boolean attested,
+        @Nullable String topicTitle) {
+      this(
+          lesson,
+          title,
+          topic,
+          part,
+          points,
+          earned,
+          passed,
+          seeds,
+          failedSeeds,
+          failure,
+          advice,
+          attested,
+          topicTitle,
+          /* hardViolations= */ null,
+          /* asGraded= */ null);
+    }
+
+    /** As {@link #hardViolations}. Earlier releases saved only the failure that they reported. */
+    public List<String> violatedHardRules() {
+      if (hardViolations != null) {
+        return hardViolations;
+      }
+      return failure != null && failure.severity().equals("hard")
+          ? List.of(failure.rule())
+          : List.of();
+    }
+
     /** The topic's heading on grade pages. */
     public String heading() {
       return topicTitle == null ? topic : topicTitle;
@@ -307,6 +370,18 @@ public record GradeResult(
 
     /** This result with different points or a different description of the failure. */
     public PartResult with(int newPoints, int newEarned, @Nullable PartFailure newFailure) {
+      return copy(newPoints, newEarned, newFailure, asGraded);
+    }
+
+    public PartResult withAsGraded(AsGraded original) {
+      return copy(points, earned, failure, original);
+    }
+
+    private PartResult copy(
+        int newPoints,
+        int newEarned,
+        @Nullable PartFailure newFailure,
+        @Nullable AsGraded original) {
       return new PartResult(
           lesson,
           title,
@@ -320,9 +395,20 @@ public record GradeResult(
           newFailure,
           advice,
           attested,
-          topicTitle);
+          topicTitle,
+          hardViolations,
+          original);
     }
   }
+
+  /**
+   * What a part of another release needs so that a change of its points can be undone.
+   *
+   * @param defaultPoints the points of its whole test in that release
+   * @param points the part's maximum when it was graded
+   * @param earned its points then
+   */
+  public record AsGraded(int defaultPoints, int points, int earned) {}
 
   /**
    * The reason why a part failed.

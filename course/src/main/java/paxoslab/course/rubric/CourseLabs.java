@@ -12,11 +12,13 @@ import java.util.Set;
  * @param weights the labs in order, each with its points in the course total; either all labs have
  *     a weight or none has
  * @param testIds the ids of the tests
- * @param withHiddenTests the labs in which the grader runs further tests; only the students' copy
- *     of the file names them
+ * @param hiddenPoints by lab, the points of the tests that only the grader runs; only the students'
+ *     copy of the file states them
  */
 public record CourseLabs(
-    Map<String, Optional<Integer>> weights, Set<String> testIds, Set<String> withHiddenTests) {
+    Map<String, Optional<Integer>> weights,
+    Set<String> testIds,
+    Map<String, Integer> hiddenPoints) {
   /**
    * Reads the names without checking that the labs and tests exist.
    *

@@ -4,21 +4,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
-import paxoslab.course.Digests;
 import paxoslab.course.Student;
 import paxoslab.diagnose.Hints;
 import paxoslab.intake.DecodedText;
 import paxoslab.lab.ConsensusProtocol;
+import paxoslab.lab.InstalledLab;
 import paxoslab.runner.LessonMethod;
 import paxoslab.scenario.Bounds;
 
@@ -26,10 +24,7 @@ import paxoslab.scenario.Bounds;
  * A course's grading rules. They are read from a file, usually {@code course.json}, that overrides
  * the test suite's defaults.
  *
- * <p>Each graded test (a {@link LessonMethod}) runs once for each of several random seeds. If the
- * staff grade with a secret, each test has two <i>parts</i>, which share its points. The
- * <i>visible</i> part uses the seeds that students can run, and the <i>secret</i> part uses seeds
- * derived from the secret. {@link #parts} computes each part's points, number of seeds and limits.
+ * <p>These are only the settings. {@link LabPoints} says what they mean for each test.
  *
  * @param assignment the assignment's name in gradebooks
  * @param zone the time zone for reading learning platforms' times and showing times on pages
@@ -45,6 +40,7 @@ import paxoslab.scenario.Bounds;
  *     the suite's default
  * @param leftOut the ids or id prefixes of the tests that the course omits
  * @param stages milestones with their own due dates. If there are any, only their tests are graded
+ * @param topics the topics whose points the course sets
  * @param testSettings the settings of individual tests, by id
  * @param origins for each test that a release split off from an older one and that the file doesn't
  *     list, the older test's id
@@ -59,12 +55,14 @@ public record CourseRubric(
     Hints hints,
     Visibility visibility,
     SecretSettings secret,
+    UnsafeLimit unsafe,
     int attestedShare,
     int soloPeers,
     Bounds bounds,
     @Nullable Map<String, Set<String>> laws,
     Set<String> leftOut,
     List<Stage> stages,
+    List<TopicTotal> topics,
     Map<String, TestSettings> testSettings,
     Map<String, String> origins,
     @Nullable Base base) {
@@ -74,18 +72,17 @@ public record CourseRubric(
 
   /** The default rubric with an assignment name. */
   public static CourseRubric defaultFor(String assignment) {
-    return DEFAULT.with(assignment, /* newDue= */ null, /* newStages= */ List.of(), Map.of());
+    return DEFAULT.with(assignment, /* newDue= */ null, DEFAULT.unsafe);
   }
 
-  CourseRubric withTestSettings(Map<String, TestSettings> newSettings) {
-    return with(assignment, due, stages, newSettings);
+  /** This rubric with a lab's own safety rules; {@code lab} is null for a part of Paxos. */
+  public CourseRubric forLab(@Nullable InstalledLab lab) {
+    return lab == null
+        ? this
+        : with(assignment, due, new UnsafeLimit(unsafe.share(), lab.safetyRules()));
   }
 
-  private CourseRubric with(
-      String newAssignment,
-      @Nullable Instant newDue,
-      List<Stage> newStages,
-      Map<String, TestSettings> newSettings) {
+  private CourseRubric with(String newAssignment, @Nullable Instant newDue, UnsafeLimit newLimit) {
     return new CourseRubric(
         newAssignment,
         zone,
@@ -94,13 +91,15 @@ public record CourseRubric(
         hints,
         visibility,
         secret,
+        newLimit,
         attestedShare,
         soloPeers,
         bounds,
         laws,
         leftOut,
-        newStages,
-        newSettings,
+        stages,
+        topics,
+        testSettings,
         origins,
         base);
   }
@@ -113,15 +112,12 @@ public record CourseRubric(
    */
   public record Stage(String name, Set<String> tests, @Nullable Instant due) {}
 
-  /** One part of a test. Its {@code test} has that part's points and number of seeds. */
-  public record PartPlan(SeedKind seedKind, LessonMethod test) {}
-
-  /** The rubric for one of the course's stages. */
+  /** The rubric with the name and due date of one of the course's stages. */
   public CourseRubric forStage(String name) {
     for (Stage stage : stages) {
       if (stage.name().equalsIgnoreCase(name.strip())) {
-        Instant stageDue = stage.due() == null ? due : stage.due();
-        return with(assignment + ", " + stage.name(), stageDue, List.of(stage), testSettings);
+        return with(
+            assignment + ", " + stage.name(), stage.due() == null ? due : stage.due(), unsafe);
       }
     }
     String stageNames = String.join(", ", stages.stream().map(Stage::name).toList());
@@ -138,6 +134,14 @@ public record CourseRubric(
   public record SecretSettings(int share, Visibility visibility) {}
 
   /**
+   * The limit for an unsafe solution. It isn't saved with a result, so it can change after grading.
+   *
+   * @param share the percentage of the points that it can earn
+   * @param safetyRules the ids of the rules whose violation makes a solution unsafe
+   */
+  public record UnsafeLimit(int share, Set<String> safetyRules) {}
+
+  /**
    * The settings of one test; null means the default.
    *
    * @param points the points of both parts together
@@ -145,7 +149,6 @@ public record CourseRubric(
    * @param seeds the number of seeds in the visible part
    * @param secretSeeds the number of seeds in the secret part
    * @param partial true if passing with only some seeds earns partial credit
-   * @param topicShare its share of the points that the file gives to its topic
    */
   record TestSettings(
       @Nullable Integer points,
@@ -155,24 +158,10 @@ public record CourseRubric(
       @Nullable Boolean partial,
       Bounds.Changes bounds,
       @Nullable Visibility visibility,
-      @Nullable Visibility secretVisibility,
-      @Nullable Integer topicShare) {
+      @Nullable Visibility secretVisibility) {
     static final TestSettings DEFAULT =
         new TestSettings(
-            null, null, null, null, null, new Bounds.Changes(null, null, null), null, null, null);
-
-    TestSettings withTopicShare(int share) {
-      return new TestSettings(
-          points,
-          secretPoints,
-          seeds,
-          secretSeeds,
-          partial,
-          bounds,
-          visibility,
-          secretVisibility,
-          share);
-    }
+            null, null, null, null, null, new Bounds.Changes(null, null, null), null, null);
   }
 
   /**
@@ -208,94 +197,11 @@ public record CourseRubric(
   }
 
   /**
-   * The tests that the course uses: those that are not left out and, if there are stages, belong to
-   * one.
-   */
-  public List<LessonMethod> selectTests(List<LessonMethod> tests) {
-    return tests.stream()
-        .filter(test -> !leavesOut(test))
-        .filter(
-            test ->
-                stages.isEmpty()
-                    || stages.stream().anyMatch(stage -> matchesAny(test, stage.tests())))
-        .toList();
-  }
-
-  /** True if the field {@code leaveOut} drops a test. */
-  public boolean leavesOut(LessonMethod test) {
-    return matchesAny(test, leftOut);
-  }
-
-  private boolean matchesAny(LessonMethod test, Set<String> prefixes) {
-    return prefixes.stream().anyMatch(test.id()::startsWith)
-        || prefixes.stream().anyMatch(origin(test.id())::startsWith);
-  }
-
-  /**
    * The id that the file uses for a test. A file that doesn't list a split-off test may predate the
    * split, so the original's id covers both.
    */
-  private String origin(String id) {
+  String origin(String id) {
     return origins.getOrDefault(id, id);
-  }
-
-  /** A test as students run it, without a secret part. */
-  public LessonMethod forStudents(LessonMethod test) {
-    return configure(test, totalPoints(test), visibleSeeds(test));
-  }
-
-  /**
-   * All test parts to run: the visible ones, then the secret ones.
-   *
-   * @param withSecret whether there is a secret; if not, the visible part is worth all points
-   */
-  public List<PartPlan> parts(List<LessonMethod> tests, boolean withSecret) {
-    List<PartPlan> plans = new ArrayList<>();
-    for (LessonMethod test : tests) {
-      int points = totalPoints(test) - (withSecret ? secretPoints(test) : 0);
-      plans.add(new PartPlan(SeedKind.VISIBLE, configure(test, points, visibleSeeds(test))));
-    }
-    if (withSecret) {
-      for (LessonMethod test : tests) {
-        int seeds = orDefault(settingsOf(test.id()).secretSeeds(), visibleSeeds(test));
-        plans.add(new PartPlan(SeedKind.SECRET, configure(test, secretPoints(test), seeds)));
-      }
-    }
-    return plans;
-  }
-
-  int totalPoints(LessonMethod test) {
-    Integer pointsInFile = settingsOf(test.id()).points();
-    if (pointsInFile != null) {
-      return pointsInFile;
-    }
-    // Points that the file gives to the original of a split-off test cover both tests.
-    boolean pointsStayWithOrigin = settingsOf(origin(test.id())).points() != null;
-    return pointsStayWithOrigin ? 0 : orDefault(settingsOf(test.id()).topicShare(), test.points());
-  }
-
-  private int secretPoints(LessonMethod test) {
-    int total = totalPoints(test);
-    int visible = total * (100 - secret.share()) / 100;
-    return orDefault(settingsOf(test.id()).secretPoints(), total - visible);
-  }
-
-  private int visibleSeeds(LessonMethod test) {
-    return orDefault(settingsOf(test.id()).seeds(), test.seeds());
-  }
-
-  /** The test with these points and seeds, and with the rubric's other settings for it. */
-  private LessonMethod configure(LessonMethod test, int points, int seeds) {
-    TestSettings settings = settingsOf(test.id());
-    // The course's limits replace only those that the test left at their defaults.
-    Bounds courseBounds = test.bounds().usual(bounds);
-    LessonMethod configured =
-        test.with(
-            points,
-            seeds,
-            orDefault(settings.partial(), test.partial()),
-            courseBounds.with(settings.bounds()));
-    return laws == null ? configured : configured.withLaws(laws);
   }
 
   public Visibility visibility(String testId, SeedKind seedKind) {
@@ -324,50 +230,23 @@ public record CourseRubric(
     return last;
   }
 
+  /** True if another rubric has the same settings for points, seeds and limits. */
+  public boolean gradesLike(CourseRubric other) {
+    return secret.share() == other.secret.share()
+        && soloPeers == other.soloPeers
+        && bounds.equals(other.bounds)
+        && Objects.equals(laws, other.laws)
+        && leftOut.equals(other.leftOut)
+        && stages.equals(other.stages)
+        && topics.equals(other.topics)
+        && testSettings.equals(other.testSettings);
+  }
+
   TestSettings settingsOf(String testId) {
     return testSettings.getOrDefault(testId, TestSettings.DEFAULT);
   }
 
   static <T> T orDefault(@Nullable T given, T defaultValue) {
     return given == null ? defaultValue : given;
-  }
-
-  /**
-   * A digest of the tests with their points, seeds and limits, which shows whether a saved result
-   * is still valid. It omits dates and visibility, which change no result.
-   */
-  public String digest(List<LessonMethod> tests) {
-    return digest(tests, LessonMethod::points);
-  }
-
-  /** The digest without the points. While it stays the same, the same tests pass and fail. */
-  public String verdictDigest(List<LessonMethod> tests) {
-    return digest(tests, test -> 0);
-  }
-
-  private String digest(List<LessonMethod> tests, ToIntFunction<LessonMethod> points) {
-    StringBuilder text = new StringBuilder("solo " + soloPeers + '\n');
-    for (PartPlan plan : parts(tests, /* withSecret= */ true)) {
-      text.append(plan.seedKind()).append(' ').append(digestLine(plan.test(), points)).append('\n');
-    }
-    parts(tests, /* withSecret= */ false)
-        .forEach(plan -> text.append(digestLine(plan.test(), points)).append('\n'));
-    return Digests.ofText(text.toString());
-  }
-
-  private static String digestLine(LessonMethod test, ToIntFunction<LessonMethod> points) {
-    // The rules whose violations this test only notes, without failing.
-    Set<String> toleratedRules = new TreeSet<>(test.noted());
-    return test.id()
-        + " "
-        + points.applyAsInt(test)
-        + " "
-        + test.seeds()
-        + " "
-        + test.partial()
-        + " "
-        + test.bounds()
-        + " "
-        + toleratedRules;
   }
 }

@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +30,14 @@ import paxoslab.course.DateColumn;
 import paxoslab.course.rubric.CourseRubric.SecretSettings;
 import paxoslab.course.rubric.CourseRubric.Stage;
 import paxoslab.course.rubric.CourseRubric.TestSettings;
+import paxoslab.course.rubric.CourseRubric.UnsafeLimit;
 import paxoslab.diagnose.Hints;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
+import paxoslab.report.SafetyVerdict;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
+import paxoslab.rules.SafetyRules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.scenario.Bounds;
 
@@ -72,13 +77,15 @@ public final class RubricReader {
   private static final Set<String> COURSE_FIELDS =
       fields(
           "assignment zone due labs on base late hints visibility secret attested solo bounds laws"
-              + " leaveOut lessons stages topics hiddenTests");
+              + " unsafe leaveOut lessons stages topics hiddenTests");
 
   /** The fields of one lab's entry. All but lab and weight may also appear at the top level. */
   private static final Set<String> LAB_FIELDS =
       fields(
           "lab weight on base assignment due late hints visibility secret attested solo bounds laws"
-              + " leaveOut lessons stages topics");
+              + " unsafe leaveOut lessons stages topics");
+
+  private static final Pattern HIDDEN_POINTS = Pattern.compile("(.+)=(\\d{1,9})");
 
   private static final Set<String> ZONES = ZoneId.getAvailableZoneIds();
 
@@ -150,22 +157,26 @@ public final class RubricReader {
           protocols.forEach(protocol -> fields.add(protocol.name()));
           List<Fields> labs = labEntries(top.allowOnly(fields));
           labs.forEach(this::collectDueDate);
-          Optional<Fields> labEntry =
-              labs.stream().filter(entry -> lab.equalsIgnoreCase(entry.text("lab"))).findFirst();
-          Fields settings = labEntry.map(entry -> entry.withFallback(top)).orElse(top);
-          boolean hasOwnTopics = labEntry.filter(entry -> entry.has("topics")).isPresent();
-          CourseRubric rubric =
-              TopicPoints.apply(
-                  readRubric(settings),
-                  settings.items("topics", "a topic"),
-                  hasOwnTopics ? suite.values() : knownTests,
-                  suite.values());
-          new TestSettingsReader(suite, knownIds).checkAttestedShare(rubric, settings);
+          Fields settings = settingsOf(lab, top);
+          CourseRubric rubric = readRubric(settings);
+          List<LessonMethod> tests = List.copyOf(suite.values());
+          boolean hasOwnTopics = settings.fallback().isPresent() && settings.hasOwn("topics");
+          new PointsCheck(settings, rubric, LabPoints.resolve(tests, rubric))
+              .run(hasOwnTopics ? tests : knownTests);
           return rubric;
         });
   }
 
-  private static <T> T parse(String file, String text, Function<Fields, T> parser) {
+  /** A lab's entry laid over the top-level fields, or only those if the file doesn't list it. */
+  static Fields settingsOf(String lab, Fields top) {
+    return labEntries(top).stream()
+        .filter(entry -> lab.equalsIgnoreCase(entry.text("lab")))
+        .findFirst()
+        .map(entry -> entry.withFallback(top))
+        .orElse(top);
+  }
+
+  static <T> T parse(String file, String text, Function<Fields, T> parser) {
     try {
       return JsonFile.read(file, text, parser);
     } catch (IllegalArgumentException e) {
@@ -173,7 +184,7 @@ public final class RubricReader {
     }
   }
 
-  private static List<Fields> labEntries(Fields top) {
+  static List<Fields> labEntries(Fields top) {
     return top.abbreviatedItems("labs", "lab", "a lab");
   }
 
@@ -199,11 +210,20 @@ public final class RubricReader {
           Stream.concat(Stream.of(top), labs.stream())
               .flatMap(fields -> TestSettingsReader.entries(fields).stream())
               .forEach(lesson -> lessons.add(orDefault(lesson.text("id"), "")));
-          return new CourseLabs(
-              weights,
-              lessons,
-              Set.copyOf(JsonFile.splitNames(orDefault(top.text("hiddenTests"), ""))));
+          return new CourseLabs(weights, lessons, hiddenPoints(top));
         });
+  }
+
+  /** Reads a field such as {@code "hiddenTests": "A=15 B=5"}. Older copies have only the names. */
+  private static Map<String, Integer> hiddenPoints(Fields top) {
+    Map<String, Integer> points = new HashMap<>();
+    for (String item : JsonFile.splitNames(orDefault(top.text("hiddenTests"), ""))) {
+      Matcher lab = HIDDEN_POINTS.matcher(item);
+      if (lab.matches()) {
+        points.put(lab.group(1), Integer.valueOf(lab.group(2)));
+      }
+    }
+    return points;
   }
 
   private void checkProtocolFields(Fields top) {
@@ -227,7 +247,8 @@ public final class RubricReader {
     Fields attested = top.object("attested").allowOnly(Set.of("share"));
     Fields solo = top.object("solo").allowOnly(Set.of("peers"));
     Fields bounds = top.object("bounds").allowOnly(Set.of("decideSeconds", "minSeconds"));
-    Map<String, TestSettings> lessons = new TestSettingsReader(suite, knownIds).read(top);
+    Map<String, TestSettings> lessons = new TestSettingsReader(knownIds).read(top);
+    Fields unsafe = top.object("unsafe").allowOnly(Set.of("share"));
     int attestedPercent = orDefault(attested.integer("share", 0, 100), DEFAULT_ATTESTED_PERCENT);
     Instant due = readDue(top);
     List<Fields> stageFields = top.items("stages", "a stage");
@@ -252,12 +273,19 @@ public final class RubricReader {
         new SecretSettings(
             orDefault(secret.integer("share", 0, 100), DEFAULT_SECRET_PERCENT),
             orDefault(Visibility.read(secret, "visibility"), Visibility.AFTER_DUE_DATE)),
+        new UnsafeLimit(
+            orDefault(unsafe.integer("share", 0, 100), SafetyVerdict.NO_LIMIT),
+            SafetyRules.BUILT_IN),
         attestedPercent,
         orDefault(solo.integer("peers", 0), DEFAULT_SOLO_PEERS),
         Bounds.USUAL.with(Bounds.Changes.in(bounds)),
         top.has("laws") ? top.laws(rules()) : null,
         readIdPrefixes(top, "leaveOut"),
         stages,
+        top.items("topics", "a topic").stream()
+            .map(PointsCheck::readTotal)
+            .filter(Objects::nonNull)
+            .toList(),
         lessons,
         origins(lessons.keySet()),
         top.value("base", "use own, reference or better", Base::named));

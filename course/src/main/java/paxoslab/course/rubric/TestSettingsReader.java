@@ -1,15 +1,11 @@
 package paxoslab.course.rubric;
 
-import static paxoslab.course.rubric.CourseRubric.orDefault;
-
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import paxoslab.config.JsonFile.Fields;
 import paxoslab.course.rubric.CourseRubric.TestSettings;
-import paxoslab.runner.LessonMethod;
 import paxoslab.scenario.Bounds;
 
 /**
@@ -32,14 +28,10 @@ final class TestSettingsReader {
           "visibility",
           "secretVisibility");
 
-  /** The tests to grade, by id. */
-  private final Map<String, LessonMethod> suite;
-
   /** All tests that the file may name, including those of the course's other labs. */
   private final Set<String> knownIds;
 
-  TestSettingsReader(Map<String, LessonMethod> suite, Set<String> knownIds) {
-    this.suite = suite;
+  TestSettingsReader(Set<String> knownIds) {
     this.knownIds = knownIds;
   }
 
@@ -63,76 +55,22 @@ final class TestSettingsReader {
       if (id != null && !knownIds.contains(id)) {
         entry.reportError(
             "id", "there is no test " + id + " in section 7 of handout.md or in lessons/src");
-      } else if (id != null && settings.put(id, readEntry(entry, id)) != null) {
+      } else if (id != null && settings.put(id, readEntry(entry)) != null) {
         entry.reportError("id", "test " + id + " appears twice; remove one");
       }
     }
     return settings;
   }
 
-  private TestSettings readEntry(Fields entry, String id) {
-    Integer points = entry.integer("points", 0);
-    Integer secretPoints = entry.integer("secretPoints", 0);
-    LessonMethod test = suite.get(id);
-    if (points == null && secretPoints != null && test != null && secretPoints > test.points()) {
-      // The file may predate a release that moved some of this test's points to new tests.
-      points = test.points() + pointsSplitOffFrom(id);
-    }
-    int total = orDefault(points, test == null ? 0 : test.points());
-    // The default points of another lab's test are only known when that lab is graded.
-    boolean isTotalKnown = points != null || test != null;
-    if (secretPoints != null && isTotalKnown && secretPoints > total) {
-      entry.reportError(
-          "secretPoints",
-          "test %s has %d secretPoints of %d points; make it no more than points"
-              .formatted(id, secretPoints, total));
-    }
+  private static TestSettings readEntry(Fields entry) {
     return new TestSettings(
-        points,
-        secretPoints,
+        entry.integer("points", 0),
+        entry.integer("secretPoints", 0),
         entry.integer("seeds", 1),
         entry.integer("secretSeeds", 1),
         entry.flag("partial"),
         Bounds.Changes.in(entry),
         Visibility.read(entry, "visibility"),
-        Visibility.read(entry, "secretVisibility"),
-        /* topicShare= */ null);
-  }
-
-  private int pointsSplitOffFrom(String id) {
-    return suite.values().stream()
-        .filter(test -> test.splitFrom().equals(id))
-        .mapToInt(LessonMethod::points)
-        .sum();
-  }
-
-  /**
-   * Checks that attested tests have at most the rubric's percentage of all points. They rely on the
-   * student's process to report its own violations, so a student could cheat in them.
-   */
-  void checkAttestedShare(CourseRubric rubric, Fields top) {
-    int maxPercent = rubric.attestedShare();
-    Fields source = top.object("attested").has("share") ? top.object("attested") : top;
-    long totalPoints = 0;
-    long attestedPoints = 0;
-    List<String> attestedIds = new ArrayList<>();
-    for (LessonMethod test : suite.values()) {
-      int points = rubric.totalPoints(test);
-      totalPoints += points;
-      if (test.attested() && points > 0) {
-        attestedPoints += points;
-        attestedIds.add(test.id());
-      }
-    }
-    if (attestedPoints * 100 > maxPercent * totalPoints) {
-      long percentRoundedUp = (attestedPoints * 100 + totalPoints - 1) / totalPoints;
-      String remedy =
-          "make it no more than %d %%, or say \"attested\": {\"share\": %d}"
-              .formatted(maxPercent, percentRoundedUp);
-      source.reportError(
-          source.has("share") ? "share" : "lessons",
-          "%s have %d of %d points, and only the submission's own process can check them; %s"
-              .formatted(String.join(", ", attestedIds), attestedPoints, totalPoints, remedy));
-    }
+        Visibility.read(entry, "secretVisibility"));
   }
 }

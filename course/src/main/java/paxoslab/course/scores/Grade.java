@@ -17,11 +17,13 @@ import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.LatePolicy;
+import paxoslab.report.SafetyVerdict;
 import paxoslab.report.ScoredBug;
 import paxoslab.trace.Sentence;
 
 /**
- * One student's grade: a result after late penalties and manual point changes.
+ * One student's grade: a result after the limit for unsafe solutions, late penalties and manual
+ * point changes, in that order.
  *
  * @param due the student's due date, or null
  * @param daysLate the days late, rounded up
@@ -31,6 +33,7 @@ import paxoslab.trace.Sentence;
  */
 public record Grade(
     GradeResult result,
+    SafetyVerdict safety,
     Student student,
     @Nullable Instant due,
     int daysLate,
@@ -46,8 +49,9 @@ public record Grade(
     if (!student.dateNotes().unreadableDue().isEmpty()) {
       days = 0;
     }
-    BigDecimal score = late.pointsAfterPenalty(result.earned(), days, late.freeDaysOf(student));
-    return new Grade(result, student, due, days, score, changes, unread);
+    SafetyVerdict safety = result.safety(rubric);
+    BigDecimal score = late.pointsAfterPenalty(safety.earned(), days, late.freeDaysOf(student));
+    return new Grade(result, safety, student, due, days, score, changes, unread);
   }
 
   /** The unreadable dates and unclear late settings, if they could change this student's score. */
@@ -71,12 +75,20 @@ public record Grade(
   }
 
   public Grade withStudent(Student other) {
-    return new Grade(result, other, due, daysLate, pointsAfterPenalty, changes, unreadableDates);
+    return new Grade(
+        result, safety, other, due, daysLate, pointsAfterPenalty, changes, unreadableDates);
   }
 
   public Grade withoutLateDays() {
     return new Grade(
-        result, student, due, 0, BigDecimal.valueOf(result.earned()), changes, unreadableDates);
+        result,
+        safety,
+        student,
+        due,
+        0,
+        BigDecimal.valueOf(safety.earned()),
+        changes,
+        unreadableDates);
   }
 
   /** One grade per submission, with the names of a group's members joined. */
@@ -109,7 +121,7 @@ public record Grade(
   }
 
   public boolean hasLatePenalty() {
-    return pointsAfterPenalty.compareTo(BigDecimal.valueOf(result.earned())) != 0;
+    return pointsAfterPenalty.compareTo(BigDecimal.valueOf(safety.earned())) != 0;
   }
 
   /**
@@ -177,8 +189,13 @@ public record Grade(
   public String remark() {
     String reason = result.shortReason();
     String lateness = daysLate == 0 ? "" : "; " + ScoredBug.formatCount(daysLate, "day") + " late";
+    String limit =
+        safety.cost() == 0 ? "" : "; unsafe, so limited to %d %%".formatted(safety.share());
     String suffix =
-        (unreadableDates.isEmpty() ? lateness : "; open until the staff have checked its dates")
+        limit
+            + (unreadableDates.isEmpty()
+                ? lateness
+                : "; open until the staff have checked its dates")
             + changes.stream()
                 .map(change -> "; " + change.signedPoints() + " by the staff")
                 .collect(Collectors.joining());

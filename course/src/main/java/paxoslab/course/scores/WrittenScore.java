@@ -24,6 +24,7 @@ import paxoslab.report.ScoredBug;
  * @param score empty while the grade is on hold
  * @param earned the points before late penalties and manual changes
  * @param points the maximum; null if it is unknown
+ * @param unsafeCost the points that the limit for unsafe solutions takes
  * @param byHand the manual changes, each as its points, a space and the reason
  * @param personNumber the person's number in {@link paxoslab.course.people.CoursePeople}; null in a
  *     file from an earlier version
@@ -37,6 +38,7 @@ record WrittenScore(
     String score,
     int earned,
     @Nullable Integer points,
+    int unsafeCost,
     int daysLate,
     List<String> byHand,
     @SerializedName("who") @Nullable Integer personNumber,
@@ -50,6 +52,7 @@ record WrittenScore(
         grade.isFinal() ? grade.scoreText() : "",
         grade.result().earned(),
         grade.result().points(),
+        grade.safety().cost(),
         grade.daysLate(),
         grade.changes().stream()
             .map(change -> change.signedPoints() + " " + change.reason())
@@ -62,7 +65,17 @@ record WrittenScore(
   /** A score from a table that has no further details. */
   static WrittenScore of(String submission, String name, String score) {
     return new WrittenScore(
-        submission, List.of(name, "", "", "", ""), score, 0, null, 0, List.of(), null, null, false);
+        submission,
+        List.of(name, "", "", "", ""),
+        score,
+        0,
+        null,
+        0,
+        0,
+        List.of(),
+        null,
+        null,
+        false);
   }
 
   String studentName() {
@@ -75,7 +88,17 @@ record WrittenScore(
 
   WrittenScore markedGone() {
     return new WrittenScore(
-        submission, person, score, earned, points, daysLate, byHand, personNumber, inputs, true);
+        submission,
+        person,
+        score,
+        earned,
+        points,
+        unsafeCost,
+        daysLate,
+        byHand,
+        personNumber,
+        inputs,
+        true);
   }
 
   WrittenScore withPoints(@Nullable Integer newPoints) {
@@ -85,6 +108,7 @@ record WrittenScore(
         score,
         earned,
         newPoints,
+        unsafeCost,
         daysLate,
         byHand,
         personNumber,
@@ -123,6 +147,11 @@ record WrittenScore(
     } else if (maximumsSince(before) != null
         || (earned != before.earned && !inputs.rubric().equals(oldInputs.rubric()))) {
       return inputs.submission().equals(oldInputs.submission()) ? Cause.RUBRIC : Cause.VERSION;
+    } else if (unsafeCost != before.unsafeCost && earned == before.earned) {
+      if (inputs.equals(oldInputs)) {
+        return Cause.RUBRIC;
+      }
+      return inputs.submission().equals(oldInputs.submission()) ? Cause.REGRADED : Cause.VERSION;
     } else if (earned == before.earned && daysLate == before.daysLate) {
       return byHand.equals(before.byHand) ? Cause.DATES : Cause.BY_HAND;
     } else if (!inputs.submission().equals(oldInputs.submission())) {
@@ -180,9 +209,13 @@ record WrittenScore(
     // Don't mention a new result that has the same points and the same days late.
     if (cause(before) == Cause.RUBRIC && maximumsSince(before) != null) {
       reasons.add("maximum %d, before: %d".formatted(points, before.points));
+    } else if (unsafeCost != before.unsafeCost && inputs.equals(oldInputs)) {
+      reasons.add("the limit for unsafe solutions changed");
     } else if (cause(before) == Cause.RUBRIC && inputs.lab().equals(oldInputs.lab())) {
       reasons.add("the rubric changed");
-    } else if (earned != before.earned || cause(before) == Cause.VERSION) {
+    } else if (earned != before.earned
+        || unsafeCost != before.unsafeCost
+        || cause(before) == Cause.VERSION) {
       reasons.add(explainRegrade(oldInputs));
     }
     if (daysLate != before.daysLate) {

@@ -106,13 +106,11 @@ class GradingRoundTest {
   @Test
   void submissionIsRegradedIfItsInputsChange() throws Exception {
     grade(job, diligent(job));
-    GradingSettings mended =
-        new GradingSettings("lab 2", job.rubric(), job.lessons(), null, 600, null);
+    GradingSettings mended = HandedIn.job("lab 2", job.lessons(), null, 600, null);
     grade(mended, diligent(mended));
     assertThat(started).as("another lab").hasSize(3);
 
-    GradingSettings secret =
-        new GradingSettings("lab 2", job.rubric(), job.lessons(), "hush", 600, null);
+    GradingSettings secret = HandedIn.job("lab 2", job.lessons(), "hush", 600, null);
     grade(secret, diligent(secret));
     assertThat(started).as("a secret seed").hasSize(3);
 
@@ -123,8 +121,7 @@ class GradingRoundTest {
 
   @Test
   void differentTestsAreNotReportedAsADifferentRubric() {
-    GradingSettings fewer =
-        new GradingSettings("lab 2", job.rubric(), job.lessons().subList(0, 1), null, 600, null);
+    GradingSettings fewer = HandedIn.job("lab 2", job.lessons().subList(0, 1), null, 600, null);
     Submission ada = submissions.get(0);
 
     assertThat(job.inputs(ada).differencesTo(fewer.inputs(ada)))
@@ -154,8 +151,7 @@ class GradingRoundTest {
     assertThat(note).as("it is on a run that is the same").exists();
     assertThat(results.earlier().recent()).isEmpty();
 
-    GradingSettings other =
-        new GradingSettings("lab 2", job.rubric(), job.lessons(), null, 600, null);
+    GradingSettings other = HandedIn.job("lab 2", job.lessons(), null, 600, null);
     GradingRound begun = round(other, diligent(other));
     begun.grade(submissions.subList(0, 1), 1);
     GradingRound rest = round(other, diligent(other));
@@ -202,8 +198,7 @@ class GradingRoundTest {
           }
           return EndedProcess.endless(() -> {});
         };
-    GradingSettings noTime =
-        new GradingSettings(job.graderVersion(), job.rubric(), job.lessons(), null, 0, null);
+    GradingSettings noTime = HandedIn.job(job.graderVersion(), job.lessons(), null, 0, null);
     round(noTime, launcher).grade(submissions.subList(0, 1), 1);
     GradeResult result = results.read("ada").orElseThrow();
     assertThat(result.status()).isEqualTo(Status.OUT_OF_TIME);

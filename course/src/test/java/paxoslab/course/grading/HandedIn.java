@@ -8,10 +8,13 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.rubric.CourseRubric;
+import paxoslab.course.rubric.LabPoints;
 import paxoslab.graded.GradedSuite;
 import paxoslab.runner.LessonMethod;
+import paxoslab.solution.Solution;
 
 /** Submissions of a small course. */
 public final class HandedIn {
@@ -119,6 +122,18 @@ public final class HandedIn {
   }
 
   public static GradingSettings job(String secret) {
-    return new GradingSettings("lab 1", CourseRubric.DEFAULT, lessons(), secret, 600, null);
+    return job("lab 1", lessons(), secret, 600, null);
+  }
+
+  /** Settings with the default rubric. */
+  static GradingSettings job(
+      String version,
+      List<LessonMethod> tests,
+      @Nullable String secret,
+      int seconds,
+      @Nullable Solution peers) {
+    LabPoints points = LabPoints.resolve(tests, CourseRubric.DEFAULT);
+    return new GradingSettings(
+        version, CourseRubric.DEFAULT, points, secret, seconds, peers, false);
   }
 }

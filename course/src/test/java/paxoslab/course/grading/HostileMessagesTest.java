@@ -21,7 +21,6 @@ import paxoslab.child.Jail;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.download.Submissions;
 import paxoslab.course.results.GradeResult;
-import paxoslab.course.rubric.CourseRubric;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
@@ -58,7 +57,7 @@ class HostileMessagesTest {
             .filter(test -> TESTS.contains(test.id()))
             .map(test -> test.with(test.points(), 1, false, test.bounds()))
             .toList();
-    GradingSettings job = new GradingSettings("lab", CourseRubric.DEFAULT, tests, null, 600, null);
+    GradingSettings job = HandedIn.job("lab", tests, null, 600, null);
     ChildCompiler compiler = new ChildCompiler(Jail.best(), ChildLimits.DEFAULT);
     result =
         new SubmissionGrader(job, compiler, ChildLimits.DEFAULT, System::nanoTime)

@@ -31,7 +31,6 @@ import paxoslab.course.download.Submissions;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.Status;
-import paxoslab.course.rubric.CourseRubric;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.PeerSource;
 import paxoslab.junit.TestLevel;
@@ -54,7 +53,7 @@ class HostileSubmissionsTest {
   private static final Path ATTACKS = ROOT.resolve("course/src/test/hostile");
   private static final LessonMethod LESSON = GradedSuite.lessons().get(0);
   private static final GradingSettings JOB =
-      new GradingSettings("lab 1", CourseRubric.DEFAULT, List.of(LESSON), null, 600, null);
+      HandedIn.job("lab 1", List.of(LESSON), null, 600, null);
 
   /** Refused, forged results, a forged decision. */
   private static final Set<String> IN_EACH_BUILD =

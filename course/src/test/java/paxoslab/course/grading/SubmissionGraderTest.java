@@ -107,8 +107,7 @@ class SubmissionGraderTest {
   void peerThatPassesTheMeasuredTestsIsOnTheLeaderboard() throws IOException {
     List<LessonMethod> measured =
         GradedSuite.lessons().stream().filter(l -> l.id().matches("G0[12]")).toList();
-    GradingSettings job =
-        new GradingSettings("lab 1", CourseRubric.DEFAULT, measured, null, 600, null);
+    GradingSettings job = HandedIn.job("lab 1", measured, null, 600, null);
     Submission submission = Submissions.fromPaths(List.of(HandedIn.correct(folder, "ada"))).get(0);
     GradeResult result =
         new SubmissionGrader(job, compiler(), ChildLimits.DEFAULT, () -> 0)
@@ -175,8 +174,7 @@ class SubmissionGraderTest {
   }
 
   private static GradingSettings job(String id, String secret, Solution peers) {
-    return new GradingSettings(
-        "lab 1", CourseRubric.DEFAULT, LessonMethod.named(id, Part.all()), secret, 600, peers);
+    return HandedIn.job("lab 1", LessonMethod.named(id, Part.all()), secret, 600, peers);
   }
 
   @Test

@@ -13,7 +13,7 @@ import paxoslab.course.results.GradeResult.FailureReport;
 import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
-import paxoslab.course.rubric.CourseRubric.PartPlan;
+import paxoslab.course.rubric.LabPoints.PartPlan;
 import paxoslab.intake.Digest;
 import paxoslab.lab.InstalledLab;
 import paxoslab.runner.LessonMethod;

@@ -2,6 +2,7 @@ package paxoslab.course.rubric;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.CourseException;
 import paxoslab.course.Student;
-import paxoslab.course.rubric.CourseRubric.PartPlan;
+import paxoslab.course.rubric.LabPoints.PartPlan;
 import paxoslab.diagnose.Hints;
 import paxoslab.graded.GradedSuite;
 import paxoslab.lab.ConsensusProtocol;
@@ -37,18 +38,23 @@ class CourseRubricTest {
         .read(text, "");
   }
 
+  private static LabPoints points(CourseRubric rubric) {
+    return LabPoints.resolve(SUITE, rubric);
+  }
+
+  private static String digest(CourseRubric rubric) {
+    return points(rubric).digest(rubric);
+  }
+
   private static PartPlan plan(CourseRubric rubric, String lesson, SeedKind part) {
-    return rubric.parts(SUITE, true).stream()
+    return points(rubric).parts(true).stream()
         .filter(p -> p.test().id().equals(lesson) && p.seedKind() == part)
         .findFirst()
         .orElseThrow();
   }
 
   private static int total(String text) {
-    CourseRubric rubric = read(text);
-    return rubric.selectTests(SUITE).stream()
-        .mapToInt(test -> rubric.forStudents(test).points())
-        .sum();
+    return points(read(text)).maximum();
   }
 
   @Test
@@ -60,7 +66,7 @@ class CourseRubricTest {
 
     CourseRubric rubric = reader.read("{lessons: [{id: B18, secretPoints: 5}]}", "");
 
-    assertThat(rubric.selectTests(gradedLab)).hasSize(1);
+    assertThat(LabPoints.resolve(gradedLab, rubric).counted().tests()).hasSize(1);
   }
 
   /** B24 was worth 15 points before B27 was split from it. */
@@ -241,10 +247,10 @@ class CourseRubricTest {
   void copyOfTheSuitesRubricIsAValidCourseRubric() throws IOException {
     try (InputStream own = GradedSuite.class.getResourceAsStream("rubric.json")) {
       String text = new String(own.readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(read(text).digest(SUITE)).isEqualTo(CourseRubric.DEFAULT.digest(SUITE));
+      assertThat(digest(read(text))).isEqualTo(digest(CourseRubric.DEFAULT));
 
       String changed = text.replaceFirst("\"points\": 5", "/* twice */ \"points\": 10");
-      PartPlan first = read(changed).parts(SUITE, false).get(0);
+      PartPlan first = points(read(changed)).parts(false).get(0);
       assertThat(first.test().id()).isEqualTo("A01");
       assertThat(first.test().points()).isEqualTo(10);
     }
@@ -285,7 +291,7 @@ class CourseRubricTest {
 
   @Test
   void withoutASecretTheVisiblePartIsWorthAllPoints() {
-    List<PartPlan> parts = CourseRubric.DEFAULT.parts(SUITE, false);
+    List<PartPlan> parts = points(CourseRubric.DEFAULT).parts(false);
 
     assertThat(parts).extracting(PartPlan::seedKind).containsOnly(SeedKind.VISIBLE);
     assertThat(parts.stream().mapToInt(p -> p.test().points()).sum())
@@ -294,22 +300,23 @@ class CourseRubricTest {
 
   @Test
   void datesAndVisibilityDoNotChangeTheDigest() {
-    String usual = CourseRubric.DEFAULT.digest(SUITE);
+    String usual = digest(CourseRubric.DEFAULT);
 
     assertThat(
-            read("{\"due\": \"2026-10-01T23:59:00Z\", \"hints\": \"none\","
-                    + " \"visibility\": \"hidden\", \"late\": {\"freeDays\": 3}}")
-                .digest(SUITE))
+            digest(
+                read(
+                    "{\"due\": \"2026-10-01T23:59:00Z\", \"hints\": \"none\","
+                        + " \"visibility\": \"hidden\", \"late\": {\"freeDays\": 3}}")))
         .isEqualTo(usual);
-    assertThat(read("{\"secret\": {\"share\": 40}}").digest(SUITE)).isNotEqualTo(usual);
-    assertThat(read("{\"bounds\": {\"minSeconds\": 11}}").digest(SUITE)).isNotEqualTo(usual);
-    assertThat(read("{\"lessons\": [{\"id\": \"A01\", \"seeds\": 2}]}").digest(SUITE))
+    assertThat(digest(read("{\"secret\": {\"share\": 40}}"))).isNotEqualTo(usual);
+    assertThat(digest(read("{\"bounds\": {\"minSeconds\": 11}}"))).isNotEqualTo(usual);
+    assertThat(digest(read("{\"lessons\": [{\"id\": \"A01\", \"seeds\": 2}]}")))
         .isNotEqualTo(usual);
   }
 
   @Test
   void extraSpacesAndRepeatedIdsLeaveOutNoOtherTest() {
-    assertThat(read("{\"leaveOut\": \" A01, A01 \"}").selectTests(SUITE))
+    assertThat(points(read("{\"leaveOut\": \" A01, A01 \"}")).counted().lessons())
         .isEqualTo(SUITE.stream().filter(lesson -> !lesson.id().equals("A01")).toList());
   }
 
@@ -318,8 +325,7 @@ class CourseRubricTest {
     assertThat(read("{}").soloPeers()).isEqualTo(6);
     CourseRubric none = read("{\"solo\": {\"peers\": 0}}");
     assertThat(none.soloPeers()).isZero();
-    assertThat(none.digest(GradedSuite.lessons()))
-        .isNotEqualTo(CourseRubric.DEFAULT.digest(GradedSuite.lessons()));
+    assertThat(digest(none)).isNotEqualTo(digest(CourseRubric.DEFAULT));
   }
 
   @Test
@@ -338,6 +344,24 @@ class CourseRubricTest {
     assertThat(CourseRubric.DEFAULT.closingTime(List.of(ill, usual)))
         .as("ada has no date")
         .isNull();
+  }
+
+  @Test
+  void secretPointsComeOutOfATestsShareOfItsTopic() {
+    LabPoints points =
+        points(read("{topics: [{topic: D, points: 1000}], lessons: [{id: D06, secretPoints: 8}]}"));
+
+    assertThat(points.get("D06").secretPoints()).isEqualTo(8);
+    assertThat(List.of(points.get("D06"), points.get("D20")))
+        .allSatisfy(
+            test -> assertThat(test.points()).isCloseTo(points.get("D01").points(), within(1)));
+    assertThat(
+            points(
+                    read(
+                        "{topics: [{topic: A, points: 550}], lessons: [{id: A01, secretPoints: 20}]}"))
+                .get("A01")
+                .points())
+        .isEqualTo(50);
   }
 
   @Test

@@ -81,7 +81,8 @@ class ScoresKeptTest {
   private static WrittenScore written(int earned, String version, String... byHand) {
     ResultInputs basis = new ResultInputs("lab", "rubric", "", "A01", version);
     List<String> person = List.of("Ada", "", "", "", "");
-    return new WrittenScore("ada", person, "1", earned, 15, 0, List.of(byHand), null, basis, false);
+    return new WrittenScore(
+        "ada", person, "1", earned, 15, 0, 0, List.of(byHand), null, basis, false);
   }
 
   @Test

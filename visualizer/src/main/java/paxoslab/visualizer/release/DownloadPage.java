@@ -3,6 +3,7 @@ package paxoslab.visualizer.release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Collectors;
 import paxoslab.bundle.ZipFile;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.release.Site.Chapter;
@@ -57,16 +58,16 @@ record DownloadPage(
 
   String html() throws IOException {
     byte[] zip = Files.readAllBytes(students.file());
-    StringBuilder otherSections = new StringBuilder();
-    StringBuilder paxosSection = new StringBuilder();
-    for (Chapter chapter : chapters) {
-      (chapter.isPaxos() ? paxosSection : otherSections).append(section(chapter));
-    }
+    // The download follows the first lab's section.
+    String firstSection =
+        chapters.stream().limit(1).map(this::section).collect(Collectors.joining());
+    String otherSections =
+        chapters.stream().skip(1).map(this::section).collect(Collectors.joining());
     String body =
         BODY.formatted(
             SiteHtml.escape(title),
             startButton(),
-            paxosSection,
+            firstSection,
             SiteHtml.url(students.name()),
             Math.round(zip.length / 1e6),
             SiteHtml.link(MarkdownPages.pageOf(Site.README), "The README"),
@@ -109,7 +110,7 @@ record DownloadPage(
           .append("</span>");
     }
     html.append("</h2>\n");
-    for (String sentence : chapter.deadlines()) {
+    for (String sentence : chapter.terms()) {
       html.append("<p>").append(SiteHtml.escape(sentence)).append("</p>\n");
     }
     return html

@@ -60,11 +60,10 @@ final class MarkdownPages {
     return path.replaceFirst("\\.md$", ".html");
   }
 
-  /** The fragment that leads to a page's second title, or "" if it has only one. */
-  static String secondTitleFragment(Path file) throws IOException {
+  /** The fragment that leads to the heading with this text, or "" if the page has none. */
+  static String fragment(Path file, String title) throws IOException {
     return descendants(parse(file)).stream()
-        .filter(node -> node instanceof Heading heading && heading.getLevel() == 1)
-        .skip(1)
+        .filter(node -> node instanceof Heading && text(node).equals(title))
         .findFirst()
         .map(heading -> "#" + IdGenerator.builder().build().generateId(text(heading)))
         .orElse("");

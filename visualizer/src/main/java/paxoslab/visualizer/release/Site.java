@@ -58,7 +58,7 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
    *     to no lab
    */
   record Chapter(
-      LabContents lab, @Nullable String handout, List<String> deadlines, List<Lecture> lectures) {
+      LabContents lab, @Nullable String handout, List<String> terms, List<Lecture> lectures) {
     boolean isPaxos() {
       return lab.handout().equals(HANDOUT);
     }
@@ -108,9 +108,11 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
       if (Files.exists(file)) {
         // The course's list of labs may come before the Paxos handout.
         String fragment =
-            lab.handout().equals(HANDOUT) ? MarkdownPages.secondTitleFragment(file) : "";
+            lab.handout().equals(HANDOUT)
+                ? MarkdownPages.fragment(file, BundledCourse.PAXOS_SECTION)
+                : "";
         String handout = SiteHtml.url(MarkdownPages.pageOf(lab.handout())) + fragment;
-        chapters.add(new Chapter(lab, handout, course.deadlines(lab.name()), lectures(lab)));
+        chapters.add(new Chapter(lab, handout, course.terms(lab.name()), lectures(lab)));
       }
     }
     List<Lecture> courseLectures = lectures(OWN_RUNS);

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import paxoslab.host.CarrierPool;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
+import paxoslab.rules.SafetyRules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.Figure;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -33,6 +34,9 @@ final class ChecksPage {
       - **hard**: no correct peer violates it; the test fails.
       - **bound**: a limit that the test sets; the test fails.
       - **advice**: a warning about legal but slow or fragile behaviour; it costs no points.
+
+      A hard rule that is also marked **safety** protects decisions and clients' results. A solution that
+      violates one is *unsafe*, and your course may limit its points.
 
       **Doubts count in your favour.** A peer may call its own acceptor without a message, as the peers
       in the diagrams do. The simulator can't see such a *vote*, and assumes whatever favours the peer.
@@ -100,7 +104,8 @@ final class ChecksPage {
   }
 
   private static String severity(RuleEntry rule) {
-    return rule.severity().name().toLowerCase(Locale.ROOT);
+    String safety = SafetyRules.BUILT_IN.contains(rule.id()) ? ", safety" : "";
+    return rule.severity().name().toLowerCase(Locale.ROOT) + safety;
   }
 
   private static String section(Entry entry, CarrierPool pool) {
