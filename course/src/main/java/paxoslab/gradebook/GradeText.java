@@ -22,6 +22,9 @@ final class GradeText {
   static final String ATTESTED_NOTE =
       "This was reported by the process that runs the submission; the grader can't verify it.";
 
+  /** The name of the row that takes the points above the limit. */
+  static final String UNSAFE_LIMIT = "The limit for an unsafe solution";
+
   private GradeText() {}
 
   /**

@@ -82,7 +82,37 @@ record PlatformResults(CourseRubric rubric) {
           other -> isVisible(other) || visibility(other) == visibility;
       tests.add(gradescopeTest(grade.result().withoutHiddenReference(part, mayBeMentioned)));
     }
+    gradescopeLimit(grade).ifPresent(tests::add);
     return tests;
+  }
+
+  /**
+   * The summary can't explain a limit whose violation students see only later. So an entry without
+   * points does, and appears together with the violation.
+   */
+  private Optional<JsonObject> gradescopeLimit(Grade grade) {
+    if (grade.safety().cost() == 0 || visibleParts(grade).safety().isUnsafe()) {
+      return Optional.empty();
+    }
+    Visibility earliest = Visibility.HIDDEN;
+    for (Visibility visibility : List.of(Visibility.AFTER_PUBLISHED, Visibility.AFTER_DUE_DATE)) {
+      if (grade.restrictedTo(part -> visibility(part) == visibility, rubric).safety().isUnsafe()) {
+        earliest = visibility;
+      }
+    }
+    JsonObject entry = new JsonObject();
+    entry.addProperty("name", GradeText.UNSAFE_LIMIT);
+    entry.addProperty("number", "unsafe");
+    entry.addProperty("score", 0);
+    entry.addProperty("max_score", 0);
+    entry.addProperty("status", "failed");
+    entry.add("tags", new JsonArray());
+    entry.addProperty(
+        "output",
+        "A run violates a safety rule, which limits the points to %d %%."
+            .formatted(grade.safety().share()));
+    entry.addProperty("visibility", earliest.toString());
+    return Optional.of(entry);
   }
 
   private static JsonArray gradescopeLeaderboard(Grade grade) {
@@ -200,7 +230,7 @@ record PlatformResults(CourseRubric rubric) {
 
   private static JsonObject classroomLimit(SafetyVerdict safety) {
     JsonObject entry = new JsonObject();
-    entry.addProperty("name", "The limit for an unsafe solution");
+    entry.addProperty("name", GradeText.UNSAFE_LIMIT);
     entry.addProperty("status", "fail");
     entry.addProperty("score", -safety.cost());
     entry.addProperty("max_score", 0);

@@ -60,7 +60,7 @@ final class PointsTable {
       addRow(
           "",
           HtmlTable.withSubtitle(
-              "The limit for an unsafe solution",
+              GradeText.UNSAFE_LIMIT,
               "%d%% of %d is %d.".formatted(safety.share(), safety.maximum(), safety.earned())),
           minus(safety.cost()));
     }

@@ -7,11 +7,13 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
 import paxoslab.course.grading.HandedIn;
+import paxoslab.gradebook.GradescopeFormat;
 
 /** Bob's peer violates safety in B05, and so earns 90 of 100 points in the tests. */
 class UnsafeLimitTest {
@@ -91,6 +93,14 @@ class UnsafeLimitTest {
         .doesNotContain("promise-kept", "70 %");
     assertThat(json(folder.read("r/gradescope/bob.json")).get("output").getAsString())
         .doesNotContain("promise-kept", "70 %");
+
+    GradescopeFormat.require(json(folder.read("r/gradescope/bob.json")));
+    List<JsonElement> entries =
+        json(folder.read("r/gradescope/bob.json")).getAsJsonArray("tests").asList();
+    assertThat(entries)
+        .filteredOn(entry -> entry.toString().contains("70 %"))
+        .singleElement()
+        .matches(entry -> entry.toString().contains("after_published"));
 
     folder.grade(0, "--out r --publish");
     assertThat(folder.read("r/html/students/bob.html"))
