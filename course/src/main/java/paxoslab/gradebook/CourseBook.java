@@ -218,7 +218,7 @@ public record CourseBook(
       return "open until the staff have reviewed it";
     }
     return isPartlyHidden(grade)
-        ? "its points are shown later"
+        ? "includes results that are not shown"
         : "%s of %d points".formatted(grade.scoreText(), grade.result().points());
   }
 

@@ -128,4 +128,12 @@ final class GradeText {
     }
     return out.toString();
   }
+
+  /** Names the maximum if feedback counts only some of the results; otherwise empty. */
+  static String withheldResults(GradeResult shown, GradeResult whole) {
+    return shown.points() == whole.points()
+        ? ""
+        : "This feedback counts only the results for %d points. With the others, the maximum is %d."
+            .formatted(shown.points(), whole.points());
+  }
 }

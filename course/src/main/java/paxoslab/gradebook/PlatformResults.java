@@ -51,9 +51,14 @@ record PlatformResults(CourseRubric rubric) {
     JsonObject json = new JsonObject();
     // Parse the text so that JSON has 10, not 1E+1.
     json.addProperty("score", new BigDecimal(grade.scoreText()));
+    String withheld = GradeText.withheldResults(visible.result(), grade.result());
     json.addProperty(
         "output",
-        timeoutWarning(grade) + summary(visible) + lateNote(visible) + manualChangeNotes(visible));
+        timeoutWarning(grade)
+            + summary(visible)
+            + lateNote(visible)
+            + manualChangeNotes(visible)
+            + (withheld.isEmpty() ? "" : withheld + "\n"));
     json.addProperty("output_format", "text");
     json.addProperty("test_output_format", "text");
     json.addProperty("test_name_format", "text");

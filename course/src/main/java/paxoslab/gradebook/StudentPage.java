@@ -76,7 +76,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     boolean anyTestRan = result.parts().stream().anyMatch(PartResult::wasRun);
     String main =
         notice
-            + hiddenResultsNotice(members.get(0))
+            + hiddenResultsNotice(members.get(0), result)
             + statusReason(result)
             + pointsSection(result, visibleGrades, sumLabel)
             + (anyTestRan ? topicBars(result) : "")
@@ -143,8 +143,8 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
         : "<p><b>This is not a grade yet: the staff must first confirm whose submission it is.</b></p>\n";
   }
 
-  /** Notes that more results will follow, without revealing how many points they are worth. */
-  private String hiddenResultsNotice(Grade grade) {
+  /** Notes that some results are withheld, and when more will follow. */
+  private String hiddenResultsNotice(Grade grade, GradeResult shown) {
     Instant closes = audience.closes();
     boolean hasHiddenResults =
         grade.result().parts().stream()
@@ -152,10 +152,12 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
             .anyMatch(
                 visibility ->
                     visibility == Visibility.AFTER_DUE_DATE && !audience.sees(visibility));
-    return hasHiddenResults && closes != null
-        ? GradeHtml.note(
-            "More is shown after " + rubric.zone().format(closes) + ", when submissions close.")
-        : "";
+    String notice = GradeText.withheldResults(shown, grade.result());
+    if (hasHiddenResults && closes != null) {
+      notice +=
+          " More is shown after " + rubric.zone().format(closes) + ", when submissions close.";
+    }
+    return notice.isEmpty() ? "" : GradeHtml.note(notice.strip());
   }
 
   private String details(Grade grade) throws IOException {

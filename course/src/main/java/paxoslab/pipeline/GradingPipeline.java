@@ -278,9 +278,19 @@ public final class GradingPipeline implements Closeable {
         new Repricing(lab.options().settings(), lab.rubric(), lab.options().labTests())
             .countOutdated(counting);
     if (count > 0) {
+      int maximum = lab.options().settings().points().maximum();
+      String otherMaximum =
+          counting.stream()
+              .filter(result -> result.points() != maximum)
+              .findFirst()
+              .map(result -> " (a maximum of %d, not %d)".formatted(result.points(), maximum))
+              .orElse("");
       listener.warn(
-          "%s: %s the points of another rubric; to change them, grade their submissions again"
-              .formatted(lab.title(), count == 1 ? "1 result has" : count + " results have"));
+          "%s: %s the points of another rubric%s; to change them, grade their submissions again"
+              .formatted(
+                  lab.title(),
+                  count == 1 ? "1 result has" : count + " results have",
+                  otherMaximum));
     }
   }
 

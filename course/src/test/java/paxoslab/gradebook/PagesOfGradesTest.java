@@ -94,8 +94,11 @@ class PagesOfGradesTest {
     assertThat(page("students", NAME))
         .contains("More is shown after Wednesday 7 October 2026, 00:00 (Europe/Berlin)")
         .contains("<h1>2 of 12 points</h1>", "1 problem costs 10 of 12 points in 2 tests.")
+        .contains("maximum is 20")
         .doesNotContain("HIDDEN-TEXT", "secret seeds", "of 20 points", "2 problems", "mistake-2");
-    assertThat(page("staff", NAME)).contains("HIDDEN-TEXT", "<h1>5 of 20 points</h1>");
+    assertThat(page("staff", NAME))
+        .contains("HIDDEN-TEXT", "<h1>5 of 20 points</h1>")
+        .doesNotContain("maximum is");
   }
 
   /** This holds for every audience, and with hidden, late or skipped tests. */

@@ -47,6 +47,7 @@ class PlatformResultsTest {
     JsonObject all = json(forms.gradescope(GRADE));
 
     assertThat(all.get("score").getAsInt()).isEqualTo(5);
+    assertThat(all.get("output").getAsString()).contains("12 points", "maximum is 20");
     assertThat(test(all, 1).get("visibility").getAsString()).isEqualTo("visible");
     assertThat(test(all, 4).get("visibility").getAsString()).isEqualTo("after_due_date");
     assertThat(test(all, 4).get("number").getAsString()).isEqualTo("B05 secret");
@@ -79,7 +80,9 @@ class PlatformResultsTest {
     assertThat(output)
         .startsWith("1 problem costs 10 of 12 points in 2 tests.\n\n1  seen")
         .contains("\n   PaxosPeer.java:88, 10 points, 2 tests\n");
-    assertThat(forms.autolab(GRADE)).startsWith(output);
+    // Autolab has only the visible results, so it doesn't name the maximum with the others.
+    assertThat(forms.autolab(GRADE))
+        .startsWith(output.substring(0, output.indexOf("This feedback")));
   }
 
   @Test

@@ -17,9 +17,9 @@ import paxoslab.store.Assignment;
 /**
  * Formats the output of {@code ./lab test --list}.
  *
- * @param showsSources true to say where points come from that aren't the default
+ * @param isForStaff true to name hidden tests, and the source of points that aren't the default
  */
-record TestListing(RunAgain paths, Palette palette, boolean showsSources) {
+record TestListing(RunAgain paths, Palette palette, boolean isForStaff) {
   private static final int WIDTH = 79;
   private static final String INDENT = " ".repeat(7);
   private static final int LABEL_WIDTH = 12;
@@ -32,13 +32,25 @@ record TestListing(RunAgain paths, Palette palette, boolean showsSources) {
         hiddenPoints == 0 ? "" : palette.strong(row("Hidden tests", hiddenPoints)) + "\n";
     return rows(points.shown())
         + hidden
+        + hiddenRows(points)
         + total(points.shown(), hiddenPoints)
         + course.describeUnsafeLimit(lab).map(limit -> note("unsafe", limit)).orElse("")
         + followers(points);
   }
 
   String someTests(LabPoints selected) {
-    return rows(selected.shown()) + total(selected.shown(), 0) + followers(selected);
+    LabPoints listed = isForStaff ? selected.counted() : selected.shown();
+    return rows(listed) + total(listed, 0) + followers(selected);
+  }
+
+  private String hiddenRows(LabPoints points) {
+    return points.only(test -> isForStaff && test.counts() && test.isHidden()).lessons().stream()
+        .map(TestListing::testRow)
+        .collect(Collectors.joining());
+  }
+
+  private static String testRow(LessonMethod test) {
+    return row("  %-4s %s".formatted(test.id(), test.title()), test.points()) + "\n";
   }
 
   /**
@@ -53,10 +65,10 @@ record TestListing(RunAgain paths, Palette palette, boolean showsSources) {
         topic = test.topic();
         text.append(palette.strong(test.topicTitle())).append('\n');
       }
-      text.append(row("  %-4s %s".formatted(test.id(), test.title()), test.points())).append('\n');
+      text.append(testRow(test));
       TestSource.find(test, paths).ifPresent(source -> text.append(detail(source)));
       String reason = PointsText.source(points);
-      text.append(showsSources && !reason.isEmpty() ? detail("points: " + reason) : "");
+      text.append(isForStaff && !reason.isEmpty() ? detail("points: " + reason) : "");
     }
     return text.toString();
   }

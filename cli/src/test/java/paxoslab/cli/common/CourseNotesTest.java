@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.grading.HandedIn;
+import paxoslab.store.Assignment;
 
 /** The commands report the settings that do more or less than they seem to. */
 class CourseNotesTest {
@@ -94,5 +95,33 @@ class CourseNotesTest {
 
     assertThat(root.resolve("r1/grades.csv")).content().contains(",K01,K02,").doesNotContain("A01");
     assertThat(root.resolve("r2/grades.csv")).content().contains(",K01,").doesNotContain("K02");
+  }
+
+  @Test
+  void staffCanListTheirHiddenTests() throws IOException {
+    Files.createDirectories(root.resolve("reference-solution/src/durable/java/paxoslab/reference"));
+    Files.writeString(
+        root.resolve("course.json"), "{lessons: [{id: B14, points: 17, visibility: hidden}]}");
+    Lab lab = new Lab(root, new VerdictWorkers());
+
+    assertThat(lab.run("test", "--list")).isZero();
+    assertThat(lab.out()).containsPattern("B14.* 17");
+    assertThat(lab.run("test", "--list", "--only", "B14")).isZero();
+    assertThat(lab.out()).containsPattern("B14.* 17");
+  }
+
+  @Test
+  void resultsThatNeedANewGradingNameBothMaximums() throws IOException {
+    Path course = root.resolve("course.json");
+    Files.writeString(course, "{leaveOut: A01, lessons: [{id: A01, points: 1000}]}");
+    Lab lab = new Lab(root, new VerdictWorkers());
+    HandedIn.correct(root.resolve("in"), "ada");
+    assertThat(lab.run("grade", "--in", "in", "--out", "results")).isZero();
+    int graded = CourseFile.read(course, root).points(Assignment.of("A", root)).maximum();
+    Files.writeString(course, "{lessons: [{id: A01, points: 1000}]}");
+
+    assertThat(lab.run("grade", "--out", "results")).isZero();
+
+    assertThat(lab.err()).containsPattern("%d.* %d".formatted(graded, graded + 1000));
   }
 }

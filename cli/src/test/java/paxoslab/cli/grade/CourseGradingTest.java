@@ -442,7 +442,7 @@ class CourseGradingTest {
 
     assertThat(text("r/grades.csv")).contains("ada,,60,,60\n");
     assertThat(text("r/html/students/ada/total.html"))
-        .contains("Incomplete of 100 points", "its points are shown later")
+        .contains("Incomplete of 100 points", "includes results that are not shown")
         .doesNotContain("60 of 60", "15 of 15");
   }
 
