@@ -1,62 +1,37 @@
 package paxoslab.visualizer.cluster;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
+import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
 /** Reports when a client or a Paxos proposer retries, and when a proposer adopts a value. */
 final class RetryHeadlines {
   private final Timeline run;
 
-  /** The key is (proposer, instance). */
-  private final Map<List<Integer>, Attempt> attempts = new HashMap<>();
-
-  /** A proposer's own value, and the ballots of its last requests. */
-  private static final class Attempt {
-    final @Nullable Object ownValue;
-    int lastPrepareBallot = -1;
-    int lastAcceptBallot = -1;
-
-    Attempt(@Nullable Object ownValue) {
-      this.ownValue = ownValue;
-    }
-  }
-
   RetryHeadlines(Timeline run) {
     this.run = run;
   }
 
-  /** The headline of an event, if it has one. Call it for all events, in order. */
+  /** The headline of an event, if it has one. */
   Optional<String> headlineAt(int index) {
     int lane = run.lane(index);
-    if (run.event(index) instanceof TraceEvent.Call call && call.op().equals("start")) {
-      attempts.put(List.of(lane, call.seq()), new Attempt(call.value()));
-    } else if (run.carries(index) instanceof PrepareArgs prepare) {
-      Attempt attempt = attempts.get(List.of(lane, prepare.seq()));
-      if (attempt != null && prepare.n() > attempt.lastPrepareBallot) {
-        boolean retries = attempt.lastPrepareBallot >= 0;
-        attempt.lastPrepareBallot = prepare.n();
-        return retries
-            ? Optional.of(run.laneName(lane) + " retries with ballot " + prepare.n())
-            : Optional.empty();
+    Proposers proposers = Proposers.of(run);
+    if (run.carries(index) instanceof PrepareArgs prepare) {
+      if (proposers.beginsRetry(index) && !proposers.ownValues(index).isEmpty()) {
+        return Optional.of(run.laneName(lane) + " retries with ballot " + prepare.n());
       }
     } else if (run.carries(index) instanceof AcceptArgs accept) {
-      Attempt attempt = attempts.get(List.of(lane, accept.seq()));
-      if (attempt != null && accept.n() > attempt.lastAcceptBallot) {
-        attempt.lastAcceptBallot = accept.n();
-        return Objects.equals(accept.v(), attempt.ownValue)
-            ? Optional.empty()
-            : Optional.of(describeAdoption(lane, accept, attempt));
+      if (proposers.firstAccept(index) == index && proposers.adopts(index)) {
+        return Optional.of(describeAdoption(lane, accept, proposers.ownValues(index)));
       }
     } else if (run.isClient(lane) && run.event(index) instanceof TraceEvent.Send request) {
       int trigger = Origins.trigger(run, index);
@@ -69,9 +44,12 @@ final class RetryHeadlines {
     return Optional.empty();
   }
 
-  private String describeAdoption(int lane, AcceptArgs accept, Attempt attempt) {
+  private String describeAdoption(int lane, AcceptArgs accept, List<Object> ownValues) {
     return "%s adopts %s instead of its own %s"
-        .formatted(run.laneName(lane), label(accept.v()), label(attempt.ownValue));
+        .formatted(
+            run.laneName(lane),
+            label(accept.v()),
+            Names.joinWithAnd(ownValues.stream().map(this::label).toList()));
   }
 
   private String label(@Nullable Object value) {

@@ -314,11 +314,11 @@ final class PhaseActions {
     int last = events.first();
     for (int index : events) {
       Record reply = run.matter().replyMessage(index);
-      boolean isRejection = reply != null && !Replies.isOk(reply);
+      Vote vote = votes.at(index);
+      boolean isRejection = vote == null ? reply != null && !Replies.isOk(reply) : !vote.granted();
       if (!isRejection || evidence.contains(index)) {
         last = index;
-      } else if (votes.at(index) != null
-          && run.peerLanes().size() - rejecting.size() >= votes.quorum()) {
+      } else if (vote != null && run.peerLanes().size() - rejecting.size() >= votes.quorum()) {
         rejecting.add(run.lane(index));
         last = index;
       }

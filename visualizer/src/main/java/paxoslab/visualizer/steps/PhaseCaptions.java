@@ -102,7 +102,11 @@ final class PhaseCaptions {
    * The votes that the trace must show, which lacks those that a proposer casts by a method call.
    */
   private int needed() {
-    return votes.quorum() - (proposers.asksItself(action.lane()) ? 0 : 1);
+    boolean hidesOwnVote =
+        !proposers.asksItself(action.lane())
+            || (run.carries(send) instanceof PrepareArgs prepare
+                && votes.impliesOwnPromise(prepare, action.index()));
+    return votes.quorum() - (hidesOwnVote ? 1 : 0);
   }
 
   private String count(int number, String noun) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
+import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -35,6 +36,13 @@ class ClusterHeadlinesTest {
     assertThat(headlines(run("06-lost-reply")))
         .anyMatch(text -> text.contains("retries"))
         .noneMatch(text -> text.contains("adopts"));
+  }
+
+  @Test
+  void aProposerThatIsStartedTwiceAdoptsNothing() {
+    assertThat(headlines(new Timeline(Runs.of("A08", Runs.reference()))))
+        .isNotEmpty()
+        .noneMatch(text -> text.contains("p1 adopts"));
   }
 
   @Test

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
+import paxoslab.rules.Rules;
+import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
@@ -34,6 +36,7 @@ public final class Proposers {
   private final Map<Ballot, List<Arrow>> promises = new HashMap<>();
   private final Map<Ballot, Integer> firstAccepts = new HashMap<>();
   private final Set<Integer> selfCallers = new HashSet<>();
+  private final Set<Ballot> wrongValues = new HashSet<>();
 
   private record Proposer(int lane, int instance) {}
 
@@ -57,6 +60,12 @@ public final class Proposers {
         } else if (send.msg() instanceof PrepareArgs && prepared.add(ballotAt(index))) {
           prepares.computeIfAbsent(proposerAt(index), any -> new TreeSet<>()).add(index);
         }
+      }
+    }
+    for (Finding finding : run.trace().findings()) {
+      int index = run.indexOf(finding.at());
+      if (index >= 0 && finding.rule().equals(Rules.VALUE_ADOPTED.id())) {
+        wrongValues.add(ballotAt(index));
       }
     }
     for (Arrow message : run.arrows()) {
@@ -98,8 +107,14 @@ public final class Proposers {
         .toList();
   }
 
-  /** The report with the highest ballot, if an accept has another value. */
+  /**
+   * The report with the highest ballot, if an accept has another value and the checks object. A
+   * correct proposer may ignore the promises beyond a majority, or know a later proposal.
+   */
   public Optional<PrepareReply> ignoredReport(int accept) {
+    if (!wrongValues.contains(ballotAt(accept))) {
+      return Optional.empty();
+    }
     return reports(accept).stream()
         .map(promise -> (PrepareReply) Objects.requireNonNull(run.carries(promise.start())))
         .max(Comparator.comparing(PrepareReply::na))
@@ -118,6 +133,15 @@ public final class Proposers {
     return Objects.requireNonNullElse(
         prepares.getOrDefault(proposerAt(send), Collections.emptyNavigableSet()).higher(send),
         run.size());
+  }
+
+  /**
+   * True for the first prepare of each of a proposer's ballots in an instance, except its first.
+   */
+  public boolean beginsRetry(int send) {
+    NavigableSet<Integer> firstSends =
+        prepares.getOrDefault(proposerAt(send), Collections.emptyNavigableSet());
+    return firstSends.contains(send) && firstSends.first() < send;
   }
 
   /** The values that a sender has been asked to propose in the instance so far, in order. */

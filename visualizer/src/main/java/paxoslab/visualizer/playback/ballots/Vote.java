@@ -10,7 +10,7 @@ import paxoslab.visualizer.playback.Phase;
  *
  * @param index the event at which the reply leaves, or which implies an inferred vote
  * @param value the value of an accept request; null for a prepare
- * @param inferred true if a proposer relies on its own vote without having sent itself a message
+ * @param inferred true for a proposer's own vote that no message has carried
  */
 public record Vote(
     int index,

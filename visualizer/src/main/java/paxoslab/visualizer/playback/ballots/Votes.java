@@ -12,6 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
+import paxoslab.api.PrepareArgs;
+import paxoslab.api.PrepareReply;
 import paxoslab.check.ballots.MajorityTracker;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.EventMessages;
@@ -28,6 +30,9 @@ public final class Votes {
   private final Map<Integer, Vote> byRequestArrival = new HashMap<>();
   private final Map<Integer, NavigableMap<Integer, Vote>> byInstance = new HashMap<>();
   private final Map<Poll, List<Vote>> byPoll = new HashMap<>();
+
+  /** The first event that implies a proposer's own promise, which no message has carried. */
+  private final Map<Poll, Integer> impliedPromises = new HashMap<>();
 
   /** By instance and event, the proposal with which each value is first chosen. */
   private final Map<Integer, NavigableMap<Integer, AcceptArgs>> choices = new HashMap<>();
@@ -52,6 +57,7 @@ public final class Votes {
         && Replies.isAcceptorReply(reply.msg())
         && messages.requestMessage(index) != null) {
       Phase phase = Phase.of(reply.msg());
+      boolean isInferred = repeatsOwnPromise(index, reply);
       Vote vote =
           new Vote(
               index,
@@ -60,12 +66,31 @@ public final class Votes {
               messages.instance(index),
               messages.ballot(index),
               phase,
-              Replies.isOk(reply.msg()),
+              isInferred || Replies.isOk(reply.msg()),
               phase == Phase.ACCEPT ? messages.value(index) : null,
-              /* inferred= */ false);
+              isInferred);
       add(vote);
+      if (isInferred) {
+        impliedPromises.put(new Poll(vote.instance(), vote.ballot(), phase), index);
+      }
       byRequestArrival.put(Origins.trigger(run, index), vote);
     }
+  }
+
+  /**
+   * True if a proposer rejects its own prepare because it has promised that very ballot, although
+   * no message has shown a promise that high. It has then promised by a method call.
+   */
+  private boolean repeatsOwnPromise(int index, TraceEvent.Reply reply) {
+    int ballot = run.matter().ballot(index);
+    return reply.from() == reply.to()
+        && reply.msg() instanceof PrepareReply rejection
+        && !rejection.ok()
+        && rejection.n() == ballot
+        && inInstance(run.matter().instance(index)).values().stream()
+            .noneMatch(
+                vote ->
+                    vote.acceptor() == reply.from() && vote.granted() && vote.ballot() >= ballot);
   }
 
   private void addMajority(MajorityTracker.Reached majority) {
@@ -76,6 +101,11 @@ public final class Votes {
       choices
           .computeIfAbsent(majority.instance(), any -> new TreeMap<>())
           .put(index, new AcceptArgs(majority.instance(), majority.ballot(), majority.value()));
+    }
+    if (phase == Phase.PREPARE && run.event(index) instanceof TraceEvent.Send) {
+      // The engine completes a majority at the first accept only with such a promise.
+      impliedPromises.merge(
+          new Poll(majority.instance(), majority.ballot(), phase), index, Math::min);
     }
     boolean hasReplied =
         inPhase(majority.instance(), majority.ballot(), phase).stream()
@@ -126,6 +156,12 @@ public final class Votes {
 
   public List<Vote> inPhase(int instance, int ballot, Phase phase) {
     return byPoll.getOrDefault(new Poll(instance, ballot, phase), List.of());
+  }
+
+  /** True if the events up to {@code last} imply that a proposer has promised by a method call. */
+  public boolean impliesOwnPromise(PrepareArgs prepare, int last) {
+    Integer index = impliedPromises.get(new Poll(prepare.seq(), prepare.n(), Phase.PREPARE));
+    return index != null && index <= last;
   }
 
   /** By event, the proposals that first choose a value. Only a bug leads to more than one. */
