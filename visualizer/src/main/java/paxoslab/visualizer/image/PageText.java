@@ -154,18 +154,19 @@ final class PageText {
    * @param markedClass the CSS class of the lines that the step refers to
    */
   static String code(Snippet snippet, String markedClass) {
-    StringBuilder html = new StringBuilder("<ol class=\"code\" tabindex=\"0\">");
+    String listClass = snippet.tagLength() == 0 ? "code" : "code diff";
+    StringBuilder html = new StringBuilder("<ol class=\"" + listClass + "\" tabindex=\"0\">");
     for (Snippet.Row row : snippet.rows()) {
       html.append(row.gap() ? "<li><b>…</b></li>" : "");
       String style =
           switch (row.kind()) {
             case PLAIN -> "";
             case MARKED -> markedClass;
-            case ADDED -> "added";
-            case REMOVED -> "removed";
+            case BUG -> "bug";
+            case FIX -> "fix";
             case FILE_NAME -> "file";
           };
-      String margin = row.label() + element("i", row.sign());
+      String margin = row.label() + element("i", row.tag());
       String format = "<li class=\"%s\"><b>%s</b><code style=\"--in:%dch\">%s</code></li>";
       html.append(format.formatted(style, margin, row.indent(), escape(row.text())));
     }

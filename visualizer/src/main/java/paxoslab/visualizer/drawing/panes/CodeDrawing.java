@@ -74,7 +74,7 @@ public final class CodeDrawing {
         baseline += lineHeight();
       }
       List<String> lines = wrap(row);
-      boolean isHighlighted = row.marked() || !row.sign().isEmpty();
+      boolean isHighlighted = row.marked() || !row.tag().isEmpty();
       if (isHighlighted) {
         sketch.box(
             new Box(
@@ -84,13 +84,13 @@ public final class CodeDrawing {
                 lines.size() * lineHeight()),
             0,
             theme.faint(
-                row.kind() == Snippet.Kind.ADDED ? theme.decided() : theme.violation(), 0.22));
+                row.kind() == Snippet.Kind.FIX ? theme.decided() : theme.violation(), 0.22));
       }
       if (!row.label().isEmpty()) {
         sketch.words(left, baseline, row.label(), font, theme.muted());
       }
-      if (!row.sign().isEmpty()) {
-        sketch.words(columnLeft(1), baseline, row.sign(), font, theme.text());
+      if (!row.tag().isEmpty()) {
+        sketch.words(columnLeft(1), baseline, row.tag(), font, theme.text());
       }
       double x = textLeft(row);
       for (String line : lines) {
@@ -114,7 +114,9 @@ public final class CodeDrawing {
   }
 
   private double textLeft(Snippet.Row row) {
-    return row.kind() == Snippet.Kind.FILE_NAME ? sketch.px(MARGIN) : columnLeft(2 + row.indent());
+    return row.kind() == Snippet.Kind.FILE_NAME
+        ? sketch.px(MARGIN)
+        : columnLeft(2 + code.tagLength() + row.indent());
   }
 
   /** The x coordinate of a character column, counted from the end of the line numbers. */

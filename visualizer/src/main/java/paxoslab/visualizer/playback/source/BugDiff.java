@@ -80,7 +80,7 @@ public record BugDiff(String description, List<Snippet> pages) {
     int next = 0;
     while (next < rows.size()) {
       Row first = rows.get(next++);
-      if (first.kind() == Kind.ADDED || first.kind() == Kind.FILE_NAME) {
+      if (first.kind() == Kind.BUG || first.kind() == Kind.FILE_NAME) {
         kept.add(first);
         continue;
       }

@@ -35,11 +35,10 @@ record LineDiff(String file, List<Row> rows) {
         rows.add(after.get(j++));
       } else if (i == before.size() || common[i + 1][j] < common[i][j]) {
         Row line = after.get(j++);
-        rows.add(new Row(line.number(), line.indent(), line.text(), Kind.ADDED, /* gap= */ false));
+        rows.add(new Row(line.number(), line.indent(), line.text(), Kind.BUG, /* gap= */ false));
       } else {
         Row line = before.get(i++);
-        rows.add(
-            new Row(Row.NO_NUMBER, line.indent(), line.text(), Kind.REMOVED, /* gap= */ false));
+        rows.add(new Row(Row.NO_NUMBER, line.indent(), line.text(), Kind.FIX, /* gap= */ false));
       }
     }
     return new LineDiff(file, withBlankLines(rows));

@@ -67,14 +67,19 @@ public record Snippet(List<Row> rows) {
       return number == NO_NUMBER ? "" : String.valueOf(number);
     }
 
-    /** The sign of a changed line in a diff; otherwise empty. */
-    public String sign() {
+    /** Whether a line of a diff belongs to the bug or to its fix; otherwise empty. */
+    public String tag() {
       return switch (kind) {
-        case ADDED -> "+";
-        case REMOVED -> "-";
+        case BUG -> "bug";
+        case FIX -> "fix";
         default -> "";
       };
     }
+  }
+
+  /** The length of the rows' longest tag; 0 outside a diff. */
+  public int tagLength() {
+    return rows.stream().mapToInt(row -> row.tag().length()).max().orElse(0);
   }
 
   /** The role of a row. */
@@ -82,8 +87,10 @@ public record Snippet(List<Row> rows) {
     PLAIN,
     /** The step's statement, or a preceding one that computes its return value. */
     MARKED,
-    ADDED,
-    REMOVED,
+    /** A line that only the faulty code has. */
+    BUG,
+    /** A line that only the correct code has. */
+    FIX,
     /** The heading above a file's lines in a diff. */
     FILE_NAME
   }

@@ -28,14 +28,14 @@ class BugDiffTest {
     LineDiff loop = change("A.java", "secret2;\nsecret3;", "for {\n  secret2;\n  secret3;\n}");
 
     assertThat(rows(BugDiff.of("bug", List.of(loop))))
-        .extracting(row -> row.label() + row.sign() + " " + row.text())
+        .extracting(row -> row.label() + row.tag() + " " + row.text())
         .containsExactly(
             " A.java",
             "1 secret1;",
-            "2+ for {",
+            "2bug for {",
             "3 secret2;",
             "4 secret3;",
-            "5+ }",
+            "5bug }",
             "6 secret4;",
             "7 secret5;",
             "8 secret6;");
@@ -47,8 +47,8 @@ class BugDiffTest {
         LineDiff.between("A.java", "m() {\n\n  a;\n}", "m() {\n\n  for {\n    a;\n  }\n}");
 
     assertThat(loop.rows())
-        .extracting(row -> row.label() + row.sign())
-        .containsExactly("1", "2", "3+", "4", "5+", "6");
+        .extracting(row -> row.label() + row.tag())
+        .containsExactly("1", "2", "3bug", "4", "5bug", "6");
   }
 
   @Test
@@ -71,12 +71,12 @@ class BugDiffTest {
 
       assertThat(rows(diff))
           .noneMatch(Row::gap)
-          .filteredOn(row -> row.kind() == Kind.ADDED)
+          .filteredOn(row -> row.kind() == Kind.BUG)
           .hasSize(length);
       for (Snippet page : diff.pages()) {
         assertThat(page.rows())
             .hasSizeLessThanOrEqualTo(BugDiff.MAX_PAGE_LINES)
-            .anyMatch(row -> row.kind() == Kind.ADDED);
+            .anyMatch(row -> row.kind() == Kind.BUG);
         assertThat(page.rows().get(0).text()).isEqualTo("A.java");
       }
     }
@@ -89,6 +89,6 @@ class BugDiffTest {
     assertThat(rows(diff.withoutReference()))
         .noneMatch(row -> row.text().contains("secret"))
         .extracting(Row::kind)
-        .containsExactly(Kind.FILE_NAME, Kind.PLAIN, Kind.REMOVED, Kind.ADDED, Kind.PLAIN);
+        .containsExactly(Kind.FILE_NAME, Kind.PLAIN, Kind.FIX, Kind.BUG, Kind.PLAIN);
   }
 }
