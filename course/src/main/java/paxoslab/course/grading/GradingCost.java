@@ -25,7 +25,6 @@ public final class GradingCost {
 
   /** The CPU-seconds of all processes, for all seeds. */
   public static double seconds(GradingSettings settings, Solution solution) {
-
     Grader grader = new Grader(solution, new RunOptions(0, 1L, false));
     long events = 0;
     for (LessonResult result : grader.score(settings.lessons(), GradingListener.SILENT).results()) {
