@@ -88,9 +88,12 @@ class SiteIT {
     try (Browser browser = new Browser(chromedriver, width, height, theme)) {
       browser.open(frontPage);
       browser.assertAccessible();
+      // The labs are in the course's order, but the first link still begins the story of Paxos.
+      assertThat(browser.evaluate("document.querySelector('section li a').pathname"))
+          .contains("/lectures/counter/");
       String listed =
           browser.evaluate(
-              "[...document.querySelectorAll('section:first-of-type li a')].map(a => a.pathname).join()");
+              "[...document.querySelectorAll('#get-the-labs + section li a')].map(a => a.pathname).join()");
 
       browser.press(Keys.TAB, Keys.ENTER);
       List<View> story = readToTheEnd(browser);
