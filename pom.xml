@@ -108,6 +108,22 @@
         <artifactId>gson</artifactId>
         <version>2.15.0</version>
       </dependency>
+      <!-- Commons Compress, CSV and Text need these three too, and all get these versions. -->
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.22.0</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>1.23.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>3.22.0</version>
+      </dependency>
       <!-- Gradescope's export and GitHub's workflows are YAML. -->
       <dependency>
         <groupId>org.yaml</groupId>

@@ -26,6 +26,15 @@
       <artifactId>commons-csv</artifactId>
       <version>1.14.1</version>
     </dependency>
+    <!-- As in the engine. Without these, a course's own project would get CSV's older versions. -->
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+    </dependency>
     <!-- Gradescope's export tells names and times in YAML. -->
     <dependency>
       <groupId>org.yaml</groupId>
