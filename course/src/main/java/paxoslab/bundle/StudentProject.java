@@ -114,6 +114,8 @@ final class StudentProject {
     String adapted;
     if (path.equals(POM)) {
       adapted = fillTemplate(readResource("student/pom.xml"));
+    } else if (path.equals(Changelog.NAME)) {
+      adapted = Changelog.forStudents(FileTexts.decode(content));
     } else if (TestSources.isOriginal(path)) {
       return TestSources.withoutExcludedTests(content, untaught);
     } else if (LOG_LEVELS.containsKey(path)) {

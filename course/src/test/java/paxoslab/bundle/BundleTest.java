@@ -126,6 +126,23 @@ class BundleTest {
   }
 
   @Test
+  void studentsGetOnlyTheirSectionOfTheChangelog() throws IOException {
+    String section = "\nTest again.\n\n%s 0.2\n\n```sh\n# first\n./lab test\n```\n";
+    tree.put(
+        "CHANGELOG.md",
+        "# Changelog\r\n\r\n## For tutors\nExam\n## For students\r\n"
+            + section.formatted("###")
+            + "\n## For instructors\n\n### 0.2\nExam\n");
+
+    assertThat(bundle().contents().get("CHANGELOG.md"))
+        .asString(StandardCharsets.UTF_8)
+        .isEqualTo("# Changelog\n" + section.formatted("##"));
+
+    tree.put("CHANGELOG.md", "# Changelog\n\nExam\n");
+    assertThatThrownBy(this::bundle).hasMessageContaining("For students");
+  }
+
+  @Test
   void ofTheDocsPicturesStudentsGetThoseOfTheChecksAlone() throws IOException {
     tree.put("docs/student/rules.md", "![picture](images/checks/stable.svg)");
     tree.put("docs/images/checks/stable.svg", "<svg/>");

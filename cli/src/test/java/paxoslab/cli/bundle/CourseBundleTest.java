@@ -104,7 +104,7 @@ class CourseBundleTest {
   void courseOnRaftHasNothingOfPaxos() throws IOException {
     tree.put(
         "CHANGELOG.md",
-        "- [Shards](labs/shards/handout.md): test again.\n- [Snapshots](labs/snapshots/handout.md): test again.\n");
+        "## For students\n- [Shards](labs/shards/handout.md): test again.\n- [Snapshots](labs/snapshots/handout.md): test again.\n");
     Map<String, String> files = bundle("counter backup raft kv shards");
 
     assertThat(files.keySet())
