@@ -47,9 +47,8 @@ public final class TestSources {
   }
 
   /**
-   * Removes the titles, points and bodies of the tests that the course leaves out or hides. The
-   * methods and all line numbers stay, so that stack traces from the jar's classes point to the
-   * right lines.
+   * Removes the titles, points and bodies of the tests that the course leaves out. The methods and
+   * all line numbers stay, so that stack traces from the jar's classes point to the right lines.
    */
   static byte[] withoutExcludedTests(byte[] source, ExcludedLabFiles untaught) {
     return TEST_METHOD

@@ -161,7 +161,7 @@ public record Gradebook(
   /** Renders a format that has files for each submission; returns their contents by path. */
   private Map<String, byte[]> renderFolder(ExportFormat format, List<Grade> grades)
       throws IOException {
-    PlatformResults platforms = new PlatformResults(rubric);
+    PlatformResults platforms = new PlatformResults(rubric, studentAudience());
     Map<String, String> texts = new LinkedHashMap<>();
     Map<String, List<Grade>> teams = grades.stream().collect(Collectors.groupingBy(Grade::name));
     for (Grade grade : Grade.bySubmission(grades)) {

@@ -32,9 +32,9 @@ import paxoslab.wire.Place;
  * <p>Each entry in the output is a <i>part</i>: the result of one test on either its visible or its
  * secret seeds. The rubric says when students may see a part. Gradescope hides entries itself, so
  * it gets all parts with their visibility, but its summary mentions only the visible ones.
- * Classroom and Autolab get only the parts that are always visible, without the late penalty.
+ * Classroom and Autolab get only the parts that students may see by now, without the late penalty.
  */
-record PlatformResults(CourseRubric rubric) {
+record PlatformResults(CourseRubric rubric, Audience students) {
   private static final Gson ONE_LINE = new GsonBuilder().serializeNulls().create();
 
   /**
@@ -206,7 +206,7 @@ record PlatformResults(CourseRubric rubric) {
    * status, points and one entry for each test. The reporter sums the entries' scores.
    */
   String classroom(Grade fullGrade) {
-    Grade grade = visibleParts(fullGrade);
+    Grade grade = students.visibleGrade(fullGrade, rubric);
     boolean ranAllTests = grade.result().status() == Status.GRADED;
     List<PartResult> parts = grade.result().parts();
     boolean allPassed = parts.stream().allMatch(PartResult::passed);
@@ -282,7 +282,7 @@ record PlatformResults(CourseRubric rubric) {
 
   /** A text report whose last line is for Autolab, with a score per topic (its "problems"). */
   String autolab(Grade fullGrade) {
-    Grade grade = visibleParts(fullGrade);
+    Grade grade = students.visibleGrade(fullGrade, rubric);
     StringBuilder out = new StringBuilder(summary(grade)).append('\n');
     Map<String, Integer> scores = new LinkedHashMap<>();
     for (PartResult part : grade.result().parts()) {

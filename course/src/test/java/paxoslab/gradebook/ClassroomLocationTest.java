@@ -24,7 +24,7 @@ class ClassroomLocationTest {
         new PartFailure("agreement", "hard", "wrong", where, 2, null, null, false, null, null);
     PartResult failed = result.parts().get(1).with(5, 0, failure);
     String json =
-        new PlatformResults(rubric)
+        new PlatformResults(rubric, Graded.BEFORE_DUE)
             .classroom(Graded.grade(result.with(result.inputs(), List.of(failed)), rubric, null));
     JsonObject test =
         JsonParser.parseString(json)

@@ -26,7 +26,7 @@ class PlatformResultsTest {
   private static final Grade GRADE = Graded.grade(Graded.result("ada"), RUBRIC, null);
   private static final Grade REFUSED = Graded.grade(Graded.refused("bob"), RUBRIC, null);
 
-  private final PlatformResults forms = new PlatformResults(RUBRIC);
+  private final PlatformResults forms = new PlatformResults(RUBRIC, Graded.BEFORE_DUE);
 
   private static JsonObject json(String text) {
     return JsonParser.parseString(text).getAsJsonObject();
@@ -61,7 +61,7 @@ class PlatformResultsTest {
     CourseRubric silent = Graded.rubric(Hints.NONE);
     JsonObject all =
         json(
-            new PlatformResults(silent)
+            new PlatformResults(silent, Graded.BEFORE_DUE)
                 .gradescope(Graded.grade(Graded.result("ada"), silent, null)));
 
     assertThat(test(all, 1).get("output").getAsString())
@@ -124,7 +124,7 @@ class PlatformResultsTest {
             GradedSuite.lessons(),
             folder);
     Grade out = Graded.grade(Graded.outOfTime("ada"), rubric, Graded.DUE.plusSeconds(90_000));
-    PlatformResults some = new PlatformResults(rubric);
+    PlatformResults some = new PlatformResults(rubric, Graded.BEFORE_DUE);
     JsonObject gradescope = json(some.gradescope(out));
 
     for (String read :

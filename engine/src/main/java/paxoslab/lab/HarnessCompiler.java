@@ -128,11 +128,27 @@ public final class HarnessCompiler {
       if (!compiler.getTask(null, output, diagnostics, options, null, units).call()) {
         throw compileFailure(displayName, folder, diagnostics);
       }
+      output.sourcesByClass.forEach(
+          (type, source) -> requireHiddenPackage(displayName, folder, source, type));
       Map<String, byte[]> classes = new LinkedHashMap<>();
       output.classes.forEach((type, bytes) -> classes.put(type, bytes.toByteArray()));
       return classes;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * The folder keeps a test's source from students, and the package its results, so both must
+   * agree.
+   */
+  private static void requireHiddenPackage(
+      String displayName, Path folder, Path source, String type) {
+    String path = folder.toAbsolutePath().relativize(source).toString().replace('\\', '/');
+    if (path.startsWith("hidden/") && !("." + type).contains(".hidden.")) {
+      throw new SolutionException(
+          "%s: %s is in the folder hidden, but not in that package; correct its package line"
+              .formatted(displayName, path));
     }
   }
 
@@ -263,6 +279,7 @@ public final class HarnessCompiler {
   private static final class InMemoryFileManager
       extends ForwardingJavaFileManager<JavaFileManager> {
     private final Map<String, ByteArrayOutputStream> classes = new LinkedHashMap<>();
+    private final Map<String, Path> sourcesByClass = new LinkedHashMap<>();
 
     InMemoryFileManager(JavaFileManager files) {
       super(files);
@@ -273,6 +290,7 @@ public final class HarnessCompiler {
         Location location, String name, JavaFileObject.Kind kind, FileObject sibling) {
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       classes.put(name, bytes);
+      sourcesByClass.put(name, Path.of(sibling.toUri()));
       return new SimpleJavaFileObject(URI.create("memory:///" + name.replace('.', '/')), kind) {
         @Override
         public OutputStream openOutputStream() {

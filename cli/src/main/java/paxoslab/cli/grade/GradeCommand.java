@@ -61,8 +61,8 @@ import picocli.CommandLine.Parameters;
       "  ./lab grade --in submissions --out part2 --shard 2/3",
       "  ./lab grade --merge part1 part2 part3 --out results",
       "",
-      "Other users of the machine can see a command line, so you can put the secret",
-      "into LAB_SECRET_SEED instead. Formats: gradescope, classroom, autolab, junit,",
+      "If LAB_SECRET_SEED is set, the tests also run with seeds derived from it. Only",
+      "you can read the results. Formats: gradescope, classroom, autolab, junit,",
       "csv, excel, canvas, moodle, html. See docs/instructor/grading.md.",
       "Exit status: 0 all submissions are graded, 1 some need review or have no",
       "result yet, 2 the command could not run, 130 it was interrupted."
@@ -96,12 +96,6 @@ public final class GradeCommand extends LabCommand {
       converter = Numbers.Count.class,
       description = "How many submissions to grade at a time; default: ${DEFAULT-VALUE}.")
   private int jobs = 1;
-
-  @Option(
-      names = "--secret-seed",
-      paramLabel = "S",
-      description = "Also run with secret seeds, derived from this string.")
-  private @Nullable String secret;
 
   @Option(
       names = "--format",
@@ -175,8 +169,10 @@ public final class GradeCommand extends LabCommand {
     List<ResultFolder> mergeSources = foldersToMerge(results);
     // Check this first, because resolving the course sets a default rubric.
     boolean isRubricNamed = options.hasRubric();
+    // The secret is no option, because other users of the machine can see a command line.
+    String secret = surroundings().environment().get("LAB_SECRET_SEED");
     Course course =
-        new CourseResolver(rootCommand(), options, secret(), results, mergeSources)
+        new CourseResolver(rootCommand(), options, secret, results, mergeSources)
             .resolve(submissionFolders(), hasSubmissions, !earlierStages.isEmpty());
     LoweredGrades lowered = new LoweredGrades(surroundings(), results);
     GradeConsole console =
@@ -247,9 +243,5 @@ public final class GradeCommand extends LabCommand {
       chosen.add(format);
     }
     return chosen;
-  }
-
-  private @Nullable String secret() {
-    return secret == null ? surroundings().environment().get("LAB_SECRET_SEED") : secret;
   }
 }

@@ -23,7 +23,6 @@ import paxoslab.course.grading.GradingSettings;
 import paxoslab.course.grading.SubmissionGrader;
 import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.course.results.GradeResult;
-import paxoslab.trace.files.Folders;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,12 +56,6 @@ public final class GradeOneCommand extends LabCommand {
   private Path out;
 
   @Option(
-      names = "--secret-seed",
-      paramLabel = "S",
-      description = "Also run with secret seeds, derived from this string.")
-  private @Nullable String secret;
-
-  @Option(
       names = "--worker",
       description =
           "Read the secret from the first line of the input, stop when the input ends, and print"
@@ -73,7 +66,7 @@ public final class GradeOneCommand extends LabCommand {
 
   @Override
   public Integer call() throws IOException {
-    String seed = worker ? secretFromInput() : secret;
+    String seed = worker ? secretFromInput() : null;
     Submission submission = Submissions.fromPaths(List.of(file(path))).get(0);
     GradingSettings settings = gradingSettings(seed);
     Path resultFile = file(out).toAbsolutePath();
@@ -87,7 +80,7 @@ public final class GradeOneCommand extends LabCommand {
           settings,
           resultFile,
           (attemptSettings, traceFolder) ->
-              grade(attemptSettings, submission, limits, folder, traceFolder));
+              grade(attemptSettings, submission, limits, traceFolder));
     } catch (CannotRunPeers e) {
       err().println(e.getMessage());
       return WorkerLauncher.CANNOT_RUN_PEERS;
@@ -103,11 +96,7 @@ public final class GradeOneCommand extends LabCommand {
   }
 
   private GradeResult grade(
-      GradingSettings settings,
-      Submission submission,
-      ChildLimits limits,
-      Path resultFolder,
-      Path traceFolder)
+      GradingSettings settings, Submission submission, ChildLimits limits, Path traceFolder)
       throws IOException {
     ChildCompiler started;
     try {
@@ -116,9 +105,6 @@ public final class GradeOneCommand extends LabCommand {
       throw new CannotRunPeers(e);
     }
     try (ChildCompiler compiler = started) {
-      if (compiler.jail().isOtherUser()) {
-        Folders.restrictToOwner(resultFolder);
-      }
       return new SubmissionGrader(settings, compiler, limits, System::nanoTime)
           .grade(submission, traceFolder, this::progress);
     }

@@ -108,7 +108,8 @@ class GeneratedCoursesTest {
 
     Path student = writeStudentsFiles();
     ResultFolder results = new ResultFolder(scratch.resolve("results"));
-    run(staff, "grade", "--in", "in", "--secret-seed", "s", "--out", results.root().toString());
+    staff.setSecret("s");
+    run(staff, "grade", "--in", "in", "--out", results.root().toString());
 
     assertThat(CourseFile.ofProject(student).labs()).map(Assignment::name).isEqualTo(names);
     for (LabContents contents : TaughtLabs.listed(root)) {
@@ -190,7 +191,9 @@ class GeneratedCoursesTest {
       suites.add(Suite.of(lab.name(), tests));
     }
     GeneratedCourse course =
-        GeneratedCourse.of(suites, random, /* hasTopics= */ true).perhapsWithStage(random);
+        GeneratedCourse.of(suites, random, /* hasTopics= */ true)
+            .withoutHiddenSources()
+            .perhapsWithStage(random);
     Files.write(root.resolve("course.json"), course.file(random));
     return course;
   }

@@ -12,6 +12,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.cli.bundle.StudentsCourse;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.rubric.CourseRubric;
@@ -162,33 +164,19 @@ class CourseFileTest {
 
   @Test
   void hiddenTestsAreNamedNowhereInTheStudentsHandout() throws IOException {
+    ownLesson("hidden/Quiz", "Y01", "package hidden;");
+    ownLesson("hidden/Exam", "Y02", "package hidden;");
     Files.writeString(
         root.resolve("course.json"),
         """
         {"assignment": "Systems", "stages": [
-          {"stage": "Week 1", "lessons": "A01 A02"}, {"stage": "Week 2", "lessons": "A05"}],
-         "lessons": [{"id": "A02", "visibility": "hidden"}, {"id": "A05", "visibility": "hidden"}]}
+          {"stage": "Week 1", "lessons": "A01 Y01"}, {"stage": "Week 2", "lessons": "Y02"}],
+         "lessons": [{"id": "Y01", "points": 5}, {"id": "Y02", "points": 5}]}
         """);
 
     assertThat(text(StudentsCourse.files(root), "handout.md"))
         .contains("Week 1: tests A01.", "| One proposer | A01 |")
-        .doesNotContain("Week 2", "A02", "A05");
-  }
-
-  @Test
-  void hiddenTestStaysHiddenInALabThatLeavesOutOthers() throws IOException {
-    Path file = root.resolve("course.json");
-    Files.writeString(
-        file,
-        """
-        {"labs": [{"lab": "A", "leaveOut": "G"}], "lessons": [{"id": "A02", "visibility": "hidden"}]}
-        """);
-    Files.writeString(file, text(StudentsCourse.files(root), "course.json"));
-
-    assertThat(CourseFile.ofProject(root).includedTests(Assignment.of(Part.A)))
-        .extracting(lesson -> lesson.id())
-        .contains("A01")
-        .doesNotContain("A02", "G01");
+        .doesNotContain("Week 2", "Y01", "Y02");
   }
 
   @Test
@@ -210,6 +198,10 @@ class CourseFileTest {
 
   @Test
   void studentsHandoutHasTheCoursesDatesAndPointsAndTheirCopyNoSecrets() throws IOException {
+    ownLesson("hidden/Exam", "Y01", "package hidden;");
+    Files.writeString(
+        root.resolve("course.json"),
+        COURSE.replace("\"A02\", \"visibility\": \"hidden\"", "\"Y01\", \"points\": 5"));
     Map<String, byte[]> files = StudentsCourse.files(root);
 
     assertThat(text(files, "handout.md"))
@@ -224,16 +216,16 @@ class CourseFileTest {
 
             | topic | lessons | points |
             |---|---|---|
-            | One proposer | A01, A03 to A10 | 60 |
+            | One proposer | A01 to A10 | 65 |
             | Hidden tests | | 5 |
-            | all | 9 and the hidden ones | 65 |
+            | all | 10 and the hidden ones | 70 |
 
             - **One proposer.** Begin here.
 
             Run `./lab test`.
             """);
     assertThat(text(files, "course.json"))
-        .contains("\"leaveOut\": \"A02 A11 B01 ")
+        .contains("\"leaveOut\": \"A11 B01 ")
         .contains("\"hiddenTests\": \"A=5\"")
         .doesNotContain("secret", "visibility");
   }
@@ -348,15 +340,26 @@ class CourseFileTest {
     assertThat(text(students, "handout.md")).contains("| Course lessons | X07 | 15 |");
   }
 
-  @Test
-  void hiddenTestWhoseSourceStudentsWouldGetIsRejected() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"X07", "A02", "K01"})
+  void hiddenTestWhoseSourceStudentsWouldGetIsRejected(String id) throws IOException {
     ownLesson("CourseLessons", "X07", "");
     Files.writeString(
         root.resolve("course.json"),
-        "{\"lessons\": [{\"id\": \"X07\", \"visibility\": \"hidden\"}]}");
+        "{\"lessons\": [{\"id\": \"%s\", \"visibility\": \"hidden\"}]}".formatted(id));
 
     assertThatThrownBy(() -> StudentsCourse.files(root))
-        .hasMessageContaining("test X07 is hidden, but students would get its source");
+        .hasMessageContaining("test " + id + " is hidden, but students would get its source");
+  }
+
+  /** Its package makes a test hidden, so its results would otherwise be shown immediately. */
+  @Test
+  void testInTheHiddenFolderMustBeInThatPackage() throws IOException {
+    ownLesson("hidden/Exam", "Y01", "");
+    Files.writeString(root.resolve("course.json"), "{\"lessons\": [{\"id\": \"Y01\"}]}");
+
+    assertThatThrownBy(() -> CourseFile.ofProject(root))
+        .hasMessageContainingAll("Exam.java", "package");
   }
 
   private void ownLesson(String name, String id, String head) throws IOException {

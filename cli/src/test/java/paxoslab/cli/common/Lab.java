@@ -5,9 +5,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import paxoslab.cli.Main;
 import paxoslab.config.ProjectRoot;
 import picocli.CommandLine;
@@ -19,6 +21,7 @@ public final class Lab {
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
+  private final Map<String, String> environment = new HashMap<>();
   private final Path root;
   private final WorkerCommands.Factory workers;
 
@@ -30,6 +33,11 @@ public final class Lab {
   public Lab(Path root, WorkerCommands.Factory workers) {
     this.root = root;
     this.workers = workers;
+  }
+
+  /** Sets the secret for the following commands; null for none. */
+  public void setSecret(@Nullable String secret) {
+    environment.compute("LAB_SECRET_SEED", (name, old) -> secret);
   }
 
   /** The command and its subcommands, as they explain themselves. */
@@ -58,7 +66,7 @@ public final class Lab {
             new PrintWriter(err, true),
             false,
             false,
-            Map.of(),
+            Map.copyOf(environment),
             classPath());
     return new Main(surroundings, workers);
   }

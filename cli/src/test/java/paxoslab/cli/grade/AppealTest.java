@@ -48,7 +48,7 @@ class AppealTest {
   @Test
   void appealNeedsNeitherTheLabNorItsTestsNorTheSecret() throws IOException {
     HandedIn.store(root.resolve("in"), "ada");
-    folder.grade(0, "--in in --lab B --only K01 --secret-seed hush --out r");
+    folder.gradeWithSecret("hush", 0, "--in in --lab B --only K01 --out r");
     String before = folder.read("r/grades.csv");
     folder.write("r/changes.csv", "student,points,reason\nada,-1,Copied\n");
 

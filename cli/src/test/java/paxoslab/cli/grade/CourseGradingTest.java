@@ -438,7 +438,8 @@ class CourseGradingTest {
     HandedIn.correct(root.resolve("one"), "ada");
     Files.writeString(root.resolve("course.json"), COURSE.replace("2026-10-01", "2999-10-01"));
 
-    lab.run("grade", "--in", "one", "--out", "r", "--secret-seed", "hush");
+    lab.setSecret("hush");
+    lab.run("grade", "--in", "one", "--out", "r");
 
     assertThat(text("r/grades.csv")).contains("ada,,60,,60\n");
     assertThat(text("r/html/students/ada/total.html"))

@@ -48,9 +48,10 @@ class GradeCommandTest {
     HandedIn.uncompilable(course.resolve("in"), "carl");
     HandedIn.sleeper(course.resolve("in"), "dan");
     Lab first = new Lab(course, WORKERS);
-    status =
-        grade(first, "--out", "hush", "--jobs", "2", "--secret-seed", "hush", "--format", FORMS);
+    first.setSecret("hush");
+    status = grade(first, "--out", "hush", "--jobs", "2", "--format", FORMS);
     firstOutput = first.out() + first.err();
+    first.setSecret(null);
     grade(first, "--out", "plain");
   }
 
@@ -128,11 +129,12 @@ class GradeCommandTest {
     copy("hush", "r");
     Map<String, String> first = contents(root.resolve("r"));
 
-    assertThat(grade("--out", "r", "--secret-seed", "hush", "--format", FORMS)).isZero();
+    lab.setSecret("hush");
+    assertThat(grade("--out", "r", "--format", FORMS)).isZero();
     assertThat(lab.out()).contains("4 of 4 are already graded").doesNotContain("ada ");
     assertThat(contents(root.resolve("r"))).isEqualTo(first);
 
-    grade("--out", "r", "--secret-seed", "hush", "--format", FORMS, "--regrade", "ada");
+    grade("--out", "r", "--format", FORMS, "--regrade", "ada");
     assertThat(lab.out()).contains("3 of 4 are already graded");
     assertThat(contents(root.resolve("r"))).as("graded anew").isEqualTo(first);
   }
@@ -141,7 +143,8 @@ class GradeCommandTest {
   @Test
   void killedGradingResumesWhereItStopped() throws Exception {
     Lab real = new Lab(root);
-    String[] grade = {"grade", "--only", "A01", "--secret-seed", "hush"};
+    real.setSecret("hush");
+    String[] grade = {"grade", "--only", "A01"};
     real.run(concat(grade, "--in", "in", "--out", "whole"));
     copy("in/ada", "first/ada");
     real.run(concat(grade, "--in", "first", "--out", "r"));
@@ -363,7 +366,8 @@ class GradeCommandTest {
     copy("plain", "r");
     Map<String, String> before = contents(root.resolve("r/submissions"));
 
-    assertThat(grade("--out", "r", "--secret-seed", "hush", "--compare", "r")).isZero();
+    lab.setSecret("hush");
+    assertThat(grade("--out", "r", "--compare", "r")).isZero();
 
     assertThat(lab.out())
         .contains("4 to be graded again: a secret seed")
@@ -577,7 +581,9 @@ class GradeCommandTest {
     assertRefused("afile is a file; --out names a directory", "--out", "afile");
     assertRefused("no test ZZ; did you mean A01? There are A01–A", "--out", "r", "--only", "ZZ");
     assertThat(lab.err()).hasSizeLessThan(200);
-    assertRefused("the secret seed is empty", "--out", "r", "--secret-seed", "");
+    lab.setSecret("");
+    assertRefused("the secret seed is empty", "--out", "r");
+    lab.setSecret(null);
     assertThat(lab.run("grade", "--out", "r")).isEqualTo(2);
     assertThat(lab.err()).contains("no submissions; name some");
     assertThat(root.resolve("r/submissions")).doesNotExist();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,16 +39,18 @@ class LeftOutTestsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"--lab A, r", "--secret-seed s, r/labs/A"})
-  void droppingAndPuttingBackNeedNoSubmissions(String options, String lab) throws IOException {
-    folder.grade(0, "--in in --out r " + options);
+  @CsvSource({"--lab A, , r", "'', s, r/labs/A"})
+  void droppingAndPuttingBackNeedNoSubmissions(String options, @Nullable String secret, String lab)
+      throws IOException {
+    folder.gradeWithSecret(secret, 0, "--in in --out r " + options);
     String result = folder.read(lab + "/submissions/bob/result.json");
 
     leaveOut("B05");
     assertThat(folder.grade(0, "--out r")).doesNotContain("another rubric");
     assertThat(folder.scores(lab)).isEqualTo("ada 6, bob 6");
     assertThat(folder.read(lab + "/grades.csv")).doesNotContain("B05");
-    assertThat(folder.grade(0, "--in in --out r " + options)).contains("2 of 2 are already");
+    assertThat(folder.gradeWithSecret(secret, 0, "--in in --out r " + options))
+        .contains("2 of 2 are already");
 
     leaveOut("A01");
     folder.grade(0, "--out r");
@@ -64,7 +67,7 @@ class LeftOutTestsTest {
     HandedIn.store(root.resolve("next"), "ada");
     leaveOut("B05");
 
-    folder.grade(0, "--lab B --in next --out r --secret-seed s");
+    folder.gradeWithSecret("s", 0, "--lab B --in next --out r");
 
     assertThat(folder.scores("r/labs/A")).isEqualTo("ada 6, bob 6");
     assertThat(folder.scores("r/labs/B")).isEqualTo("ada 25");

@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.child.Jail;
 import paxoslab.course.CourseException;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.report.ResultsFile;
@@ -93,19 +93,14 @@ public record ResultFolder(Path root, UserFiles userFiles) {
   }
 
   /**
-   * Locks the folder against concurrent runs. The operating system releases the lock when the
-   * process ends for any reason.
+   * Closes the folder to other users, and locks it against concurrent runs. The operating system
+   * releases the lock when the process ends for any reason.
    */
   public Closeable lock() throws IOException {
     if (Files.exists(root) && !Files.isDirectory(root)) {
       throw new CourseException(root + " is a file; --out names a directory for results");
-    } else if (!Files.exists(root)) {
-      Files.createDirectories(root);
-      if (Jail.isRoot()) {
-        // Under root, students' code may run as another user, who must not read the results.
-        Folders.restrictToOwner(root);
-      }
     }
+    restrictToOwner();
     FileChannel channel =
         FileChannel.open(root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
@@ -118,6 +113,19 @@ public record ResultFolder(Path root, UserFiles userFiles) {
     channel.close();
     throw new CourseException(
         root + ": another run writes results there; wait for it, or give another --out");
+  }
+
+  private void restrictToOwner() throws IOException {
+    Files.createDirectories(root);
+    String remedy = "; grades must be private, so give an --out that you own, such as a new folder";
+    if (Folders.isForAllUsers(root)) {
+      throw new CourseException(root + " is for all users of this machine" + remedy);
+    }
+    try {
+      Folders.restrictToOwner(root);
+    } catch (FileSystemException e) {
+      throw new CourseException(root + " can't be closed to other users" + remedy);
+    }
   }
 
   /** The results of drafts, resubmissions and replaced versions. */

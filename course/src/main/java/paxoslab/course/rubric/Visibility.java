@@ -6,7 +6,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile.Fields;
 
-/** When students may see a test part's result. The names and meanings are Gradescope's. */
+/**
+ * When students may see a test part's result. The names and meanings are Gradescope's, from the
+ * earliest to the latest.
+ */
 public enum Visibility {
   VISIBLE,
   /** Once nobody can submit any more. */
@@ -14,6 +17,10 @@ public enum Visibility {
   /** Once the staff publish the grades. */
   AFTER_PUBLISHED,
   HIDDEN;
+
+  Visibility notBefore(Visibility earliest) {
+    return compareTo(earliest) < 0 ? earliest : this;
+  }
 
   static Optional<Visibility> named(String name) {
     return Stream.of(values()).filter(visibility -> visibility.toString().equals(name)).findFirst();

@@ -2,7 +2,6 @@ package paxoslab.course.grading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,8 +18,9 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import paxoslab.child.Jail;
 import paxoslab.course.CourseException;
 import paxoslab.course.Digests;
 import paxoslab.course.Submission;
@@ -294,19 +294,28 @@ class GradingRoundTest {
     assertThat(stale).doesNotExist();
   }
 
-  /** Peers may run as another user if the grader runs as root. */
   @Test
-  void resultsFolderCreatedByRootIsUnreadableToOthers() throws IOException {
-    assumeTrue(Jail.isRoot(), "needs root on Linux");
-    results.lock().close();
-    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(results.root())))
-        .isEqualTo("rwx------");
-    Path open = Files.createDirectory(folder.resolve("open"));
-    Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rwxr-xr-x"));
-    new ResultFolder(open).lock().close();
-    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(open)))
-        .as("what was there keeps the permissions that somebody gave it")
-        .isEqualTo("rwxr-xr-x");
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
+  void newAndExistingResultsFoldersAreClosedToOtherUsers() throws IOException {
+    Path existing = Files.createDirectory(folder.resolve("existing"));
+    Files.setPosixFilePermissions(existing, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+    for (Path root : List.of(existing, folder.resolve("new/part"))) {
+      new ResultFolder(root).lock().close();
+      assertThat(Files.getPosixFilePermissions(root))
+          .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
+  void folderThatAllUsersShareIsRejectedAndStaysOpen() throws IOException {
+    Path shared =
+        Files.setAttribute(Files.createDirectory(folder.resolve("tmp")), "unix:mode", 01777);
+
+    assertThatThrownBy(new ResultFolder(shared)::lock).hasMessageContaining("--out");
+    assertThat(Files.getPosixFilePermissions(shared)).hasSize(9);
+    assertThat(shared).isEmptyDirectory();
   }
 
   /** The next round skips a finished submission, so it would never be reported. */

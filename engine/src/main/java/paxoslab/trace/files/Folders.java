@@ -24,6 +24,8 @@ public final class Folders {
    */
   public static final String HIDING_DOT = "\\.(?![ ,]|[^_/]*_\\d+_assignsubmission_)";
 
+  private static final int STICKY_BIT = 01000;
+
   private Folders() {}
 
   /** Lists the files below a folder at any depth, as {@link #files(Path, int)} does. */
@@ -86,6 +88,14 @@ public final class Folders {
 
   private static boolean isHidden(Path directory) {
     return directory.getFileName().toString().matches("(?s)" + HIDING_DOT + ".*");
+  }
+
+  /**
+   * True for a folder such as {@code /tmp}, which has the sticky bit because all users share it.
+   */
+  public static boolean isForAllUsers(Path folder) throws IOException {
+    return folder.getFileSystem().supportedFileAttributeViews().contains("unix")
+        && ((int) Files.getAttribute(folder, "unix:mode") & STICKY_BIT) != 0;
   }
 
   /** Restricts a folder to its owner, if the file system has POSIX permissions. */
