@@ -30,22 +30,23 @@ import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.WatchingStudent;
 import paxoslab.cli.run.FaultsCommand;
 import paxoslab.config.ProjectRoot;
+import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.junit.TestLevel;
 import paxoslab.lab.InstalledLab;
 import paxoslab.report.Grader;
+import paxoslab.report.Grading;
 import paxoslab.report.GradingListener;
 import paxoslab.report.ResultsFile;
 import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonMethod;
-import paxoslab.runner.LessonResult;
 import paxoslab.runner.RunOptions;
 import paxoslab.store.Assignment;
 import paxoslab.trace.files.Folders;
 
-/** A buggy solution gets the same points for a test, however and whenever that test is run. */
+/** A buggy solution gets the same points and safety verdict, however and whenever tests are run. */
 @Tag("ci")
 @Isolated("replaces System.in, and fills the heap")
 @Timeout(value = 900, threadMode = SEPARATE_THREAD)
@@ -54,6 +55,26 @@ class OneScoreTest {
   private static final long SEED = Long.getLong("lab.random.seed", 1);
 
   @TempDir private Path root;
+
+  private record Score(Map<String, Integer> points, boolean isUnsafe) {}
+
+  /** The first seeds of C12 fail on the busy wait, and only a later one shows the other bug. */
+  @Test
+  void secondBugHidesNoSafetyViolation() throws IOException {
+    Map<String, String> sources =
+        new TreeMap<>(
+            FaultTrial.student(Assignment.of("A", PROJECT).sources("reference", PROJECT).files()));
+    sources.compute(
+        "Proposer.java",
+        (file, text) ->
+            text.replace("reply.na() > highestAccepted", "reply.na() != Acceptor.NONE")
+                .replace("private int round;", "private int round, failures;")
+                .replace(
+                    "backoff.pause();",
+                    "if (++failures > 2) while (!learner.settled()) {} backoff.pause();"));
+
+    assertThat(assertOneScore("A", sources, List.of("A01", "C01", "C12")).isUnsafe).isTrue();
+  }
 
   @Tag("nightly")
   @Test
@@ -73,13 +94,13 @@ class OneScoreTest {
             .get("PaxosPeer.java")
             .replaceFirst("(?s)int oks = 0;.*?await\\(\\);", adopting);
 
-    Map<String, Integer> points =
+    Score score =
         assertOneScore(
             "A",
             Map.of("PaxosPeer.java", source),
             List.of("A01", "A03", "B07", "B12", "B17", "B18", "B19", "C01", "C03"));
 
-    assertThat(points.get("C03")).isBetween(1, 14);
+    assertThat(score.points.get("C03")).isBetween(1, 14);
   }
 
   @Tag("nightly")
@@ -92,7 +113,7 @@ class OneScoreTest {
             ? List.of("A01", "A03", "B01", "B02", "B03", "B04", "B05")
             : List.of("A01", "A03");
 
-    assertThat(assertOneScore("A", oneRound(fills), ids)).containsEntry("A01", 5);
+    assertThat(assertOneScore("A", oneRound(fills), ids).points).containsEntry("A01", 5);
     assertThat(root.resolve("target/lab/results.json"))
         .content()
         .contains(HostRules.RUN_LIMITS.id());
@@ -160,8 +181,8 @@ class OneScoreTest {
     assertOneScore(name, bug.apply(correct), ids.subList(0, TestLevel.NIGHTLY ? 6 : 3));
   }
 
-  private Map<String, Integer> assertOneScore(
-      String name, Map<String, String> sources, List<String> ids) throws IOException {
+  private Score assertOneScore(String name, Map<String, String> sources, List<String> ids)
+      throws IOException {
     writeCourse(name, ids);
     Lab lab = new Lab(root);
     String folder = lab.solution("submissions/ada", sources).toString();
@@ -169,23 +190,22 @@ class OneScoreTest {
     List<LessonMethod> tests =
         new ArrayList<>(CourseFile.ofProject(root).includedTests(assignment));
     Grader grader = new Grader(assignment.solution(folder, root), RunOptions.defaults());
-    Map<String, Integer> alone = new TreeMap<>();
-    tests.forEach(test -> alone.putAll(points(grader, List.of(test))));
+    Score alone = score(grader, tests.stream().map(List::of).toList());
 
     Collections.shuffle(tests, new Random(SEED));
-    assertThat(points(grader, tests)).as("shuffled").isEqualTo(alone);
-    for (String option : List.of("--jobs=3", "--child")) {
+    assertThat(score(grader, List.of(tests))).as("shuffled").isEqualTo(alone);
+    for (String option : List.of("--jobs=3", "--child", "--trace-all")) {
       assertThat(lab.run("test", "--solution", folder, option)).isEqualTo(ExitStatus.FAILED);
-      assertThat(savedPoints()).as(option).isEqualTo(alone);
+      assertThat(savedScore()).as(option).isEqualTo(alone);
     }
     JUnitBridge maven = JUnitBridge.start(root, List.of("test", "--maven", "--solution", folder));
     assertThat(maven.outcome().status()).isEqualTo(ExitStatus.FAILED);
-    assertThat(savedPoints()).as("as Maven runs them").isEqualTo(alone);
+    assertThat(savedScore()).as("as Maven runs them").isEqualTo(alone);
     WatchingStudent student = new WatchingStudent();
     student.types("q");
     student.watch(root, "--solution", folder, "--jobs=1");
-    assertThat(savedPoints()).as("--watch, with the failures first").isEqualTo(alone);
-    assertThat(gradedPoints(lab)).as("./lab grade").isEqualTo(alone);
+    assertThat(savedScore()).as("--watch, with the failures first").isEqualTo(alone);
+    assertThat(gradedScore(lab, name)).as("./lab grade").isEqualTo(alone);
     return alone;
   }
 
@@ -209,26 +229,30 @@ class OneScoreTest {
             Map.of("labs", name, "leaveOut", String.join(" ", others), "lessons", kept)));
   }
 
-  private static Map<String, Integer> points(Grader grader, List<LessonMethod> tests) {
+  /** Runs each group of tests without knowledge of the others. */
+  private static Score score(Grader grader, List<List<LessonMethod>> groups) {
     Map<String, Integer> points = new TreeMap<>();
-    for (LessonResult result : grader.score(tests, GradingListener.SILENT).results()) {
-      points.put(result.lesson().id(), result.earned());
+    boolean isUnsafe = false;
+    for (List<LessonMethod> tests : groups) {
+      Grading grading = grader.score(tests, GradingListener.SILENT);
+      grading.results().forEach(result -> points.put(result.lesson().id(), result.earned()));
+      isUnsafe |= grading.safety().isUnsafe();
     }
-    return points;
+    return new Score(points, isUnsafe);
   }
 
-  private Map<String, Integer> savedPoints() throws IOException {
+  private Score savedScore() throws IOException {
     String json = Files.readString(root.resolve("target/lab/results.json"));
+    JsonObject results = JsonParser.parseString(json).getAsJsonObject();
     Map<String, Integer> points = new TreeMap<>();
-    for (JsonElement element :
-        JsonParser.parseString(json).getAsJsonObject().getAsJsonArray("lessons")) {
+    for (JsonElement element : results.getAsJsonArray("lessons")) {
       JsonObject test = element.getAsJsonObject();
       points.put(test.get("id").getAsString(), test.get("earned").getAsInt());
     }
-    return points;
+    return new Score(points, results.has("unsafe"));
   }
 
-  private Map<String, Integer> gradedPoints(Lab lab) throws IOException {
+  private Score gradedScore(Lab lab, String name) throws IOException {
     assertThat(lab.run("grade", "--in", "submissions", "--out", "results")).as(lab.err()).isZero();
     Path file =
         Folders.files(root.resolve("results")).stream()
@@ -236,10 +260,8 @@ class OneScoreTest {
             .findFirst()
             .orElseThrow();
     Map<String, Integer> points = new TreeMap<>();
-    ResultFolder.read(file, "ada")
-        .orElseThrow()
-        .parts()
-        .forEach(part -> points.put(part.lesson(), part.earned()));
-    return points;
+    GradeResult result = ResultFolder.read(file, "ada").orElseThrow();
+    result.parts().forEach(part -> points.put(part.lesson(), part.earned()));
+    return new Score(points, result.safety(CourseFile.ofProject(root).rubricOf(name)).isUnsafe());
   }
 }

@@ -58,11 +58,7 @@ public record Grading(
     int earnedByTests = 0;
     for (LessonResult result : results) {
       earnedByTests += result.earned();
-      for (String rule : result.hardViolations()) {
-        if (result.lesson().safetyRules().contains(rule)) {
-          violatedRules.add(rule);
-        }
-      }
+      violatedRules.addAll(result.safetyViolations());
     }
     return new SafetyVerdict(List.copyOf(violatedRules), unsafeShare, earnedByTests, points());
   }

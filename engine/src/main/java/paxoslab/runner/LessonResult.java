@@ -65,6 +65,11 @@ public record LessonResult(
         .toList();
   }
 
+  /** Those of the {@link #hardViolations} that make a solution unsafe. */
+  public List<String> safetyViolations() {
+    return hardViolations().stream().filter(lesson.safetyRules()::contains).toList();
+  }
+
   /** Each cost that its runs measured: the mean, rounded to a tenth. */
   public List<Measurement> measurements() {
     Map<String, List<Measurement>> byName =

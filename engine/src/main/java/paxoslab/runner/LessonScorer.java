@@ -4,13 +4,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import paxoslab.host.StuckTaskException;
 import paxoslab.lab.InstalledLab;
+import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 
 /**
- * Decides a test's points. They depend only on the solution, the test and its seeds, so this class
- * must know nothing of the tests that ran before.
+ * Decides a test's points, and whether it shows the solution to be unsafe. Both depend only on the
+ * solution, the test and its seeds, so this class must know nothing of the tests that ran before.
  */
 final class LessonScorer {
   /** Fails a test that only forbids something, and that passed only because nothing happened. */
@@ -19,7 +23,18 @@ final class LessonScorer {
           HostRules.NOT_IMPLEMENTED,
           "not implemented yet: this passes, but no test has shown that the servers work");
 
-  /** The decisions that are left to the caller, because they can't change the points. */
+  /** Rules that further seeds would only violate again, or would take long to violate. */
+  private static final Set<String> ONE_SEED_IS_ENOUGH =
+      Set.of(
+          HostRules.NOT_IMPLEMENTED.id(),
+          HostRules.REFUSED.id(),
+          HostRules.RUN_LIMITS.id(),
+          HostRules.UNSENDABLE_VALUE.id(),
+          HostRules.PEER_PROCESS.id(),
+          Rules.DECIDES_AFTER_HEAL.id(),
+          Rules.MIN_PROGRESS.id());
+
+  /** The decisions that are left to the caller, because they can't change the verdict. */
   interface Schedule {
     /**
      * Returns the run with this seed, as {@link ShortcutRunner#runConfirmed} does, computed on any
@@ -27,8 +42,8 @@ final class LessonScorer {
      */
     MeasuredRun run(long seed);
 
-    /** Whether to skip the other seeds; asked only once the test has lost all its points. */
-    boolean endsAfter(SeedRun latest);
+    /** Whether to skip the other seeds of a test that has shown a safety violation. */
+    boolean endsOnceUnsafe();
   }
 
   private final LessonRunFactory runs;
@@ -59,7 +74,10 @@ final class LessonScorer {
         finishedRuns.replaceAll(
             finished -> finished == shown ? finished : finished.withoutEvents());
       }
-      if (soFar.isLost() && schedule.endsAfter(run)) {
+      boolean isLastSeed =
+          measured.randomized() || run.failure().filter(LessonScorer::needsNoOtherSeed).isPresent();
+      if (soFar.isLost()
+          && (isLastSeed || (!soFar.safetyViolations().isEmpty() && schedule.endsOnceUnsafe()))) {
         break;
       }
     }
@@ -79,6 +97,12 @@ final class LessonScorer {
     return result.isLost()
         ? result
         : result.withFirstFailure(run -> DeterminismCheck.check(runs, test, run));
+  }
+
+  private static boolean needsNoOtherSeed(Finding failure) {
+    return ONE_SEED_IS_ENOUGH.contains(failure.rule())
+        || Cause.TOO_MANY_WAIT.id().equals(failure.cause())
+        || StuckTaskException.isCause(failure.cause());
   }
 
   /** True if the first seed of any of the lab's tests shows that the service works. */

@@ -186,13 +186,11 @@ class ShortcutRunnerTest {
   }
 
   @Test
-  void seedsAfterAFailureAreSkippedUnlessTheUserAsksForThem() {
-    LessonRunner runner = runner(SPINS);
-    LessonResult usual = runner.run(lesson(0), RunOptions.defaults());
+  void costlyFailureSkipsNoSeedThatCouldShowASafetyViolation() {
+    LessonResult result = runner(SPINS).run(lesson(0), RunOptions.defaults());
 
-    assertThat(failure(usual).rule()).isEqualTo(HostRules.BUSY_LOOP.id());
-    assertThat(usual.runs()).hasSizeLessThan(lesson(0).seeds());
-    assertThat(runner.run(lesson(0), new RunOptions(2, null, false)).runs()).hasSize(2);
+    assertThat(failure(result).rule()).isEqualTo(HostRules.BUSY_LOOP.id());
+    assertThat(result.runs()).hasSize(lesson(0).seeds());
   }
 
   @Test
