@@ -6,7 +6,6 @@ import java.util.OptionalInt;
 import paxoslab.child.ChildHosts;
 import paxoslab.child.ChildLimits;
 import paxoslab.child.GradedHosts;
-import paxoslab.child.Hmac;
 import paxoslab.child.Jail;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
@@ -76,9 +75,7 @@ public final class ChildBench {
     ChildHosts soloHosts = newChildHosts();
     try (ChildHosts hosts = newChildHosts();
         soloHosts) {
-      GradedHosts graded =
-          new GradedHosts(
-              hosts, new Hmac(new byte[] {1}), (test, seed) -> OptionalInt.of(0), soloHosts);
+      GradedHosts graded = new GradedHosts(hosts, (test, seed) -> OptionalInt.of(0), soloHosts);
       LessonRunner runner = new LessonRunner(solution, pool, graded);
       for (int i = 0; i < REPLAYED_ALONE; i++) {
         runner.run(tests.get(i * tests.size() / REPLAYED_ALONE), ONE_SEED);

@@ -66,7 +66,7 @@ class SentBytesTest {
 
     String bytes = Files.readString(sent, StandardCharsets.ISO_8859_1);
     assertThat(bytes).doesNotContain(SECRET, lesson.id(), lesson.title());
-    assertThat(bytes).as("what the lesson passes to start").doesNotContain("early0", "late0");
+
     for (long seed : seeds) {
       byte[] binary = ByteBuffer.allocate(Long.BYTES).putLong(seed).array();
       assertThat(bytes)
@@ -79,12 +79,7 @@ class SentBytesTest {
         RunOptions.seeds(Map.of(lesson.id(), SEEDS.seedsFor(lesson.id(), lesson.seeds())));
     try (CarrierPool pool = new CarrierPool();
         ChildHosts hosts = new ChildHosts(solution, jail, ChildLimits.DEFAULT)) {
-      GradedHosts graded =
-          new GradedHosts(
-              hosts,
-              new Hmac(SECRET.getBytes(StandardCharsets.UTF_8)),
-              (any, seed) -> OptionalInt.empty(),
-              hosts);
+      GradedHosts graded = new GradedHosts(hosts, (any, seed) -> OptionalInt.empty(), hosts);
       return new LessonRunner(solution, pool, graded).run(lesson, options);
     }
   }

@@ -13,12 +13,12 @@ import paxoslab.host.SoloDifference;
 import paxoslab.host.Stage;
 
 /**
- * Wraps a host factory with the defences against cheating that grading needs.
+ * Wraps a host factory with a defence against cheating. Some peers are replayed after their run,
+ * each alone in a fresh child. A peer that gets information outside its stimuli (from other peers,
+ * a clock or random numbers) behaves differently there.
  *
- * <p>The strings that tests give to peers are replaced by unguessable tokens; the simulator and the
- * trace keep the original strings. Some peers are replayed after their run, each alone in a fresh
- * child. A peer that gets information outside its stimuli (from other peers, a clock or random
- * numbers) behaves differently there.
+ * <p>The peers get exactly the stimuli of {@code ./lab test}, because any substitute for a value
+ * could hide a bug, or cause one.
  */
 public final class GradedHosts implements HostFactory {
   /** The size limit of a peer's recording. Of a longer run, only the beginning is replayed. */
@@ -27,7 +27,7 @@ public final class GradedHosts implements HostFactory {
   private static final int NO_PEER = -1;
 
   private final HostFactory delegate;
-  private final Hmac tokenHmac;
+
   private final SoloPlan plan;
   private final HostFactory soloHosts;
   private String testId = "";
@@ -39,17 +39,16 @@ public final class GradedHosts implements HostFactory {
   private int replayCount;
 
   private record RecordedPeer(
-      SoloRecording recording, TokenHost host, Stage stage, NodeList nodes, List<Long> seeds) {}
+      SoloRecording recording, Stage stage, NodeList nodes, List<Long> seeds) {}
 
   /**
    * Wraps a factory.
    *
-   * @param tokenHmac derives each run's tokens from the grader's secret
    * @param soloHosts creates the hosts for replays, in a process where no other peer has run
    */
-  public GradedHosts(HostFactory delegate, Hmac tokenHmac, SoloPlan plan, HostFactory soloHosts) {
+  public GradedHosts(HostFactory delegate, SoloPlan plan, HostFactory soloHosts) {
     this.delegate = delegate;
-    this.tokenHmac = tokenHmac;
+
     this.plan = plan;
     this.soloHosts = soloHosts;
   }
@@ -68,8 +67,7 @@ public final class GradedHosts implements HostFactory {
 
   @Override
   public List<Host> hosts(Stage stage, NodeList nodes, List<Long> seeds, ClassCopy copy) {
-    StringTokens tokens =
-        new StringTokens(new Hmac(tokenHmac.hash("values/" + testId + "/" + seed)));
+
     int peerToRecord = plan.peer(testId, seed).orElse(NO_PEER);
     recordedPeer = null;
     List<Host> hosts = new ArrayList<>();
@@ -77,11 +75,11 @@ public final class GradedHosts implements HostFactory {
       int index = hosts.size();
       SoloRecording recording =
           index == peerToRecord ? new SoloRecording(index, MAX_RECORDING_BYTES) : null;
-      TokenHost host = new TokenHost(peer, tokens, recording);
+
       if (recording != null) {
-        recordedPeer = new RecordedPeer(recording, host, stage, nodes, seeds);
+        recordedPeer = new RecordedPeer(recording, stage, nodes, seeds);
       }
-      hosts.add(host);
+      hosts.add(new GradedHost(peer, recording));
     }
     return hosts;
   }
@@ -100,7 +98,7 @@ public final class GradedHosts implements HostFactory {
     seeds.set(peer, recorded.seeds.get(peer));
     Host host = soloHosts.hosts(recorded.stage, recorded.nodes, seeds, ClassCopy.ANY).get(peer);
     try {
-      return recorded.recording.replayTo(host, recorded.host::detokenize);
+      return recorded.recording.replayTo(host);
     } finally {
       host.release();
     }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 import paxoslab.host.Host;
@@ -59,10 +58,9 @@ final class SoloRecording {
   /**
    * Replays the stimuli to a fresh host.
    *
-   * @param detokenizer turns an effect into one that a report can show
    * @return the first difference in its effects, if any
    */
-  Optional<SoloDifference> replayTo(Host host, UnaryOperator<Effect> detokenizer) {
+  Optional<SoloDifference> replayTo(Host host) {
     int eventsReceived = 0;
     try {
       for (Turn turn : turns) {
@@ -75,10 +73,7 @@ final class SoloRecording {
           int index = firstMismatch(recorded, effects);
           return Optional.of(
               new SoloDifference(
-                  peer,
-                  eventsReceived,
-                  effectAt(recorded, index, detokenizer),
-                  effectAt(effects, index, detokenizer)));
+                  peer, eventsReceived, effectAt(recorded, index), effectAt(effects, index)));
         }
       }
       return Optional.empty();
@@ -101,9 +96,8 @@ final class SoloRecording {
         HostCodecs.EFFECTS.encode(List.of(recorded)), HostCodecs.EFFECTS.encode(List.of(replayed)));
   }
 
-  private static @Nullable Effect effectAt(
-      List<Effect> effects, int index, UnaryOperator<Effect> detokenizer) {
-    return index < effects.size() ? detokenizer.apply(effects.get(index)) : null;
+  private static @Nullable Effect effectAt(List<Effect> effects, int index) {
+    return index < effects.size() ? effects.get(index) : null;
   }
 
   /** True if a trace has an event for the stimulus. The others set up or query the host. */

@@ -46,9 +46,7 @@ class ChildResourcesTest {
     Solution peer = PeerSource.peer(WRITES_WHOLE_STATE);
     ChildLimits oneMegabyte = new ChildLimits(1 << 20, 1 << 20, 30, 60, 300, 256);
     try (ChildHosts child = new ChildHosts(peer, Jail.NONE, oneMegabyte)) {
-      HostFactory graded =
-          new GradedHosts(
-              child, new Hmac(new byte[] {7}), (any, seed) -> OptionalInt.empty(), child);
+      HostFactory graded = new GradedHosts(child, (any, seed) -> OptionalInt.empty(), child);
       List<Value.Sequence> local = writes(peer, new LocalHosts(peer));
 
       for (List<Value.Sequence> versions : List.of(local, writes(peer, graded))) {

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import paxoslab.child.ChildHosts;
 import paxoslab.child.ChildLimits;
 import paxoslab.child.GradedHosts;
-import paxoslab.child.Hmac;
 import paxoslab.child.Jail;
 import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultFile;
@@ -204,9 +203,7 @@ class SaveRestoreCheckTest {
   @Test
   void childProcessReportsTheSameViolations() {
     try (ChildHosts hosts = new ChildHosts(omitsTable, Jail.best(), ChildLimits.DEFAULT)) {
-      GradedHosts graded =
-          new GradedHosts(
-              hosts, new Hmac(new byte[] {1}), (id, seed) -> OptionalInt.empty(), hosts);
+      GradedHosts graded = new GradedHosts(hosts, (id, seed) -> OptionalInt.empty(), hosts);
       SeedRun run =
           new LessonRunner(omitsTable, pool, graded).run(FaultyRun.lesson(KV, CHECKED), 1);
       assertThat(run.failure()).contains(violation(omitsTable, CHECKED));

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.child.ChildHosts;
 import paxoslab.child.ChildLimits;
 import paxoslab.child.GradedHosts;
-import paxoslab.child.Hmac;
 import paxoslab.child.Jail;
 import paxoslab.config.ProjectRoot;
 import paxoslab.diagnose.LineLabel;
@@ -203,9 +202,7 @@ class ServiceCostsTest {
   @Test
   void childProcessReportsTheSameViolations() {
     try (ChildHosts hosts = new ChildHosts(wasteful, Jail.best(), ChildLimits.DEFAULT)) {
-      GradedHosts graded =
-          new GradedHosts(
-              hosts, new Hmac(new byte[] {1}), (id, seed) -> OptionalInt.empty(), hosts);
+      GradedHosts graded = new GradedHosts(hosts, (id, seed) -> OptionalInt.empty(), hosts);
       SeedRun run = new LessonRunner(wasteful, pool, graded).run(FaultyRun.lesson(lab, "Y03"), 1);
       assertThat(run.failure()).isEmpty();
       assertThat(run.advice()).hasSize(2).isEqualTo(run(wasteful, "Y03").advice());

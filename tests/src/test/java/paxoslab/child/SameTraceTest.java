@@ -109,21 +109,17 @@ class SameTraceTest {
     assertThat(there.trace().events()).isEqualTo(here.trace().events());
     assertThat(TraceHash.of(there.trace())).isEqualTo(TraceHash.of(here.trace()));
 
-    GradedHosts graded =
-        new GradedHosts(hosts, new Hmac(new byte[] {7}), (any, seed) -> OptionalInt.empty(), hosts);
-    SeedRun byTokens = new LessonRunner(reference, pool, graded).run(lesson, 7);
-    assertThat(byTokens.failure()).isEmpty();
-    assertThat(byTokens.trace().events()).isEqualTo(here.trace().events());
-    assertThat(TraceHash.of(byTokens.trace())).isEqualTo(TraceHash.of(here.trace()));
+    GradedHosts graded = new GradedHosts(hosts, (any, seed) -> OptionalInt.empty(), hosts);
+    SeedRun inGrading = new LessonRunner(reference, pool, graded).run(lesson, 7);
+    assertThat(inGrading.failure()).isEmpty();
+    assertThat(inGrading.trace().events()).isEqualTo(here.trace().events());
+    assertThat(TraceHash.of(inGrading.trace())).isEqualTo(TraceHash.of(here.trace()));
   }
 
   static List<String> crashes() {
     return TestLevel.NIGHTLY ? List.of("P04", "S03") : List.of("P04");
   }
 
-  /**
-   * With tokens, a disk holds the tokens that the child wrote, and the trace the original strings.
-   */
   @Tag("ci")
   @ParameterizedTest
   @MethodSource("crashes")
@@ -140,11 +136,9 @@ class SameTraceTest {
       SeedRun there = new LessonRunner(durable, pool, own).run(lesson(id), 7);
       assertThat(there.trace()).isEqualTo(here.trace());
 
-      GradedHosts graded =
-          new GradedHosts(
-              own, new Hmac(new byte[] {7}), (any, seed) -> OptionalInt.of(1), elsewhere);
-      SeedRun byTokens = new LessonRunner(durable, pool, graded).run(lesson(id), 7);
-      assertThat(byTokens.trace()).isEqualTo(here.trace());
+      GradedHosts graded = new GradedHosts(own, (any, seed) -> OptionalInt.of(1), elsewhere);
+      SeedRun inGrading = new LessonRunner(durable, pool, graded).run(lesson(id), 7);
+      assertThat(inGrading.trace()).isEqualTo(here.trace());
       assertThat(graded.replayAlone()).isEmpty();
       assertThat(graded.replayCount()).isOne();
     }

@@ -34,8 +34,6 @@ import paxoslab.trace.Finding;
 class SoloReplayTest {
   private static final SoloPlan PEER_1 = (lesson, seed) -> OptionalInt.of(1);
 
-  private static final Hmac KEY = new Hmac(new byte[] {1});
-
   private final CarrierPool pool = new CarrierPool();
   private final Solution good = GoodPeer.solution();
   private final ChildHosts goodPeers = child(good);
@@ -60,7 +58,7 @@ class SoloReplayTest {
   @ParameterizedTest
   @MethodSource("lessons")
   void correctPeerBehavesTheSameWhenReplayedAlone(String id) {
-    GradedHosts hosts = new GradedHosts(goodPeers, KEY, PEER_1, elsewhereGood);
+    GradedHosts hosts = new GradedHosts(goodPeers, PEER_1, elsewhereGood);
     LessonResult result = play(good, hosts, id);
     assertThat(result.firstFailure().flatMap(run -> run.failure())).isEmpty();
     assertThat(hosts.replayCount()).isEqualTo(result.runs().size()).isPositive();
@@ -80,11 +78,11 @@ class SoloReplayTest {
                 + " + rounds) * peers.size() + me;");
     try (ChildHosts peers = child(gossip);
         ChildHosts elsewhere = child(gossip)) {
-      GradedHosts none = new GradedHosts(peers, KEY, (l, s) -> OptionalInt.empty(), elsewhere);
+      GradedHosts none = new GradedHosts(peers, (l, s) -> OptionalInt.empty(), elsewhere);
       assertThat(play(gossip, none, "B05").passed()).as("without a replay").isTrue();
       assertThat(none.replayCount()).isZero();
 
-      GradedHosts hosts = new GradedHosts(peers, KEY, PEER_1, elsewhere);
+      GradedHosts hosts = new GradedHosts(peers, PEER_1, elsewhere);
       LessonResult result = play(gossip, hosts, "B05");
       Finding failure = result.firstFailure().orElseThrow().failure().orElseThrow();
       assertThat(failure.rule()).isEqualTo("solo-replay");
@@ -154,7 +152,7 @@ class SoloReplayTest {
   private SoloDifference difference(Solution solution) {
     try (ChildHosts peers = child(solution);
         ChildHosts elsewhere = child(solution)) {
-      GradedHosts hosts = new GradedHosts(peers, KEY, PEER_1, elsewhere);
+      GradedHosts hosts = new GradedHosts(peers, PEER_1, elsewhere);
       assertThat(new LessonRunner(solution, pool, hosts).run(lesson("A01"), 1).failure()).isEmpty();
       return hosts.replayAlone().orElseThrow();
     }

@@ -2,7 +2,6 @@ package paxoslab.course.grading;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +17,6 @@ import paxoslab.child.ChildCompiler;
 import paxoslab.child.ChildHosts;
 import paxoslab.child.ChildLimits;
 import paxoslab.child.GradedHosts;
-import paxoslab.child.Hmac;
 import paxoslab.course.Submission;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Measure;
@@ -209,11 +207,11 @@ public record SubmissionGrader(
       this.failureFiles = failureFiles;
       this.progress = progress;
       this.hosts = hosts;
-      // The key decides which peers are replayed, and which unguessable tokens replace the tests'
-      // values. Without a secret it is the sources' digest, so any edit changes both.
+      // The key decides which peers are replayed. Without a secret it is the sources' digest, so
+      // any edit changes them.
       String key = Objects.requireNonNullElse(settings.secret(), solution.sha256());
-      Hmac tokenHmac = new Hmac(key.getBytes(StandardCharsets.UTF_8));
-      this.guardedHosts = new GradedHosts(hosts, tokenHmac, soloChoice(key), replayHosts);
+
+      this.guardedHosts = new GradedHosts(hosts, soloChoice(key), replayHosts);
     }
 
     GradeResult grade() throws IOException {

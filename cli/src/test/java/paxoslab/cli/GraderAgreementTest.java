@@ -1,0 +1,132 @@
+package paxoslab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import paxoslab.cli.common.CourseFile;
+import paxoslab.cli.common.Lab;
+import paxoslab.cli.run.FaultsCommand;
+import paxoslab.config.ProjectRoot;
+import paxoslab.course.results.GradeResult;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.faults.FaultFile;
+import paxoslab.faults.FaultTrial;
+import paxoslab.lab.Labs;
+import paxoslab.store.Assignment;
+import paxoslab.trace.files.OutputFolder;
+
+/** The grader gives a buggy solution the points and the safety verdict of {@code ./lab test}. */
+@Tag("ci")
+@Isolated("sets the output folder")
+class GraderAgreementTest {
+  private static final Path PROJECT = ProjectRoot.ofProcess();
+
+  @TempDir private Path output;
+  private final Lab lab = new Lab(PROJECT);
+
+  private record Verdict(Map<String, Integer> points, boolean isUnsafe) {}
+
+  @BeforeEach
+  void redirectOutput() {
+    System.setProperty(OutputFolder.PROPERTY, output.toString());
+  }
+
+  @AfterEach
+  void restoreOutput() {
+    System.clearProperty(OutputFolder.PROPERTY);
+  }
+
+  @Test
+  void bugThatDependsOnAStringsContentLosesItsPointsInBoth() throws IOException {
+    Map<String, String> sources =
+        new TreeMap<>(
+            FaultTrial.student(Assignment.of("A", PROJECT).sources("reference", PROJECT).files()));
+    sources.compute(
+        "Learner.java",
+        (file, text) ->
+            text.replace("chosen = v;", "chosen = v instanceof String s ? s.stripTrailing() : v;"));
+    Path peer = FaultsCommand.write(output.resolve("ada"), sources);
+    List<String> selection = List.of("--only", "A09");
+
+    Verdict tested = tested(selection, "--solution", peer.toString());
+
+    assertThat(tested).isEqualTo(new Verdict(Map.of("A09", 0), true));
+    assertThat(graded("A", selection, peer)).isEqualTo(tested);
+  }
+
+  /** Each bug runs the test that its file names, or else all tests of its lab. */
+  static Stream<Arguments> seededBugs() {
+    List<Arguments> cases = new ArrayList<>();
+    for (FaultFile bug : FaultsCommand.known(null, PROJECT)) {
+      cases.add(Arguments.of(bug.part(), bug.name(), selection(bug.part(), bug)));
+    }
+    for (String name : Labs.names(PROJECT)) {
+      for (FaultFile bug : FaultsCommand.known(Labs.find(name, PROJECT), PROJECT)) {
+        cases.add(Arguments.of(name, bug.name(), selection(name, bug)));
+      }
+    }
+    return cases.stream();
+  }
+
+  private static List<String> selection(String labName, FaultFile bug) {
+    return bug.lesson() == null
+        ? List.of("--lab", labName)
+        : List.of("--lab", labName, "--only", bug.lesson());
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest(name = "{0} {1}")
+  @MethodSource("seededBugs")
+  void seededBugGetsOneVerdict(String labName, String bug, List<String> selection)
+      throws IOException {
+    Verdict tested = tested(selection, "--fault", bug);
+
+    assertThat(graded(labName, selection, output.resolve("faults").resolve(bug))).isEqualTo(tested);
+  }
+
+  private Verdict tested(List<String> selection, String option, String solution) {
+    run(selection, "test", "--json", option, solution);
+    assertThat(lab.out()).as(lab.err()).startsWith("{");
+    JsonObject results = JsonParser.parseString(lab.out()).getAsJsonObject();
+    Map<String, Integer> points = new TreeMap<>();
+    for (var element : results.getAsJsonArray("lessons")) {
+      JsonObject test = element.getAsJsonObject();
+      points.put(test.get("id").getAsString(), test.get("earned").getAsInt());
+    }
+    return new Verdict(points, results.has("unsafe"));
+  }
+
+  private Verdict graded(String labName, List<String> selection, Path submission)
+      throws IOException {
+    Path file = output.resolve("graded/result.json");
+    int status = run(selection, "grade-one", submission.toString(), "--out", file.toString());
+    assertThat(status).as(lab.err()).isZero();
+    GradeResult result = ResultFolder.read(file, submission.getFileName().toString()).orElseThrow();
+    assertThat(result.status()).as(result.reason()).isEqualTo(GradeResult.Status.GRADED);
+    Map<String, Integer> points = new TreeMap<>();
+    result.parts().forEach(part -> points.put(part.lesson(), part.earned()));
+    return new Verdict(
+        points, result.safety(CourseFile.ofProject(PROJECT).rubricOf(labName)).isUnsafe());
+  }
+
+  private int run(List<String> selection, String... command) {
+    return lab.run(Stream.concat(Stream.of(command), selection.stream()).toArray(String[]::new));
+  }
+}
