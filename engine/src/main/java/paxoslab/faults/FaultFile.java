@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,9 +35,6 @@ public record FaultFile(
     @Nullable String lesson,
     List<Edit> edits) {
   static final String SUFFIX = ".fault";
-
-  private static final Pattern LITERAL_OR_COMMENT =
-      Pattern.compile("\"(?:\\\\.|[^\"\\\\\n])*+\"|'\\\\?.'|//.*|(?s:/\\*.*?\\*/)");
 
   /**
    * One change to one source file.
@@ -132,11 +128,6 @@ public record FaultFile(
 
   private String apply(Edit edit, String source) {
     List<MatchResult> hits = pattern(edit.find()).matcher(source).results().toList();
-    String code = blankComments(edit.find());
-    if (hits.isEmpty() && !code.isBlank()) {
-      // A course's file may quote a comment that a later version of the reference has reworded.
-      hits = pattern(code).matcher(blankComments(source)).results().toList();
-    }
     if (hits.size() != 1) {
       throw new FaultFileException(
           "%s: \"%s\" occurs %d times in %s, not once; make it %s"
@@ -152,18 +143,6 @@ public record FaultFile(
     return source.substring(0, hit.start())
         + edit.replace().stripLeading()
         + source.substring(hit.end());
-  }
-
-  /** Replaces each comment by as many spaces, so that positions stay the same. */
-  private static String blankComments(String java) {
-    StringBuilder blanked = new StringBuilder(java);
-    Matcher token = LITERAL_OR_COMMENT.matcher(java);
-    while (token.find()) {
-      if (token.group().startsWith("/")) {
-        blanked.replace(token.start(), token.end(), " ".repeat(token.group().length()));
-      }
-    }
-    return blanked.toString();
   }
 
   private static Pattern pattern(String find) {

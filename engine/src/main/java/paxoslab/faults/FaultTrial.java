@@ -13,15 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.Shrinker;
 import paxoslab.faults.FaultVerdict.Noticed;
 import paxoslab.host.CarrierPool;
-import paxoslab.rules.HostRules;
-import paxoslab.rules.LabRules;
-import paxoslab.rules.RuleEntry;
-import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
@@ -29,7 +24,6 @@ import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
-import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
 
 /**
@@ -41,20 +35,6 @@ import paxoslab.trace.Finding;
  * }</pre>
  */
 public final class FaultTrial {
-  /** The rules of every lab that say what went wrong, but not why. */
-  private static final List<String> SYMPTOMS =
-      Stream.of(
-              Rules.LESSON,
-              LabRules.PROGRESS,
-              LabRules.LINEARIZABLE,
-              LabRules.ONCE,
-              HostRules.EXCEPTION_ESCAPED)
-          .map(RuleEntry::id)
-          .toList();
-
-  /** The limits on messages and time that a livelock of proposers exceeds. */
-  private static final List<String> PAXOS_BOUNDS =
-      List.of(Rules.RPC_BUDGET.id(), Rules.DECIDES_AFTER_HEAL.id());
 
   private final Sources correct;
   private final List<LessonMethod> lessons;
@@ -241,9 +221,6 @@ public final class FaultTrial {
     /** The first finding of each kind, the best first. */
     private final EnumMap<Noticed, Sighting> first = new EnumMap<>(Noticed.class);
 
-    /** Findings that count if the fault's rule never fails a run: see {@link #isInPlace}. */
-    private final List<Sighting> inPlace = new ArrayList<>();
-
     private int itsRuns;
     private int failed;
     private int runs;
@@ -282,39 +259,6 @@ public final class FaultTrial {
       List<Finding> findings = run.trace().findings();
       findings.forEach(one -> first.putIfAbsent(by(one), new Sighting(lesson, run, one)));
       itsRuns += findings.stream().anyMatch(one -> by(one) == Noticed.BY_ITS_RULE) ? 1 : 0;
-      findings.stream()
-          .filter(one -> isInPlace(lesson, one))
-          .reduce((earlier, later) -> later)
-          // Only the first one is shown, and the events of all would fill the memory.
-          .map(one -> new Sighting(lesson, inPlace.isEmpty() ? run : run.withoutEvents(), one))
-          .ifPresent(inPlace::add);
-    }
-
-    /**
-     * True if a fault file that was right for an earlier version could have meant this finding: the
-     * file names a symptom whose cause a law or the snapshot check reports now, a rule that now
-     * only warns, or a bound that another one now precedes.
-     */
-    private boolean isInPlace(LessonMethod lesson, Finding finding) {
-      if (finding.severity() == Severity.ADVICE) {
-        return finding.rule().equals(fault.rule()) && !lesson.noted().contains(fault.rule());
-      }
-      if (finding.rule().equals(LabRules.SAVE_RESTORE.id())) {
-        // A bad snapshot can break any law later, and the check replaces that violation.
-        return SYMPTOMS.contains(fault.rule())
-            || (lesson.lab() != null
-                && lesson.lab().laws().stream().anyMatch(law -> law.id().equals(fault.rule())));
-      }
-      if (finding.facts().anomaly() != Anomaly.NONE) {
-        return fault.rule().equals(LabRules.ONCE.id()); // It was taken for a duplicate.
-      }
-      if (PAXOS_BOUNDS.contains(fault.rule())) {
-        // None names a cause, and which one a run exceeds first changes with the tests.
-        return PAXOS_BOUNDS.contains(finding.rule());
-      }
-      return SYMPTOMS.contains(fault.rule())
-          && finding.law() != null
-          && !SYMPTOMS.contains(finding.rule());
     }
 
     private Noticed by(Finding finding) {
@@ -331,17 +275,6 @@ public final class FaultTrial {
     }
 
     FaultVerdict verdict() {
-      if (!hasHeardTheRule() && !inPlace.isEmpty()) {
-        Sighting seen = inPlace.get(0);
-        return new FaultVerdict(
-            fault,
-            Noticed.BY_ITS_RULE,
-            seen.lesson.id(),
-            seen.finding,
-            seen.run,
-            inPlace.size(),
-            runs);
-      }
       first.remove(Noticed.NO);
       if (first.isEmpty()) {
         return new FaultVerdict(fault, Noticed.NO, null, null, null, 0, runs);

@@ -1,7 +1,6 @@
 package paxoslab.faults;
 
 import org.jspecify.annotations.Nullable;
-import paxoslab.rules.Severity;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
 
@@ -25,7 +24,7 @@ public record FaultVerdict(
     int runs) {
 
   public enum Noticed {
-    /** By the rule that its file names, or in a way that makes that file {@link #isOutdated}. */
+    /** By the rule that its file names. */
     BY_ITS_RULE,
     /** By another rule, which points away from the cause. */
     BY_ANOTHER_RULE,
@@ -38,16 +37,5 @@ public record FaultVerdict(
   /** True if the suite does what the catalogue demands. */
   public boolean asDemanded() {
     return noticed == Noticed.BY_ITS_RULE;
-  }
-
-  /**
-   * True if the fault is noticed, but its file names a symptom whose cause a law now reports, or
-   * expects a failure from a rule that now only warns.
-   */
-  public boolean isOutdated() {
-    return asDemanded()
-        && finding != null
-        && (!finding.rule().equals(fault.rule())
-            || (finding.severity() == Severity.ADVICE && fault.severity() != Severity.ADVICE));
   }
 }

@@ -49,15 +49,6 @@ class FaultFileTest {
   }
 
   @Test
-  void stillAppliesAfterAQuotedCommentHasChanged() throws IOException {
-    FaultFile fault = fault("b", FAULT.replace("if (n <", "log(\"//\"); // Old words.\nif (n <"));
-    String source = "/* Stays. */ log(\"//\");\n// New words.\nif (n < promised) reject();";
-
-    assertThat(fault.apply(Map.of("Acceptor.java", source)))
-        .containsEntry("Acceptor.java", "/* Stays. */ if (false) reject();");
-  }
-
-  @Test
   void mayNameTheLessonThatIsPlayedFirst() throws IOException {
     assertThat(fault("b", "lesson: B05\n" + FAULT).lesson()).isEqualTo("B05");
   }

@@ -105,7 +105,6 @@ class HabitsAndVerdictsTest {
     assertThat(verdict.asDemanded() || isLate)
         .as("%s reports %s, but found %s", test.id(), bug.rule(), verdict.finding())
         .isTrue();
-    assertThat(verdict.isOutdated()).isFalse();
   }
 
   static List<CorrectSolution> correctSolutions() throws IOException {

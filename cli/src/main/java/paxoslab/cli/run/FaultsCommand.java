@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -35,7 +34,6 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
-import paxoslab.trace.Finding;
 import paxoslab.trace.files.Folders;
 import paxoslab.trace.files.WrittenFiles;
 import paxoslab.wire.Brief;
@@ -278,10 +276,7 @@ public final class FaultsCommand extends LabCommand {
   private String row(FaultVerdict verdict) {
     String mark = verdict.asDemanded() ? palette().good("noticed") : palette().bad("MISSED ");
     String name = "%-44s".formatted(verdict.fault().name());
-    String wanted =
-        verdict.asDemanded()
-            ? warning(verdict).map(text -> "\n         warning: " + text).orElse("")
-            : "\n         " + why(verdict);
+    String wanted = verdict.asDemanded() ? "" : "\n         " + why(verdict);
     String said =
         verdict.finding() == null ? verdict.fault().title() : firstLine(verdict.finding().text());
     return "%s  %s %s%s\n         %s\n"
@@ -295,26 +290,6 @@ public final class FaultsCommand extends LabCommand {
     return "%s  %s (%d of %d runs)"
         .formatted(
             verdict.lesson(), verdict.finding().rule(), verdict.noticedRuns(), verdict.runs());
-  }
-
-  /** What to change in a fault file that was written for an earlier version. */
-  private static Optional<String> warning(FaultVerdict verdict) {
-    Finding found = verdict.finding();
-    if (found == null || !verdict.isOutdated()) {
-      return Optional.empty();
-    }
-    String named = verdict.fault().rule();
-    String change =
-        found.rule().equals(named)
-            ? named + " only warns of this bug, which costs no points there"
-            : "this bug is reported as %s, not as %s".formatted(found.rule(), named);
-    return Optional.of(
-        "%s; write \"rule: %s\" and \"severity: %s\" in %s.fault"
-            .formatted(
-                change,
-                found.rule(),
-                found.severity().name().toLowerCase(Locale.ROOT),
-                verdict.fault().name()));
   }
 
   private static String why(FaultVerdict verdict) {
@@ -334,11 +309,10 @@ public final class FaultsCommand extends LabCommand {
 
   private String summary(List<FaultVerdict> verdicts) {
     long missed = verdicts.stream().filter(v -> !v.asDemanded()).count();
-    long outdated = verdicts.stream().filter(FaultVerdict::isOutdated).count();
-    String how = outdated == 0 ? " by its rule" : "; " + Numbers.counted(outdated, "warning");
     String text =
         missed == 0
-            ? palette().good(Numbers.counted(verdicts.size(), "fault") + ", each detected" + how)
+            ? palette()
+                .good(Numbers.counted(verdicts.size(), "fault") + ", each detected by its rule")
             : palette()
                 .bad(
                     "%d of %d seeded bugs not detected by their rule"
@@ -367,7 +341,6 @@ public final class FaultsCommand extends LabCommand {
     json.addProperty("lesson", verdict.lesson());
     json.addProperty("noticedRuns", verdict.noticedRuns());
     json.addProperty("runs", verdict.runs());
-    warning(verdict).ifPresent(text -> json.addProperty("warning", text));
     if (verdict.finding() != null) {
       json.add("finding", ResultsFile.finding(verdict.finding()));
     }
