@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import paxoslab.os.HeldFiles;
 import paxoslab.solution.SolutionFinder;
@@ -137,11 +138,26 @@ public final class TreeUpdate {
       }
       if (!isEdited(path, current, oldManifest)) {
         planDelete(path);
-      } else if (!BundleManifest.isInStudentFolder(path)) {
+      } else if (BundleManifest.isInStudentFolder(path)) {
+        continue;
+      } else if (isMovedToSubfolder(path, bundle)) {
+        // A lab with both copies of a class would not compile.
+        recordFate(Fate.EDIT_REPLACED, path);
+        planDelete(path);
+      } else {
         recordFate(Fate.EDIT_LEFT, path);
       }
     }
     plannedFiles.put(BundleManifest.NAME, Optional.of(bundle.manifest().text()));
+  }
+
+  private static boolean isMovedToSubfolder(String path, BundleContents bundle) {
+    int nameStart = path.lastIndexOf('/') + 1;
+    String moved =
+        Pattern.quote(path.substring(0, nameStart))
+            + "[^/]+/"
+            + Pattern.quote(path.substring(nameStart));
+    return bundle.files().keySet().stream().anyMatch(Pattern.compile(moved).asMatchPredicate());
   }
 
   /** The paths of the provided files that the student has edited. */

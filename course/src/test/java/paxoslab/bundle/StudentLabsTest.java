@@ -79,20 +79,6 @@ class StudentLabsTest {
         .endsWith("WriteReply write(WriteArgs args);\n}\n");
   }
 
-  @Test
-  void labIgnoresTheOldCopyOfFileThatMovedToSubfolder() throws IOException {
-    unpack();
-    Path old = tree.resolve("labs/counter/CounterLessons.java");
-    Path moved = Files.createDirectory(old.resolveSibling("tests")).resolve(old.getFileName());
-    Files.writeString(
-        moved, Files.readString(old).replace("package counter;", "package counter.tests;"));
-
-    assertThat(LessonMethod.of(Labs.find("counter", tree)))
-        .isNotEmpty()
-        .allMatch(
-            test -> test.method().getDeclaringClass().getPackageName().equals("counter.tests"));
-  }
-
   @Tag("ci")
   @Test
   void scriptedServersAreShippedCompiledAndStillRun() throws IOException {

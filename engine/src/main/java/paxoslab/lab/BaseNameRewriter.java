@@ -1,7 +1,6 @@
 package paxoslab.lab;
 
 import java.util.List;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,26 +15,10 @@ record BaseNameRewriter(List<ConsensusProtocol> protocols, ConsensusProtocol bas
   private static final String MARKER = "<!--base-->";
 
   String rewrite(String page) {
-    String marked = page.contains(MARKER) ? page : withMarkers(page);
-    return marked.replaceAll(
-        anyProtocolRegex(ConsensusProtocol::title) + MARKER,
-        Matcher.quoteReplacement(base.title()));
-  }
-
-  /** Converts an older handout: marks phrases such as "your Raft", and updates option names. */
-  private String withMarkers(String page) {
-    return page.replaceAll(
-            "\\b(?:your|reference|staff's)\\s+"
-                + anyProtocolRegex(ConsensusProtocol::title)
-                + "\\b",
-            "$0" + MARKER)
-        .replaceAll("--" + anyProtocolRegex(ConsensusProtocol::name) + "\\b", "--base");
-  }
-
-  private String anyProtocolRegex(Function<ConsensusProtocol, String> spelling) {
-    return protocols.stream()
-        .map(spelling)
-        .map(Pattern::quote)
-        .collect(Collectors.joining("|", "(?:", ")"));
+    String anyTitle =
+        protocols.stream()
+            .map(protocol -> Pattern.quote(protocol.title()))
+            .collect(Collectors.joining("|", "(?:", ")"));
+    return page.replaceAll(anyTitle + MARKER, Matcher.quoteReplacement(base.title()));
   }
 }

@@ -21,21 +21,15 @@ import paxoslab.trace.files.WholeFile;
 /**
  * Remembers failed runs, for {@code --failed} and {@code --watch}, until the same solution passes
  * that test with that seed. Each line has a test such as {@code raft/T03}, a seed and a solution,
- * separated by tabs.
+ * separated by tabs. Any other line is dropped.
  */
 public record FailedTests(Path file) {
   private static final Pattern LINE = Pattern.compile("([^\t]*)\t(-?\\d+)\t(.*)");
 
-  /** Stands for the solution in a file from an earlier version, which saved only the test. */
-  private static final String ANY_SOLUTION = "";
-
   /** One line of the file. */
   private record Failure(String test, long seed, String solution) {
-    static Failure parse(String line) {
-      Matcher fields = LINE.matcher(line);
-      return fields.matches()
-          ? new Failure(fields.group(1), Long.parseLong(fields.group(2)), fields.group(3))
-          : new Failure(line, /* seed= */ 1, ANY_SOLUTION);
+    static Failure of(Matcher fields) {
+      return new Failure(fields.group(1), Long.parseLong(fields.group(2)), fields.group(3));
     }
 
     String line() {
@@ -65,7 +59,6 @@ public record FailedTests(Path file) {
       for (SeedRun run : result.runs()) {
         Failure entry = new Failure(key(result.lesson()), run.seed(), grading.solution());
         previous.remove(entry);
-        previous.remove(new Failure(entry.test, entry.seed, ANY_SOLUTION));
         if (!run.passed()) {
           failed.add(entry);
         }
@@ -86,8 +79,7 @@ public record FailedTests(Path file) {
     Map<LessonMethod, List<Long>> seeds = new LinkedHashMap<>();
     for (Failure failure : read()) {
       LessonMethod test = byKey.get(failure.test);
-      if (test != null
-          && (failure.solution.equals(ANY_SOLUTION) || failure.solution.equals(solution))) {
+      if (test != null && failure.solution.equals(solution)) {
         seeds.computeIfAbsent(test, any -> new ArrayList<>()).add(failure.seed);
       }
     }
@@ -108,7 +100,12 @@ public record FailedTests(Path file) {
 
   private Set<Failure> read() throws IOException {
     try {
-      return new LinkedHashSet<>(Files.readAllLines(file).stream().map(Failure::parse).toList());
+      return new LinkedHashSet<>(
+          Files.readAllLines(file).stream()
+              .map(LINE::matcher)
+              .filter(Matcher::matches)
+              .map(Failure::of)
+              .toList());
     } catch (NoSuchFileException e) {
       return new LinkedHashSet<>();
     }

@@ -13,8 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.os.HeldFiles;
 import paxoslab.runner.LessonResult;
@@ -33,7 +35,7 @@ public record WhyFile(Path file) {
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
   /**
-   * The JSON content of the file. An earlier version's file may lack the nullable parts.
+   * The JSON content of the file.
    *
    * @param fullReport the text of the long report
    * @param bugs the explanation of each bug, in the order of the report
@@ -44,35 +46,39 @@ public record WhyFile(Path file) {
    *     SavedExplanation#testIds}
    * @param firstProblem a short description of problem 1, which is repeated if the report overflows
    *     the screen
-   * @param tested the solution that was graded
+   * @param tested the solution that was graded; null until there is a report
    */
   private record Content(
       @SerializedName("everything") String fullReport,
       @SerializedName("mistakes") List<SavedExplanation> bugs,
       @SerializedName("lessons") List<SavedExplanation> failedTests,
-      @Nullable Extent extent,
-      @SerializedName("ids") @Nullable Map<String, String> testIdsByName,
-      @SerializedName("listed") @Nullable Map<String, String> traceFiles,
+      Extent extent,
+      @SerializedName("ids") Map<String, String> testIdsByName,
+      @SerializedName("listed") Map<String, String> traceFiles,
       @SerializedName("first") @Nullable String firstProblem,
       @Nullable TestedSolution tested) {
-    static final Content EMPTY = withoutReport(null);
+    static final Content EMPTY = withoutReport(/* process= */ null);
 
-    static Content withoutReport(@Nullable Extent extent) {
+    static Content withoutReport(@Nullable Long process) {
       return new Content(
           /* fullReport= */ "",
           /* bugs= */ List.of(),
           /* failedTests= */ List.of(),
-          extent,
-          /* testIdsByName= */ null,
-          /* traceFiles= */ null,
+          new Extent(List.of(), /* notRun= */ 0, process),
+          /* testIdsByName= */ Map.of(),
+          /* traceFiles= */ Map.of(),
           /* firstProblem= */ null,
           /* tested= */ null);
     }
 
+    /** Gson sets a missing field to null, whatever its type says. */
+    boolean isComplete() {
+      return Stream.of(fullReport, bugs, failedTests, extent, testIdsByName, traceFiles)
+          .allMatch(Objects::nonNull);
+    }
+
     String resolveTestId(String name) {
-      return testIdsByName == null
-          ? name
-          : testIdsByName.getOrDefault(name.toLowerCase(Locale.ROOT), name);
+      return testIdsByName.getOrDefault(name.toLowerCase(Locale.ROOT), name);
     }
 
     SavedExplanation explanationOfTest(String id) {
@@ -93,7 +99,7 @@ public record WhyFile(Path file) {
   private record SavedExplanation(
       @SerializedName("lessons") String testIds,
       @SerializedName("steps") List<String> hints,
-      @Nullable String brief,
+      String brief,
       int shown) {}
 
   /** An explanation as a series of increasingly detailed hints, and the failure in brief. */
@@ -126,9 +132,7 @@ public record WhyFile(Path file) {
 
   /** Clears the file when a grading begins, in case the grading ends without a report. */
   public void begin() throws IOException {
-    write(
-        Content.withoutReport(
-            new Extent(List.of(), /* notRun= */ 0, ProcessHandle.current().pid())));
+    write(Content.withoutReport(ProcessHandle.current().pid()));
   }
 
   /**
@@ -248,8 +252,7 @@ public record WhyFile(Path file) {
     List<String> hints = explanation.hints;
     String text = String.join("", hints.subList(0, Math.min(shown, hints.size())));
     if (shown >= hints.size()) {
-      String trace =
-          content.traceFiles == null ? null : content.traceFiles.get(explanation.testIds);
+      String trace = content.traceFiles.get(explanation.testIds);
       return trace == null ? text : text + failingStep.apply(Path.of(trace));
     }
     SavedExplanation advanced =
@@ -279,21 +282,23 @@ public record WhyFile(Path file) {
             : "Only %d of %d tests ran last time.".formatted(ran, ran + extent.notRun));
   }
 
-  /**
-   * Returns which tests the report covers; empty if there is no report, or an earlier version wrote
-   * it.
-   */
+  /** Returns which tests the report covers; empty if no grading has begun. */
   public Optional<Extent> extent() throws IOException {
     return read().map(Content::extent);
   }
 
   private Optional<Content> read() throws IOException {
     try {
-      return Optional.ofNullable(GSON.fromJson(Files.readString(file), Content.class));
+      Content content = GSON.fromJson(Files.readString(file), Content.class);
+      if (content == null || !content.isComplete()) {
+        throw new JsonParseException("a field is missing");
+      }
+      return Optional.of(content);
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (JsonParseException e) {
-      throw new IOException(file + " is damaged; grade again to replace it", e);
+      throw new IOException(
+          file + " is damaged, or from another version; grade again to replace it", e);
     }
   }
 }

@@ -16,11 +16,4 @@ class BaseNameRewriterTest {
     assertThat(names.rewrite("Any Zab<!--base--> will do, as in your Zab paper."))
         .isEqualTo("Any VR will do, as in your Zab paper.");
   }
-
-  @Test
-  void aHandoutWithoutMarkersKeepsWorking() {
-    assertThat(
-            names.rewrite("Zab came first. Use your\nZab, or the reference Zab: --zab reference"))
-        .isEqualTo("Zab came first. Use your\nVR, or the reference VR: --base reference");
-  }
 }

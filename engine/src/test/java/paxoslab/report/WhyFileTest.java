@@ -17,6 +17,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.diagnose.Hints;
 import paxoslab.runner.LessonResult;
 
@@ -131,29 +133,14 @@ class WhyFileTest {
     assertThat(file.incompleteNotice()).isEmpty();
   }
 
-  @Test
-  void aDamagedFileIsNamed() throws IOException {
-    Files.writeString(folder.resolve("why.json"), "{");
+  @ParameterizedTest
+  @ValueSource(strings = {"{", "", "{\"everything\": \"all\"}"})
+  void aDamagedFileIsNamed(String text) throws IOException {
+    Files.writeString(folder.resolve("why.json"), text);
 
     assertThatThrownBy(file::fullReport)
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("why.json is damaged; grade again");
-  }
-
-  @Test
-  void fileOfAnEarlierVersionIsStillExplained() throws IOException {
-    Files.writeString(
-        folder.resolve("why.json"),
-        """
-        {"everything": "all", "lessons": [], "proved": {"A01": "A01-1.jsonl"}, "mistakes": [
-          {"lessons": "A01", "shown": 0, "steps": ["A01\\n\
-          Cause           P.java:1, at event 3. In a replay, skipping\\n\
-                          or changing this code avoids the violation.\\n"]}]}
-        """);
-
-    assertThat(next("1").orElseThrow()).contains("P.java:1");
-    assertThat(file.fullReport()).hasValue("all");
-    assertThat(file.tested()).isEmpty();
+        .hasMessageContaining("why.json is damaged");
   }
 
   private Optional<String> next(String which) throws IOException {

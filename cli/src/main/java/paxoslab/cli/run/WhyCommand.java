@@ -79,16 +79,16 @@ public final class WhyCommand extends LabCommand {
   public Integer call() throws IOException {
     WhyFile file = reportFile == null ? WhyFile.in(output()) : new WhyFile(reportFile);
     // Which tests the report covers, and whether they are still running.
-    WhyFile.Extent extent = file.extent().orElse(null);
-    String fullReport =
-        file.fullReport()
+    WhyFile.Extent extent =
+        file.extent()
             .orElseThrow(
                 () ->
                     new UserError(
                         "there is no report; ./lab test writes one as soon as your code compiles"));
+    String fullReport = file.fullReport().orElse("");
     if (fullReport.isEmpty()) {
       throw new UserError(
-          extent != null && extent.isRunning()
+          extent.isRunning()
               ? "the tests are still running, and have reported no problem yet"
               : "the last grading was interrupted before it reported anything");
     }
@@ -177,12 +177,12 @@ public final class WhyCommand extends LabCommand {
   }
 
   /** Returns an error that says why the report has no entry for the requested problem. */
-  private UserError noSuchProblem(boolean hasProblems, WhyFile.@Nullable Extent extent) {
+  private UserError noSuchProblem(boolean hasProblems, WhyFile.Extent extent) {
     if (ExplorationTests.isExplorationId(problem.toLowerCase(Locale.ROOT))) {
       return new UserError(
           "./lab explore made that run, and prints its whole report; ./lab view shows the run");
     }
-    if (extent != null && extent.isRunning()) {
+    if (extent.isRunning()) {
       return new UserError(
           "the tests are still running, and have not reported " + problem + " yet");
     }
@@ -198,18 +198,16 @@ public final class WhyCommand extends LabCommand {
       return new UserError(
           problem + " stands for several tests; name one, such as " + matches.get(0).id());
     }
-    boolean notRun = extent != null && !extent.ran().contains(matches.get(0).id());
+    boolean notRun = !extent.ran().contains(matches.get(0).id());
     return new UserError(
         "%s %s in the last grading; ./lab test --only %1$s runs it"
             .formatted(problem, notRun ? "didn't run" : "didn't fail"));
   }
 
-  private static String describePassedTests(WhyFile.@Nullable Extent extent) {
-    return extent == null
-        ? "the last grading found none"
-        : "the last grading ran %s, which passed: %s"
-            .formatted(
-                ScoredBug.formatCount(extent.ran().size(), "test"),
-                ScoredBug.formatTestIds(extent.ran()));
+  private static String describePassedTests(WhyFile.Extent extent) {
+    return "the last grading ran %s, which passed: %s"
+        .formatted(
+            ScoredBug.formatCount(extent.ran().size(), "test"),
+            ScoredBug.formatTestIds(extent.ran()));
   }
 }

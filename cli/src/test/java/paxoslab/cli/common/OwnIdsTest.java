@@ -3,17 +3,14 @@ package paxoslab.cli.common;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
+import paxoslab.lab.NewLab;
 import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
@@ -25,13 +22,16 @@ class OwnIdsTest {
 
   @TempDir private Path root;
 
-  /** Adds the lab that {@code ./lab new lock} wrote in a release. */
-  private void addLock(String release) throws IOException {
-    Path file = PROJECT.resolve("engine/src/test/released/" + release + "/lab.zip");
-    try (FileSystem zip = FileSystems.newFileSystem(file)) {
-      VerdictWorkers.copy(zip.getPath("/"), root);
-    }
+  /** Adds a new lab, whose tests' ids begin with this prefix. */
+  private void addLock(String prefix) throws IOException {
     Files.createDirectory(root.resolve("reference-solution"));
+    String template = "labs/new-lab.txt";
+    write(template, Files.readString(PROJECT.resolve(template)));
+    NewLab.write("lock", root, root);
+    String tests = "labs/lock/LockLessons.java";
+    write(
+        tests,
+        Files.readString(root.resolve(tests)).replaceAll("id = \"[A-Z]+", "id = \"" + prefix));
   }
 
   private void addBuiltIn(String lab) throws IOException {
@@ -49,7 +49,7 @@ class OwnIdsTest {
 
   @Test
   void ownLabPrecedesABuiltInOneUnlessOnlyThatIsTaught() throws IOException {
-    addLock("751631b69");
+    addLock("I");
     addBuiltIn("design");
     assertThat(labOf("I02")).isEqualTo("lock");
 
@@ -63,9 +63,7 @@ class OwnIdsTest {
 
   @Test
   void ownLabPrecedesPaxosUnlessOnlyThatIsTaught() throws IOException {
-    addLock("751631b69");
-    String tests = "labs/lock/LockLessons.java";
-    write(tests, Files.readString(root.resolve(tests)).replace("\"I0", "\"S0"));
+    addLock("S");
 
     assertThat(labOf("s02")).isEqualTo("lock");
     assertThat(labOf("S")).isEqualTo("lock");
@@ -95,10 +93,9 @@ class OwnIdsTest {
     assertThat(Part.find("B27", root).orElseThrow().isOwn()).isTrue();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"30db568f2", "cc2603f9b"})
-  void ownTestOfALabIsGradedWithThatLab(String release) throws IOException {
-    addLock(release);
+  @Test
+  void ownTestOfALabIsGradedWithThatLab() throws IOException {
+    addLock("LH");
     write(
         "lessons/src/Mine.java",
         """

@@ -88,7 +88,8 @@ class WatchLoopTest {
   void runsThePreviousFailureFirstAndReportsInTheUsualOrder() throws IOException {
     save(START);
     Files.writeString(
-        Files.createDirectories(root.resolve("target/lab")).resolve("failed.txt"), "/A02");
+        Files.createDirectories(root.resolve("target/lab")).resolve("failed.txt"),
+        "/A02\t1\tskeleton");
     student.types("q");
 
     watch("A01,A02,A03");
@@ -149,7 +150,7 @@ class WatchLoopTest {
   @Test
   void aProblemKeepsItsNumberWhateverAnotherTerminalRuns() throws IOException {
     save(START);
-    saveInPlace("target/lab/failed.txt", "/B01");
+    saveInPlace("target/lab/failed.txt", "/B01\t1\tskeleton");
     student.on(
         IDLE,
         () -> {

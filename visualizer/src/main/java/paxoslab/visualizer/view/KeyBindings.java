@@ -18,8 +18,7 @@ import paxoslab.visualizer.view.widgets.MoveDirection;
  * Maps the visualizer's keyboard shortcuts to actions. Each lookup method returns null for a key
  * that has no action.
  *
- * <p>The help lists no letter with two meanings in the diagram and the cluster. The unlisted R and
- * M here, and E, L and O there, are aliases that lecturers' notes may name.
+ * <p>The help lists no letter with two meanings in the diagram and the cluster.
  */
 final class KeyBindings {
 
@@ -115,11 +114,10 @@ final class KeyBindings {
 
       case D -> controls::toggleDebugger;
       case E -> player::toggleAllSteps;
-      case U, R -> () -> screens.ifDeskShown(DeskView::showRule);
+      case U -> () -> screens.ifDeskShown(DeskView::showRule);
       case A -> () -> screens.ifDeskShown(desk -> desk.diagram.toggleHiddenMessages());
       case K -> window.cluster.slideClusters::showCluster;
       case O -> controls::jumpToCounterpart;
-      case M -> window.notes::openEditor;
       case P, PERIOD -> screens::togglePresent;
       case Q -> screens::toggleQuiz;
       default -> globalAction(key, window);

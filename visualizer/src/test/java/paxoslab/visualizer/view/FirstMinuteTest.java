@@ -87,7 +87,7 @@ class FirstMinuteTest {
           pane.open(trace);
           pane.player.goTo(0);
           pane.toggleStart();
-          Toolkit.press(pane.getCenter(), KeyCode.M);
+          Toolkit.pressWithControl(pane.getCenter(), KeyCode.N);
           Toolkit.press(pane.getCenter(), KeyCode.V);
           assertThat(pane.notes.isVisible()).isFalse();
           assertThat(pane.index()).isZero();

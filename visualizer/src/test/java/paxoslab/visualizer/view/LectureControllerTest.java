@@ -483,7 +483,7 @@ class LectureControllerTest {
     inWindow(
         trace,
         pane -> {
-          press(pane, KeyCode.M, "m");
+          Toolkit.pressWithControl(pane.getCenter(), KeyCode.N);
           ((TextField) pane.lookup("#note")).setText("p0 begins.");
           ((TextField) pane.lookup("#ask")).setText("Who answers first?");
           TextField answer = (TextField) pane.lookup("#answer");

@@ -307,7 +307,7 @@ public final class ClusterView extends BorderPane {
       case K -> showDiagram();
       case D -> showDebugger();
       case M -> window.say(commands.selectNextMessage());
-      case L, O -> window.runs().resume();
+      case L -> window.runs().resume();
       case F5, P -> window.toggleFullScreen();
       default -> {
         return false;

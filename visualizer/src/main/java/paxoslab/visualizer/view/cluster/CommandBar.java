@@ -292,7 +292,7 @@ final class CommandBar extends StackPane {
           sendDefaultRequest();
         }
       }
-      case F2, E -> openForm();
+      case F2 -> openForm();
       case C -> crashOrRestart();
       case I -> isolateOrReconnect();
       case J -> timeOut();
@@ -306,7 +306,6 @@ final class CommandBar extends StackPane {
           dropMessage();
         }
       }
-      case L -> delayMessage();
       case Z -> player.undo();
       case S -> window.runs().save();
       default -> {
