@@ -386,7 +386,7 @@ public final class Debugger {
       return new DebugNotice(
           DebugNotice.Kind.DIVERGES,
           "From event %d on, the replay differs, so only earlier events can be shown. %s Use that version, or run the test again for a new trace."
-              .formatted(event, VersionMismatch.cause(debuggee.trace())));
+              .formatted(event, VersionMismatch.CAUSE));
     }
     String text =
         "From event %d on, the code (%s) behaves differently from the recorded run, so only earlier events can be shown. Test it again to get a new trace, or name the run's code with --solution.";

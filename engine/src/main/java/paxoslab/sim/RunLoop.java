@@ -189,11 +189,11 @@ final class RunLoop implements Conductor {
   }
 
   /** See {@link World#runBetween}. */
-  boolean runBetween(long minMicros, long maxMicros, IntSupplier remaining) {
+  void runBetween(long minMicros, long maxMicros, IntSupplier remaining) {
     earliestEnd = Math.addExact(world.now(), minMicros);
     eventsLeft = remaining;
     try {
-      return runUntil(() -> world.now() >= earliestEnd && remaining.getAsInt() < 0, maxMicros);
+      runUntil(() -> world.now() >= earliestEnd && remaining.getAsInt() < 0, maxMicros);
     } finally {
       earliestEnd = 0;
       eventsLeft = () -> 0;

@@ -79,7 +79,7 @@ public final class TraceDiff {
           case EVENT -> trace.events().stream().flatMap(event -> line(encoder, event).stream());
           case CHOICE ->
               trace.choices().stream()
-                  .filter(c -> !c.marksVersion())
+                  .filter(c -> !c.isUnused())
                   .map(c -> new Line(TraceEvent.NONE, encoder.choice(c).toString()));
         };
     return lines.iterator();

@@ -119,7 +119,14 @@ class OtherSolutionsTest {
               .replay(FaultyRun.lesson(lab, stored.header().scenario()), stored);
 
       assertThat(replayed.failure()).isEmpty();
-      assertThat(replayed.trace().length()).isEqualTo(stored.length());
+      assertThat(schedule(replayed.trace())).startsWith(schedule(stored).toArray(String[]::new));
     }
+  }
+
+  /** What happens when and where, whichever strings the clients write. */
+  private static List<String> schedule(Trace run) {
+    return run.events().stream()
+        .map(event -> event.t() + " " + event.peer() + " " + event.getClass().getSimpleName())
+        .toList();
   }
 }

@@ -150,7 +150,7 @@ class TraceCommandsTest {
   }
 
   private static Header searched(String sha) {
-    return header("any-crashes", "raft", sha);
+    return header("swarm-crashes", "raft", sha);
   }
 
   private static Header header(String scenario, String lab, String sha) {
@@ -185,7 +185,7 @@ class TraceCommandsTest {
     String told =
         ReplayText.of(
             run(new TraceEvent.Timer(0, 1_000, 0, 4)), run(new TraceEvent.Timer(0, 1_000, 0, 5)));
-    assertThat(told.lines().skip(1).distinct()).hasSize(2);
+    assertThat(told).contains("\"cause\":4", "\"cause\":5");
   }
 
   @Test
@@ -214,7 +214,7 @@ class TraceCommandsTest {
     TraceEvent before = new TraceEvent.Timer(0, 1_000, 0, 4);
     TraceEvent now = new TraceEvent.Timer(0, 2_000, 0, 4);
     assertThat(ReplayText.of(runOf("digest", before), runOf("digest", now)))
-        .contains("another version of the test or of Paxos Lab")
+        .contains("the test has changed")
         .endsWith("./lab test --only T");
     assertThat(ReplayText.of(run(before), run(now))).as("unknown code").doesNotContain("version");
   }

@@ -184,7 +184,7 @@ final class AimedCycles {
    */
   private List<Integer> healAllOrMajorities(SwarmRandom random) {
     boolean onlyMajorities = random.onceIn(3);
-    SwarmRandom majorityRandom = random.fork(); // Stored traces expect this draw in both cases.
+    SwarmRandom majorityRandom = random.fork(); // Drawn in both cases, to keep the later draws.
     if (onlyMajorities) {
       return healMajorities(majorityRandom);
     }

@@ -2,9 +2,9 @@
  * The cycles and faults of a {@link paxoslab.junit.Swarm}. Knows no protocol, and is not for test
  * authors.
  *
- * <p>A replay repeats the draws of {@link paxoslab.junit.swarm.SwarmRandom} from the trace's seed,
- * so changing their order breaks stored traces. Add a fault as a new {@code SwarmExtra} instead: it
- * is switched on by a keyed choice, which older traces don't have.
+ * <p>A run follows from the draws of {@link paxoslab.junit.swarm.SwarmRandom}, so changing their
+ * order changes which bugs the default seeds detect. A new {@code SwarmExtra} keeps that order,
+ * because a keyed choice switches it on.
  *
  * <p>Imports {@code lab}, {@code scenario}, {@code sim}, {@code trace}, {@code wire}.
  *

@@ -140,17 +140,20 @@ public final class WhatIf {
       return;
     }
     boolean replayIsLonger = difference.leftId() == TraceEvent.NONE;
-    if (replayIsLonger && recorded.header().omitted().events() != 0) {
-      return; // The recording was truncated.
+    boolean wasTruncated = recorded.header().omitted().events() != 0;
+    // A test may have gained steps at its end, but a run must still stop at its violation.
+    if (replayIsLonger && (wasTruncated || recorded.failure().isEmpty())) {
+      return;
     }
     int eventId = replayIsLonger ? difference.rightId() : difference.leftId();
     if (VersionMismatch.explains(recorded, replayed)) {
       throw new NoWhatIfException(
           "No what-if: the replay differs from event %d on. %s Run the test again for a new trace."
-              .formatted(eventId, VersionMismatch.cause(recorded)));
+              .formatted(eventId, VersionMismatch.CAUSE));
     }
     throw new NoWhatIfException(
-        "No what-if: %s produces another run, from event %d on".formatted(solution.name(), eventId)
+        "No what-if: %s produces another run, from event %d on, so the code or the test has changed"
+                .formatted(solution.name(), eventId)
             + REMEDY);
   }
 

@@ -124,7 +124,7 @@ final class LiveRuns implements ClusterWindow.Runs {
             .filter(difference -> difference.rightId() != TraceEvent.NONE)
             .isPresent();
     if (diverges && VersionMismatch.explains(original, replayed)) {
-      screen.say("The same commands now give another run. " + VersionMismatch.cause(original));
+      screen.say("The same commands now give another run. " + VersionMismatch.CAUSE);
     }
   }
 

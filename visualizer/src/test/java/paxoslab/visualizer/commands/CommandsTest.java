@@ -24,6 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.cli.common.ClassArchive;
 import paxoslab.cli.common.CommandProvider;
 import paxoslab.config.ProjectRoot;
@@ -74,6 +75,22 @@ class CommandsTest {
 
   private int export(Object... arguments) {
     return run(new ExportCommand(), arguments);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "traces/02-adoption.jsonl",
+        "cc2603f9b/runs/S03-1.jsonl.gz",
+        "b73435f96/notes/Z05-1.jsonl",
+        "746e7e3a8/notes/02-adoption.jsonl"
+      })
+  void storedTraceIsExportedWhetherOrNotItReplays(String name) {
+    Path stored = ProjectRoot.ofProcess().resolve("engine/src/test/released").resolve(name);
+    Path page = directory.resolve("run.html");
+
+    assertThat(export(stored, "--to", page)).as(err.toString()).isZero();
+    assertThat(page).isNotEmptyFile();
   }
 
   @Test

@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
+import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
@@ -42,5 +44,16 @@ class ReleasedNotesTest {
         .hasSizeGreaterThanOrEqualTo(count + questions)
         .map(step -> run.event(step.index()).id())
         .containsAll(notes.all().keySet());
+  }
+
+  @Test
+  void recordedWhatIfsAreOffered() throws IOException {
+    Path file = ROOT.resolve("engine/src/test/released/746e7e3a8/notes/02-adoption.jsonl");
+    Trace trace = TraceReader.read(file).trace();
+
+    RecordedWhatIfs whatIfs = RecordedWhatIfs.of(new Timeline(trace, Notes.of(file, trace)));
+
+    assertThat(whatIfs.problems()).isEmpty();
+    assertThat(whatIfs.tree()).isPresent();
   }
 }
