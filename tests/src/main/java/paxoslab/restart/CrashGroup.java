@@ -53,13 +53,20 @@ public final class CrashGroup {
   public static void forgetEverything(Cluster cluster) {
     int min = QuietPhase.callDoneInTurn(cluster);
     cluster.awaitMin(min);
-    // A peer may put off its deletions until it next writes to its disk.
+    awaitDeletions(cluster, min);
+    cluster.disks().expectForgottenDeleted(MAX_FORGOTTEN_VALUES);
+  }
+
+  /**
+   * A peer may put off its deletions until 30 s after its next proposal is decided. So each peer
+   * proposes in its own new instance, from {@code firstSeq} up, and then gets that time.
+   */
+  public static void awaitDeletions(Cluster cluster, int firstSeq) {
     for (int peer = 0; peer < cluster.size(); peer++) {
-      cluster.peer(peer).start(min + peer, "kept");
+      cluster.peer(peer).start(firstSeq + peer, "kept");
     }
     cluster.awaitProposals();
     cluster.run(QuietPhase.CLEANUP_TIME);
-    cluster.disks().expectForgottenDeleted(MAX_FORGOTTEN_VALUES);
   }
 
   /** Unused instances for the rounds of a test: 0, {@code step}, and so on. */
