@@ -32,6 +32,8 @@ import paxoslab.wire.Value;
  * broken.
  */
 public final class Cluster extends LessonNetwork {
+  /** The time in which a peer must discard a forgotten instance (handout section 4.5). */
+  public static final Duration CLEANUP_TIME = Duration.ofSeconds(30);
 
   private final List<String> names;
   private final ScriptedServers played;
@@ -346,8 +348,12 @@ public final class Cluster extends LessonNetwork {
     player.runUnconditionally(() -> world.tellAll(new Stimulus.AuditValues(true)));
   }
 
-  /** Expects that no live peer still holds a value of an instance below its min. */
+  /**
+   * Expects that no live peer still holds a value of an instance below its min. It first waits
+   * until {@link #CLEANUP_TIME} has passed since the latest start, and since any min changed.
+   */
   public void expectValuesReleased() {
+    resources().awaitCleanup();
     resources().expectForgottenReleased();
   }
 

@@ -1,5 +1,7 @@
 package paxoslab.junit;
 
+import static java.util.concurrent.TimeUnit.MICROSECONDS;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +103,30 @@ final class ResourceChecks {
                   tasksByCount.getOrDefault(before, List.of()),
                   supervisor.waitingTasks()));
     }
+  }
+
+  /**
+   * Lets the rest of the peers' time for cleaning up pass. This is no step of the test, so a
+   * shortened run can't omit it. A late report of a done number starts the time again.
+   */
+  void awaitCleanup() {
+    for (long end = endOfCleanup(); world.now() < end; end = endOfCleanup()) {
+      world.run(end - world.now());
+      supervisor.check();
+    }
+  }
+
+  private long endOfCleanup() {
+    long latestCause =
+        supervisor.events().stream()
+            .filter(
+                event ->
+                    (event instanceof TraceEvent.Result result && result.op().equals("min"))
+                        || (event instanceof TraceEvent.Call call && call.op().equals("start")))
+            .mapToLong(TraceEvent::t)
+            .max()
+            .orElse(0);
+    return latestCause + MICROSECONDS.convert(Cluster.CLEANUP_TIME);
   }
 
   void expectForgottenReleased() {

@@ -129,7 +129,7 @@ public final class Store extends Service<KvClient> {
   public void expectTextsReleased() {
     // If some puts are left out, a held string may be the current value of a key.
     if (!player.isPartial()) {
-      cluster.expectValuesReleased();
+      cluster.resources().expectForgottenReleased();
     }
   }
 
