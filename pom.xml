@@ -303,6 +303,7 @@
                 <include>src/test/java/**/*.java</include>
                 <include>src/test/peers/**/*.java</include>
                 <include>src/test/generated/*.java</include>
+                <include>src/test/limits/*.java</include>
               </includes>
               <excludes>
                 <exclude>src/main/java/paxoslab/student/**</exclude>

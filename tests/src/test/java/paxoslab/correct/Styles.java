@@ -1,5 +1,7 @@
 package paxoslab.correct;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -7,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,6 +18,8 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.Sources;
+import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 
 /**
@@ -52,6 +58,16 @@ final class Styles {
   static Solution solution(String name) {
     return COMPILED.computeIfAbsent(
         name, style -> SolutionFinder.find(PEERS.resolve(style).toString(), ROOT));
+  }
+
+  /** The solution of a part that takes every permission of the handout to its limit. */
+  static Sources atTheLimits(Part part) {
+    Sources sources = SolutionFinder.sources(PEERS.resolveSibling("limits").toString(), ROOT);
+    Map<String, String> files = new TreeMap<>(sources.files());
+    String limits = Objects.requireNonNull(files.get("Limits.java"));
+    assertThat(limits).containsOnlyOnce("PART = A;");
+    files.put("Limits.java", limits.replace("PART = A;", "PART = " + part.name() + ";"));
+    return sources.with("limits of " + part.name(), files);
   }
 
   /** The sources of a style with one line changed, by file name. */
