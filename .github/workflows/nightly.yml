@@ -42,5 +42,5 @@ jobs:
       - name: The students' zip with a Windows JDK, under Wine
         run: |
           git config --global --add safe.directory "$PWD"
-          ./lab release --site-only target/release
+          ./lab release target/release
           .ci/windows-student target/release/site/*.zip

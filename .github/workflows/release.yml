@@ -7,11 +7,6 @@ on:
   push:
     tags: ["v*"]
   workflow_dispatch:
-    inputs:
-      staff:
-        description: Also attach the staff's zip, WITH THE SOLUTIONS
-        type: boolean
-        default: false
 permissions:
   contents: read
 concurrency: release
@@ -38,22 +33,20 @@ jobs:
           cache: maven
       - name: Build the release
         run: sh lab release target/release
-      # The staff's package lies outside this folder.
       - uses: actions/upload-pages-artifact@v5
         with:
           path: target/release/site
-      # An immutable release accepts no files later, so a new release is created with them.
-      - name: Attach the zips to the tag
+      # An immutable release accepts no files later, so a new release is created with it.
+      - name: Attach the zip to the tag
         env:
           GH_TOKEN: ${{ github.token }}
-          WITH_STAFF: ${{ inputs.staff }}
         run: |
-          zips=(target/release/site/*.zip)
-          if [ "$WITH_STAFF" = true ]; then zips+=(target/release/*.zip); fi
+          zip=$(echo target/release/site/*.zip)
+          unzip -p "$zip" "$(basename "$zip" .zip)/CHANGELOG.md" >target/notes.md
           if gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1; then
-            gh release upload "$GITHUB_REF_NAME" "${zips[@]}" --clobber
+            gh release upload "$GITHUB_REF_NAME" "$zip" --clobber
           else
-            gh release create "$GITHUB_REF_NAME" "${zips[@]}" --verify-tag --notes-file CHANGELOG.md
+            gh release create "$GITHUB_REF_NAME" "$zip" --verify-tag --notes-file target/notes.md
           fi
   publish:
     needs: build

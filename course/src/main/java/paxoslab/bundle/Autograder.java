@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -120,6 +119,14 @@ public record Autograder(SortedMap<String, byte[]> files) {
 
   /** The zip; the same bytes for the same build. */
   public byte[] zip() {
-    return ZipFile.pack(files, Set.of(SETUP, RUN));
+    return ZipFile.packWithModes(files, Autograder::mode);
+  }
+
+  /** Students' code runs as another user, who needs only the program's jars. */
+  private static int mode(String path) {
+    if (path.equals(SETUP) || path.equals(RUN)) {
+      return ZipFile.EXECUTABLE;
+    }
+    return path.startsWith(LIBRARIES) && path.endsWith(".jar") ? ZipFile.PLAIN : ZipFile.PRIVATE;
   }
 }

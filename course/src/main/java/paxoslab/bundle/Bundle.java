@@ -104,6 +104,7 @@ public record Bundle(
     if (!files.containsKey(PEER) && !untaught.excludes(PEER)) {
       problems.add(new Problem(PEER, 0, "missing; put the stub back"));
     }
+    problems.addAll(untrackedInJars(root, jars));
     List<String> unreadable = List.copyOf(leaks.unreadable());
     files.putAll(jars.files());
     Map<String, byte[]> labClasses = PrecompiledLabs.addTo(files, jars);
@@ -112,12 +113,37 @@ public record Bundle(
     String folder = folder(files, listed);
     files.put(BundleManifest.NAME, listed.text());
     List<String> untracked =
-        ProjectFiles.untracked(root).stream().filter(path -> isHandedOut(path, untaught)).toList();
+        ProjectFiles.untracked(root).stream()
+            .filter(path -> isHandedOut(path, untaught) || isOfLabIn(files, path))
+            .toList();
     return new Bundle(folder, files, leftOut, problems, untracked, unreadable, staff.files());
   }
 
   private static boolean isHandedOut(String path, ExcludedLabFiles untaught) {
     return StudentTree.holds(path) && !untaught.excludes(StudentTree.placeOf(path));
+  }
+
+  /** True for a path that students would get with one of the labs among these files. */
+  private static boolean isOfLabIn(Map<String, byte[]> files, String path) {
+    String labs = Labs.FOLDER + "/";
+    String folder = path.substring(0, path.indexOf('/', labs.length()) + 1);
+    return folder.startsWith(labs)
+        && !StudentLabs.isStaffs(path.substring(labs.length()))
+        && files.keySet().stream().anyMatch(file -> file.startsWith(folder));
+  }
+
+  /** The build reads untracked files too, and the jars may not work without them. */
+  private static List<Problem> untrackedInJars(Path root, LabJars jars) throws IOException {
+    return JarKind.mainFiles(root).stream()
+        .filter(ProjectFiles.tracked(root).negate())
+        .filter(path -> jars.holds(path.replaceFirst("^[^/]+/src/main/[^/]+/", "")))
+        .map(
+            path ->
+                new Problem(
+                    path,
+                    0,
+                    "git doesn't track it, but it is built into a jar; add it, or move it away"))
+        .toList();
   }
 
   private static List<Problem> problems(Map<String, byte[]> files, LabJars jars, LeakCheck leaks)
@@ -154,15 +180,6 @@ public record Bundle(
     return contents.keySet().stream()
         .filter(path -> path.startsWith(LabJars.LIB + "lab-") && !path.endsWith("-sources.jar"))
         .filter(path -> path.endsWith(".jar"))
-        .toList();
-  }
-
-  /** Files of labs' folders that students get although git doesn't track them, or ignores them. */
-  public List<String> unversioned(Path root) throws IOException {
-    Set<String> tracked = ProjectFiles.of(root);
-    return contents.keySet().stream()
-        .filter(path -> path.startsWith(Labs.FOLDER + "/") && !tracked.contains(path))
-        .filter(path -> Files.exists(root.resolve(path)))
         .toList();
   }
 

@@ -5,11 +5,13 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The jars into which this project's Maven modules are packed for distribution. */
@@ -48,6 +50,18 @@ enum JarKind {
     return Stream.of(values())
         .flatMap(kind -> kind.modules.keySet().stream())
         .anyMatch(module -> path.startsWith(module + "/src/main/"));
+  }
+
+  /** The sources and resources of the jars' modules, by their paths below the root. */
+  static List<String> mainFiles(Path root) throws IOException {
+    List<String> paths = new ArrayList<>();
+    for (JarKind kind : values()) {
+      for (String module : new TreeSet<>(kind.modules.keySet())) {
+        String folder = module + "/src/main/";
+        ProjectFiles.found(root.resolve(folder)).forEach(path -> paths.add(folder + path));
+      }
+    }
+    return paths;
   }
 
   /** The folders of the staff's unit tests; those in the API's module are the student's. */
@@ -97,6 +111,7 @@ enum JarKind {
     for (String module : modules.keySet()) {
       files.putAll(read(root.resolve(module + "/src/main/java")));
     }
+    files.keySet().removeIf(path -> !path.endsWith(".java"));
     return files;
   }
 

@@ -85,6 +85,11 @@ record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String,
     return new LabJars(folder, files, ownContents);
   }
 
+  /** True if one of the project's own jars has an entry with this path. */
+  boolean holds(String entry) {
+    return ownFiles.keySet().stream().anyMatch(path -> path.endsWith(".jar/" + entry));
+  }
+
   /** The path of the first file whose name matches. */
   Optional<String> find(String nameRegex) {
     return files.keySet().stream()

@@ -22,6 +22,7 @@ public final class ProjectCopy {
     if (ProjectFiles.hasGit(root)) {
       ProjectFiles.trackAll(to);
       Set<String> untracked = ProjectFiles.ofGrader(root);
+      untracked.addAll(JarKind.mainFiles(root));
       untracked.removeAll(tracked);
       ProjectFiles.untracked(root).stream()
           .filter(StudentTree::holds)

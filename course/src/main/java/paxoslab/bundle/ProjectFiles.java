@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The files of a project: those that git tracks, or, without git, all except build output. */
-final class ProjectFiles {
+public final class ProjectFiles {
   private static final Pattern NOT_OURS = Pattern.compile("(?:^|/)(?:target|\\.git)/");
 
   private ProjectFiles() {}
@@ -31,6 +32,11 @@ final class ProjectFiles {
       }
     }
     return paths;
+  }
+
+  /** Tests whether git tracks a path below the root; without git, every path passes. */
+  public static Predicate<String> tracked(Path root) throws IOException {
+    return hasGit(root) ? git(root, "ls-files", "-z")::contains : path -> true;
   }
 
   /** Paths that git neither tracks nor ignores, such as a new file that was not added yet. */
@@ -63,8 +69,12 @@ final class ProjectFiles {
     }
   }
 
-  static boolean hasGit(Path root) {
-    return Files.exists(root.resolve(".git"));
+  /** True for the top of a checkout, and for a project that a larger repository tracks. */
+  static boolean hasGit(Path root) throws IOException {
+    return Files.exists(root.resolve(".git"))
+        || (Stream.iterate(root.toAbsolutePath(), Objects::nonNull, Path::getParent)
+                .anyMatch(folder -> Files.exists(folder.resolve(".git")))
+            && !git(root, "ls-files", "-z", StudentProject.POM).isEmpty());
   }
 
   private static SortedSet<String> git(Path root, String... words) throws IOException {

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -25,8 +27,8 @@ import paxoslab.solution.SolutionFinder;
 
 /**
  * Collects the files that students get for labs other than Paxos: each lab without its reference
- * solution and seeded bugs, and the stubs to begin with. The lab's API is also copied next to the
- * stubs, where Maven and editors look for it.
+ * solution, seeded bugs, hidden tests and untracked files, and the stubs to begin with. The lab's
+ * API is also copied next to the stubs, where Maven and editors look for it.
  */
 public final class StudentLabs {
   private static final List<String> STAFF_FOLDERS =
@@ -46,14 +48,28 @@ public final class StudentLabs {
   /** The files for these labs, by their paths in a student's project. */
   public static Map<String, byte[]> files(List<InstalledLab> labs, Path root) throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
+    Predicate<String> isTracked = ProjectFiles.tracked(root);
+    Set<String> withheld = new HashSet<>(ProjectFiles.found(root.resolve(Labs.FOLDER)));
+    withheld.removeIf(path -> !isStaffs(path) && isTracked.test(Labs.FOLDER + "/" + path));
     for (InstalledLab lab : labs) {
-      addLab(files, lab, labs, root);
+      addLab(files, lab, labs, withheld, root);
     }
     return files;
   }
 
+  /** True for a path below {@code labs}, such as {@code kv/hidden/Exam.java}, in a staff folder. */
+  static boolean isStaffs(String path) {
+    String[] names = path.split("/");
+    return names.length > 2 && STAFF_FOLDERS.contains(names[1]);
+  }
+
+  /** Adds a lab without the withheld files, which are given by their paths below {@code labs}. */
   private static void addLab(
-      Map<String, byte[]> files, InstalledLab lab, List<InstalledLab> taught, Path root)
+      Map<String, byte[]> files,
+      InstalledLab lab,
+      List<InstalledLab> taught,
+      Set<String> withheld,
+      Path root)
       throws IOException {
     String folder = Labs.FOLDER + "/" + lab.name() + "/";
     files.put(folder + RulesPage.NAME, RulesPage.render(lab).getBytes(StandardCharsets.UTF_8));
@@ -72,6 +88,8 @@ public final class StudentLabs {
     SortedMap<String, byte[]> jar =
         classFiles(lab, type -> hidesLaterLab && isServerInterface(type, lab));
     jar.putAll(compiledOnly);
+    jar.keySet()
+        .removeIf(path -> withheld.contains(path.replaceFirst("(\\$.*)?\\.class$", ".java")));
     if (!jar.isEmpty()) {
       files.put(folder + HarnessCompiler.COMPILED_JAR, ZipFile.compress(jar));
     }
@@ -79,11 +97,11 @@ public final class StudentLabs {
     for (String path : ProjectFiles.found(lab.folder())) {
       String subfolder = path.substring(0, Math.max(0, path.indexOf('/')));
       String classFile = lab.name() + "/" + path.replaceFirst("java$", "class");
-      if (subfolder.equals(InstalledLab.OWN_LESSONS)) {
+      if (withheld.contains(lab.name() + "/" + path)) {
+        continue;
+      } else if (subfolder.equals(InstalledLab.OWN_LESSONS)) {
         files.put(
             OwnLessons.SOURCES + path.substring(subfolder.length()), content(lab, path, root));
-      } else if (STAFF_FOLDERS.contains(subfolder)) {
-        continue;
       } else if (scriptedServers.containsKey(classFile)) {
         String outlinePath = LibrarySources.FOLDER + lab.name() + "/" + path;
         files.put(outlinePath, SourceOutline.of(content(lab, path, root)));

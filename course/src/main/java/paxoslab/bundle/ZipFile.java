@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.ToIntFunction;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
@@ -27,21 +28,28 @@ import paxoslab.trace.files.WholeFile;
  */
 public final class ZipFile {
   private static final LocalDateTime TIME = LocalDateTime.of(2026, 1, 1, 0, 0);
-  private static final int PLAIN = 0100644;
-  private static final int EXECUTABLE = 0100755;
+  static final int PLAIN = 0100644;
+  static final int PRIVATE = 0100600;
+  static final int EXECUTABLE = 0100755;
 
   private ZipFile() {}
 
   /** Packs fewer than 65,535 files, by path, with slashes. */
   public static byte[] pack(SortedMap<String, byte[]> files, Set<String> executable) {
-    return pack(files, (path, content) -> entry(path, content, executable.contains(path)));
+    return packWithModes(files, path -> executable.contains(path) ? EXECUTABLE : PLAIN);
+  }
+
+  static byte[] packWithModes(SortedMap<String, byte[]> files, ToIntFunction<String> modeOfPath) {
+    return pack(files, (path, content) -> entry(path, content, modeOfPath.applyAsInt(path)));
   }
 
   /** The same in one folder, where {@code lab} can be started. */
   static byte[] pack(String folder, SortedMap<String, byte[]> files) {
     return pack(
         files,
-        (path, content) -> entry(folder + "/" + path, content, StudentTree.isExecutable(path)));
+        (path, content) ->
+            entry(
+                folder + "/" + path, content, StudentTree.isExecutable(path) ? EXECUTABLE : PLAIN));
   }
 
   /** A jar of classes, which are given by their binary names. */
@@ -77,7 +85,7 @@ public final class ZipFile {
     return bytes.toByteArray();
   }
 
-  private static ZipArchiveEntry entry(String path, byte[] content, boolean executable) {
+  private static ZipArchiveEntry entry(String path, byte[] content, int mode) {
     ZipArchiveEntry entry = new ZipArchiveEntry(path);
     CRC32 crc = new CRC32();
     crc.update(content);
@@ -86,17 +94,26 @@ public final class ZipFile {
     entry.setCrc(crc.getValue());
     // Local time goes into the file as it is; any other setter would bring in the time zone.
     entry.setTimeLocal(TIME);
-    entry.setUnixMode(executable ? EXECUTABLE : PLAIN);
+    entry.setUnixMode(mode);
     return entry;
   }
 
   /** Writes a file, which appears under its name only when it is complete. */
   public static void write(Path file, byte[] content, boolean replace) throws IOException {
-    Path whole = file.toAbsolutePath();
-    if (!replace && Files.exists(whole)) {
+    requireFree(file, replace);
+    WholeFile.write(file, out -> out.write(content));
+  }
+
+  /** As {@link #write}, for a file that other users must not read. */
+  public static void writePrivately(Path file, byte[] content, boolean replace) throws IOException {
+    requireFree(file, replace);
+    WholeFile.writePrivately(file, content);
+  }
+
+  private static void requireFree(Path file, boolean replace) throws IOException {
+    if (!replace && Files.exists(file)) {
       throw new FileAlreadyExistsException(file.toString());
     }
-    WholeFile.write(whole, out -> out.write(content));
   }
 
   public static String sha256(byte[] content) {

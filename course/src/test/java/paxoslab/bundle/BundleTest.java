@@ -176,19 +176,36 @@ class BundleTest {
 
   @Test
   @EnabledIf(value = InstalledGit.CONDITION, disabledReason = "needs git")
-  void filesOfALabThatGitDoesNotTrackAreNamed() throws Exception {
-    tree.put("labs/lock/handout.md", "");
-    for (List<String> git : List.of(List.of("git", "init", "-q"), List.of("git", "add", "."))) {
-      assertThat(new ProcessBuilder(git).directory(root.toFile()).start().waitFor()).isZero();
+  void untrackedFilesAreLeftOutAndNamedAlsoInALargerRepository(@TempDir Path top)
+      throws IOException {
+    root = Files.createDirectory(top.resolve("project"));
+    tree = StaffTree.in(root);
+    ProjectFiles.trackAll(top);
+    for (String path :
+        List.of(
+            "docs/exam.md", "labs/lock/exam.md", "labs/lock/hidden/a.md", "labs/other/exam.md")) {
+      tree.put(path, "");
     }
-    tree.put("labs/lock/exam.md", "");
-    Map<String, byte[]> lab = new TreeMap<>();
-    List.of("handout.md", "exam.md", RulesPage.NAME)
-        .forEach(name -> lab.put("labs/lock/" + name, new byte[0]));
+    Map<String, byte[]> lab = Map.of("labs/lock/" + RulesPage.NAME, new byte[0]);
     LabJars none = new LabJars("lab-1", new TreeMap<>(), new TreeMap<>());
 
-    assertThat(Bundle.of(root, lab, ExcludedLabFiles.NOTHING, none, MADE).unversioned(root))
-        .containsExactly("labs/lock/exam.md");
+    Bundle bundle = Bundle.of(root, lab, ExcludedLabFiles.NOTHING, none, MADE);
+
+    assertThat(bundle.files()).noneMatch(path -> path.contains("exam"));
+    assertThat(bundle.untracked()).containsExactly("docs/exam.md", "labs/lock/exam.md");
+  }
+
+  @Test
+  @EnabledIf(value = InstalledGit.CONDITION, disabledReason = "needs git")
+  void untrackedFileThatIsBuiltIntoAJarIsRejected() throws IOException {
+    ProjectFiles.trackAll(root);
+    tree.put("tests/src/main/java/paxoslab/Exam.java", "");
+    tree.put("tests/src/main/java/paxoslab/.DS_Store", "");
+    SortedMap<String, byte[]> jar = new TreeMap<>(Map.of("a.jar/paxoslab/Exam.java", new byte[0]));
+
+    assertThat(bundle(jar).problems())
+        .extracting(Problem::file)
+        .containsExactly("tests/src/main/java/paxoslab/Exam.java");
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
@@ -22,6 +23,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
+import paxoslab.trace.files.WholeFile;
 
 class StudentLabsTest {
   private static final String STUDENTS = SolutionFinder.SKELETON_SOURCES + "/counter/";
@@ -56,6 +58,24 @@ class StudentLabsTest {
         .noneMatch(path -> path.contains("reference") || path.contains("faults"));
     assertThat(new String(files().get(STUDENTS + "CounterServer.java"), StandardCharsets.UTF_8))
         .startsWith("package paxoslab.student.counter;");
+  }
+
+  @Test
+  @EnabledIf(value = InstalledGit.CONDITION, disabledReason = "needs git")
+  void neitherSourcesNorClassesOfUntrackedOrHiddenFilesAreHandedOut() throws IOException {
+    unpack();
+    Path lab = tree.resolve("labs/counter");
+    String server = "package %s; abstract class %s implements paxoslab.junit.HonestServer {}";
+    WholeFile.write(lab.resolve("hidden/ExamA.java"), server.formatted("counter.hidden", "ExamA"));
+    ProjectFiles.trackAll(tree);
+    WholeFile.write(lab.resolve("ExamB.java"), server.formatted("counter", "ExamB"));
+    for (String path : List.of("Exam.md", "gallery/Exam.md", "stub/Exam.txt", "lessons/Exam.txt")) {
+      WholeFile.write(lab.resolve(path), "");
+    }
+
+    assertThat(StudentLabs.files(List.of(Labs.find("counter", tree)), tree).keySet())
+        .contains("labs/counter/handout.md")
+        .noneMatch(path -> path.contains("Exam") || path.endsWith(".jar"));
   }
 
   @Test

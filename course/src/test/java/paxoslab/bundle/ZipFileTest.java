@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ZipFileTest {
@@ -44,5 +46,19 @@ class ZipFileTest {
   void theSameFilesGiveTheSameBytes() {
     assertThat(ZipFile.sha256(ZipFile.pack(files, Set.of("a/run"))))
         .isEqualTo("26dba08896c647718a18520850c3288a3d86bf016c9b5f807790a89957437749");
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
+  void privateFileIsClosedToOthersEvenIfItReplacesAnOpenOne(@TempDir Path folder)
+      throws IOException {
+    Path file = Files.createFile(folder.resolve("autograder.zip"));
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+
+    ZipFile.writePrivately(file, new byte[] {1}, true);
+
+    assertThat(file).hasBinaryContent(new byte[] {1});
+    assertThat(Files.getPosixFilePermissions(file))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
   }
 }

@@ -28,7 +28,8 @@ class RaftCourseIT extends CourseScenario {
     staff.succeed("./lab release ../release");
     String link = home.succeed("cat release/site/index.html").find("(?<=href=\")[^\"]+\\.zip");
     home.succeed("cp release/site/%s paxos-lab.zip".formatted(link));
-    home.succeed("unzip -q release/paxos-lab-staff-*.zip && mv paxos-lab-staff-* grader");
+    staff.succeed("./lab bundle --staff ../staff.zip");
+    home.succeed("unzip -q staff.zip && mv paxos-lab-staff-* grader");
     home.succeed("mkdir -p grader/target/lab");
     return home.in("grader");
   }

@@ -69,7 +69,7 @@ class SiteIT {
     chromedriver = found.text().strip();
     Terminal staff = checkout.copyTo(folder);
     staff.write("course.json", "{\"labs\": \"counter A\"}");
-    staff.succeed("./lab release --site-only ../release");
+    staff.succeed("./lab release ../release");
     frontPage = folder.resolve("release/site/index.html").toUri().toString();
   }
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import paxoslab.bundle.Bundle;
 import paxoslab.bundle.ExcludedLabFiles;
 import paxoslab.bundle.Problem;
+import paxoslab.bundle.ProjectFiles;
 import paxoslab.bundle.StaffPackage;
 import paxoslab.bundle.ZipFile;
 import paxoslab.cli.common.CourseFile;
@@ -76,7 +77,7 @@ public final class BundleCommand extends ZipCommand {
     FaultsCommand.sources(root());
     if (staff) {
       byte[] zip = StaffPackage.of(root(), surroundings().classPath(), fetchJavaFx()).zip();
-      ZipFile.write(file, zip, force);
+      ZipFile.writePrivately(file, zip, force);
       out().printf("%s: %s, WITH THE SOLUTION: not for students%n", out, size(zip.length));
       return ExitStatus.PASSED;
     }
@@ -118,7 +119,6 @@ public final class BundleCommand extends ZipCommand {
     warn(
         "left out, because git doesn't track it; \"git add\" what students need",
         bundle.untracked());
-    warn("handed out with its lab, although git doesn't track it", bundle.unversioned(root()));
     List<String> opaque =
         bundle.unreadable().stream().filter(path -> !MEDIA.matcher(path).find()).toList();
     int media = bundle.unreadable().size() - opaque.size();
@@ -155,6 +155,7 @@ public final class BundleCommand extends ZipCommand {
         }
       }
     }
+    files.keySet().removeIf(ProjectFiles.tracked(root()).negate());
     return files;
   }
 

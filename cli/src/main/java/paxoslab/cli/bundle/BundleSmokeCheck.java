@@ -20,6 +20,7 @@ import paxoslab.cli.common.WorkerCommands;
 import paxoslab.cli.run.FaultsCommand;
 import paxoslab.course.CourseException;
 import paxoslab.lab.InstalledLab;
+import paxoslab.lab.Labs;
 import paxoslab.os.JvmArguments;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
@@ -47,7 +48,7 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
     try {
       BundleSmokeCheck check = new BundleSmokeCheck(folder, bundle);
       check.unpack();
-      CourseFile course = check.loadCourse();
+      CourseFile course = check.loadCourse(CourseFile.ofProject(root));
       // Prefer a test that the instructor wrote, because it is the likeliest to lack a file.
       Assignment testedLab =
           course.gradedOwnTests().isEmpty()
@@ -106,22 +107,51 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
   }
 
   /**
-   * Loads the unpacked course and compiles its own tests. On an error, it names their files that
-   * the bundle lacks.
+   * Loads the unpacked course and compiles its own tests. On an error, it names the untracked files
+   * that may be missing.
    */
-  private CourseFile loadCourse() throws IOException {
+  private CourseFile loadCourse(CourseFile staffCourse) throws IOException {
     try {
-      OwnLessons.load(folder);
-      return CourseFile.ofProject(folder);
+      List<LessonMethod> ownTests = OwnLessons.load(folder);
+      CourseFile course = CourseFile.ofProject(folder);
+      requireOnlyShownTests(ownTests, course, staffCourse);
+      return course;
     } catch (CourseException | SolutionException e) {
       List<String> missing =
-          bundle.untracked().stream().filter(path -> path.startsWith(OwnLessons.SOURCES)).toList();
+          bundle.untracked().stream()
+              .filter(
+                  path -> path.startsWith(OwnLessons.SOURCES) || path.startsWith(Labs.FOLDER + "/"))
+              .toList();
       String remedy =
           missing.isEmpty()
               ? ""
               : "; git doesn't track %s: add what students need"
                   .formatted(String.join(", ", missing));
       throw new UserError(withRelativePaths(String.valueOf(e.getMessage())) + remedy);
+    }
+  }
+
+  /** Checks that students get no hidden test, and every other test that the grader runs. */
+  private static void requireOnlyShownTests(
+      List<LessonMethod> ownTests, CourseFile course, CourseFile staffCourse) {
+    List<LessonMethod> handedOut =
+        Stream.concat(ownTests.stream(), course.allTests().stream()).toList();
+    for (LessonMethod test : handedOut) {
+      if (test.isWithheld()) {
+        throw new UserError(
+            ("test %s is hidden, but students would get its source; move it to lessons/src/hidden,"
+                    + " or to its lab's folder hidden")
+                .formatted(test.id()));
+      }
+    }
+    for (Assignment lab : staffCourse.labs()) {
+      for (LessonMethod test : staffCourse.points(lab).shown().lessons()) {
+        if (handedOut.stream().noneMatch(other -> other.id().equals(test.id()))) {
+          throw new CourseException(
+              "test %s of %s is graded, but students would not get it"
+                  .formatted(test.id(), lab.name()));
+        }
+      }
     }
   }
 

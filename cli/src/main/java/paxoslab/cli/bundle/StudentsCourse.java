@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import paxoslab.bundle.ExcludedLabFiles;
 import paxoslab.bundle.FileTexts;
+import paxoslab.bundle.ProjectFiles;
 import paxoslab.bundle.StudentLabs;
 import paxoslab.bundle.ZipFile;
 import paxoslab.cli.common.CourseExamples;
@@ -60,6 +62,7 @@ public final class StudentsCourse {
   private final JsonObject courseJson;
   private final HandoutAdapter adapter;
   private final BundledCourse bundled;
+  private final Predicate<String> isTracked;
 
   /**
    * The names of the labs and parts that students get only because the course's labs build on them.
@@ -77,6 +80,7 @@ public final class StudentsCourse {
     this.course = course;
     courseJson =
         JsonFile.readObject(CourseFile.NAME, FileTexts.read(root.resolve(CourseFile.NAME)));
+    isTracked = ProjectFiles.tracked(root);
     adapter = new HandoutAdapter(course);
     bundled = new BundledCourse(course, root);
     prerequisites = LabPrerequisites.of(course.labs(), root).ungradedLabs();
@@ -182,7 +186,7 @@ public final class StudentsCourse {
     CourseExamples examples = CourseExamples.of(firstLab);
     for (String path : LAUNCH_CONFIGURATIONS) {
       Path file = root.resolve(path);
-      if (Files.isRegularFile(file)) {
+      if (Files.isRegularFile(file) && isTracked.test(path)) {
         putText(path, examples.rewrite(FileTexts.read(file)));
       }
     }
@@ -192,7 +196,7 @@ public final class StudentsCourse {
     ExcludedLabFiles excluded = untaughtLabFiles(root);
     for (String page : List.of(PART_B_PAGE, PART_D_PAGE)) {
       Path file = root.resolve(page);
-      if (Files.isRegularFile(file) && !excluded.excludes(page)) {
+      if (Files.isRegularFile(file) && isTracked.test(page) && !excluded.excludes(page)) {
         putText(page, adapter.adapt(FileTexts.read(file)));
       }
     }

@@ -203,6 +203,8 @@ class AutograderCommandTest {
         assertThat(Files.getPosixFilePermissions(zip.getPath(script)))
             .contains(PosixFilePermission.OWNER_EXECUTE);
       }
+      assertThat(Files.getPosixFilePermissions(zip.getPath("options")))
+          .doesNotContain(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ);
       assertThat(Files.readString(zip.getPath("setup.sh")))
           .contains("openjdk-17-jdk-headless", "bubblewrap");
       assertThat(Files.readAllLines(zip.getPath("options")))

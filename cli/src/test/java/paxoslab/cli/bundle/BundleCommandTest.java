@@ -95,6 +95,18 @@ class BundleCommandTest {
     assertThat(root.resolve("out.zip")).doesNotExist();
   }
 
+  @Tag("ci")
+  @Test
+  void testOfTheHiddenPackageOutsideItsFolderIsRejected() throws IOException {
+    tree.complete();
+    tree.put("lessons/src/exam/hidden/ExampleLessons.java", "package exam.hidden;" + LESSON);
+
+    assertThat(lab.run("bundle", out())).isEqualTo(1);
+
+    assertThat(lab.err()).contains("Y30", "lessons/src/hidden");
+    assertThat(root.resolve("out.zip")).doesNotExist();
+  }
+
   @Test
   void replacesNoFileUnasked() throws IOException {
     Files.writeString(root.resolve("out.zip"), "mine");

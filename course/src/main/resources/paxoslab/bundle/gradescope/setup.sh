@@ -11,6 +11,5 @@ apt-get install -y --no-install-recommends openjdk-17-jdk-headless
 apt-get install -y --no-install-recommends bubblewrap ||
   echo "no bubblewrap: the peers' process will have no sandbox" >&2
 
-if [ -f "$base/source/secret" ]; then
-  chmod 600 "$base/source/secret"
-fi
+# Students' code runs as another user, who must read neither the secret nor hidden tests.
+find "$base/source" -type f ! -path "$base/source/lab/lib/*.jar" -exec chmod go-rwx {} +

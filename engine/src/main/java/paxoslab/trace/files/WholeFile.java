@@ -9,7 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.UUID;
 import paxoslab.os.HeldFiles;
 
@@ -53,6 +57,20 @@ public final class WholeFile {
     }
   }
 
+  /** Writes a file that only its owner can ever read, if the system has POSIX permissions. */
+  public static void writePrivately(Path file, byte[] content) throws IOException {
+    if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      Set<PosixFilePermission> ownerOnly = PosixFilePermissions.fromString("rw-------");
+      write(
+          file,
+          out -> out.write(content),
+          Durability.BUFFERED,
+          PosixFilePermissions.asFileAttribute(ownerOnly));
+    } else {
+      write(file, out -> out.write(content));
+    }
+  }
+
   /** True if the file exists with this content. */
   public static boolean hasContent(Path file, byte[] content) throws IOException {
     return Files.isRegularFile(file)
@@ -61,7 +79,9 @@ public final class WholeFile {
         && Arrays.equals(Files.readAllBytes(file), content);
   }
 
-  private static void write(Path file, Content content, Durability durability) throws IOException {
+  private static void write(
+      Path file, Content content, Durability durability, FileAttribute<?>... attributes)
+      throws IOException {
     Path target = file.toAbsolutePath();
     Files.createDirectories(target.getParent());
     // Several processes and threads may write the same file.
@@ -71,6 +91,9 @@ public final class WholeFile {
     // writes of a file reuse one temporary name.
     partial.toFile().deleteOnExit();
     try {
+      if (attributes.length > 0) {
+        Files.createFile(partial, attributes);
+      }
       try (OutputStream out = Files.newOutputStream(partial)) {
         content.write(out);
       }

@@ -7,11 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.Problem;
 import paxoslab.bundle.ProjectCopy;
 import paxoslab.bundle.StaffMaterial;
-import paxoslab.bundle.StaffPackage;
 import paxoslab.cli.Main;
 import paxoslab.cli.bundle.BundledCourse;
 import paxoslab.cli.common.CourseFile;
@@ -26,22 +24,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The command {@code lab release}, which builds a website with the students' zip, and a separate
- * package for the staff. The site is built in a temporary folder, and is copied to the output
- * folder only if a check finds no staff material, such as solutions, in it.
+ * The command {@code lab release}, which builds a website with the students' zip. The site is built
+ * in a temporary folder, and is copied to the output folder only if a check finds no staff
+ * material, such as solutions, in it.
  */
 @Command(
     name = "release",
-    description = "Build a website with the students' zip, and the staff's package.",
+    description = "Build a website with the students' zip.",
     footer = {
       "",
       "Examples:",
       "  ./lab release target/release",
-      "  ./lab release --force --site-only target/release    after a correction",
+      "  ./lab release --force target/release    after a correction",
       "",
       "FOLDER/site is for students: index.html offers their zip, the handouts and the",
       "lectures. It needs no server or network, and is checked like ./lab bundle's zip.",
-      "The staff's package has the solutions, so it is written beside the site.",
       "The release has the labs of course.json, or all labs if there is no such file.",
       "",
       "Exit status: 0 written, 1 the site would contain staff material, 2 the command",
@@ -55,11 +52,6 @@ public final class ReleaseCommand extends LabCommand {
       names = "--force",
       description = "Replace an earlier release in that folder. Your own files stay.")
   private boolean force;
-
-  @Option(
-      names = "--site-only",
-      description = "Don't build the staff's package; an earlier one stays.")
-  private boolean siteOnly;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -96,7 +88,6 @@ public final class ReleaseCommand extends LabCommand {
     }
     StudentsZip students = StudentsZip.unpack(zip, tempFolder.resolve("students"));
     Path site = tempFolder.resolve(ReleaseFolder.SITE);
-    String staffZip = null;
     BundledCourse course = BundledCourse.ofProject(project);
     List<String> warnings = new ArrayList<>();
     try (Progress progress = progress()) {
@@ -112,16 +103,10 @@ public final class ReleaseCommand extends LabCommand {
       }
       // The zip is added after that check, because "lab bundle" has already checked it.
       Files.copy(zip, site.resolve(students.name()));
-      if (!siteOnly) {
-        progress.now("packing the staff's package");
-        StaffPackage staff = StaffPackage.of(root(), surroundings().classPath(), toolkit);
-        staffZip = staff.folder() + ".zip";
-        folder.replaceStaffZip(staffZip, staff.zip());
-      }
       folder.replaceSite(site);
       progress.clear();
       warnings.forEach(warning -> printNotice("warning: " + warning));
-      printSummary(course, chapters, students.name(), staffZip);
+      printSummary(course, chapters, students.name());
     }
     return ExitStatus.PASSED;
   }
@@ -142,11 +127,7 @@ public final class ReleaseCommand extends LabCommand {
     return new Main(inProject).run("bundle", zip.toString());
   }
 
-  private void printSummary(
-      BundledCourse course,
-      List<Site.Chapter> chapters,
-      String studentsZip,
-      @Nullable String staffZip) {
+  private void printSummary(BundledCourse course, List<Site.Chapter> chapters, String studentsZip) {
     Path site = outputFolder.resolve(ReleaseFolder.SITE);
     int lectures = chapters.stream().mapToInt(chapter -> chapter.lectures().size()).sum();
     course.summary().forEach(out()::println);
@@ -158,9 +139,5 @@ public final class ReleaseCommand extends LabCommand {
             lectures,
             course.references().isEmpty() ? ", no solution" : "");
     out().println("students  " + site.resolve(studentsZip));
-    if (staffZip != null) {
-      out().println("staff     " + outputFolder.resolve(staffZip));
-      out().println("          WITH THE SOLUTIONS: publish only the folder " + ReleaseFolder.SITE);
-    }
   }
 }

@@ -3,6 +3,7 @@ package paxoslab.visualizer.release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -41,9 +42,7 @@ record ReleaseFolder(Path path, UserFiles userFiles) {
       contents.put(built.relativize(file).toString(), Files.readAllBytes(file));
     }
     new WrittenFiles(path, SITE, userFiles).replace(path.resolve(SITE), contents);
-  }
-
-  void replaceStaffZip(String name, byte[] zip) throws IOException {
-    new WrittenFiles(path, "staff", userFiles).replace(path, Map.of(name, zip));
+    // Earlier versions wrote the staff's package here, and its solutions must not be published.
+    new WrittenFiles(path, "staff", userFiles).keepOnly(List.of());
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The command {@code release}: the students' zip, the staff's package, and a static site. The site
- * is made only from the students' zip, so it shows nothing that students don't get anyway.
+ * The command {@code release}: the students' zip and a static site. The site is made only from the
+ * students' zip, so it shows nothing that students don't get anyway.
  *
  * <p>Imports {@code bundle}, {@code cli}, {@code cli.bundle}, {@code cli.common}, {@code lab},
  * {@code solution}, {@code trace}, {@code trace.files}, {@code visualizer.branch}, {@code

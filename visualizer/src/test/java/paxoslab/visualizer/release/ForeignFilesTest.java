@@ -32,6 +32,7 @@ import paxoslab.net.RunFolder;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.files.Folders;
 import paxoslab.trace.files.WholeFile;
+import paxoslab.trace.files.WrittenFiles;
 
 /** Each command that replaces or cleans a folder removes its old files, and keeps a user's. */
 @Tag("slow")
@@ -52,7 +53,8 @@ class ForeignFilesTest {
   void releaseCommandKeepsUserFiles() throws IOException {
     ReleaseFolder folder = ReleaseFolder.writable(root.resolve("out"), false);
     folder.replaceSite(site("old"));
-    folder.replaceStaffZip("paxos-lab-staff-1.zip", zip("paxos-lab-staff-1/lab"));
+    new WrittenFiles(folder.path(), "staff")
+        .replace(folder.path(), Map.of("paxos-lab-staff-1.zip", zip("paxos-lab-staff-1/lab")));
     plant("out", ".DS_Store", "paxos-lab-staff-notes.zip");
     plant("out/site", "CNAME", ".htaccess", "syllabus.html", "LICENSE", "lectures/old/mine.html");
     Path staff = root.resolve("out/paxos-lab-staff-1.zip");
@@ -63,9 +65,7 @@ class ForeignFilesTest {
     assertThat(Stream.of("old.zip", "labs/old", "lectures/old/run.html"))
         .noneMatch(path -> Files.exists(root.resolve("out/site").resolve(path)));
     assertThat(root.resolve("out/site/labs/new/handout.html")).exists();
-    assertThat(staff).exists();
-    folder.replaceStaffZip("paxos-lab-staff-2.zip", zip("paxos-lab-staff-2/lab"));
-    assertThat(staff).doesNotExist();
+    assertThat(staff).as("the solutions that an earlier version wrote").doesNotExist();
   }
 
   @Test

@@ -61,7 +61,7 @@ class ReleaseCommandTest {
     Files.copy(ROOT.resolve("labs/counter/gallery/late-copy.jsonl"), own.resolve("01-own.jsonl"));
     Path site = folder.resolve("release/site");
 
-    assertThat(lab(project, "release", "--site-only", "release")).as(output::toString).isZero();
+    assertThat(lab(project, "release", "release")).as(output::toString).isZero();
 
     assertThat(site.resolve("index.html"))
         .content()
@@ -90,7 +90,7 @@ class ReleaseCommandTest {
       assertThat(files(site.resolve("lectures/" + lab.name()), ".html"))
           .hasSameSizeAs(lab.galleryTraces(project));
     }
-    assertThat(site.getParent()).isDirectoryContaining("glob:**/paxos-lab-staff-*.zip");
+    assertThat(site.getParent().toFile().list()).containsOnly("site", ".written");
     assertIsCompleteWithoutSolutions(site);
   }
 
