@@ -1,31 +1,29 @@
 package paxoslab.net;
 
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.ProtocolException;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.DecoderException;
+import org.apache.commons.codec.net.PercentCodec;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
-import paxoslab.net.Http.Response;
 import paxoslab.wire.Value;
 
 /**
@@ -49,12 +47,9 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
   static final int MAX_VALUE_BYTES = 64 << 10;
 
   private static final int MAX_KEY_LENGTH = 1_000;
-  private static final int READ_TIMEOUT_MILLIS = 10_000;
+  private static final int NO_BODY = -1;
   private static final int MAX_THREADS = 4 * Reactor.MAX_CLIENTS;
   private static final Pattern INSTANCE_PATH = Pattern.compile("/paxos/(\\d{1,9})");
-
-  /** Matches a percent sign without two hex digits, such as {@code %zz}. */
-  private static final Pattern INVALID_ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2}).{0,2}");
 
   private static final Pattern LOOPBACK_HOST =
       Pattern.compile("(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
@@ -66,101 +61,70 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
    * @param timeoutMillis how long a request waits for the student's client
    * @throws java.net.BindException if the port is taken
    */
-  @SuppressWarnings("resource") // open until the process ends
   static int open(Reactor reactor, boolean isStore, int port, long timeoutMillis)
       throws IOException {
-    ServerSocket listener =
-        new ServerSocket(port, /* backlog= */ 0, InetAddress.getLoopbackAddress());
-    HttpApi api = new HttpApi(reactor, isStore, listener.getLocalPort(), timeoutMillis);
-    ExecutorService threads =
-        Executors.newFixedThreadPool(
-            MAX_THREADS,
-            work -> {
-              Thread thread = new Thread(work, "paxoslab-http");
-              thread.setDaemon(true);
-              return thread;
-            });
-    ServerLinks.startDaemon("http", () -> api.acceptConnections(listener, threads));
-    return listener.getLocalPort();
+    HttpServer server =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), port), /* backlog= */ 0);
+    HttpApi api = new HttpApi(reactor, isStore, server.getAddress().getPort(), timeoutMillis);
+    server.createContext("/", api::handle);
+    server.setExecutor(Executors.newFixedThreadPool(MAX_THREADS));
+    server.start();
+    return api.port;
   }
 
-  private void acceptConnections(ServerSocket listener, ExecutorService threads) {
-    while (!listener.isClosed()) {
-      try {
-        Socket client = listener.accept();
-        threads.execute(() -> handle(client));
-      } catch (IOException e) {
-        // That client is gone; keep accepting others.
+  private record Response(int status, String text) {}
+
+  private void handle(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      Response response = respond(exchange);
+      byte[] text = response.text().getBytes(StandardCharsets.UTF_8);
+      exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+      // Users kill servers, which would break a connection that a client keeps for later.
+      exchange.getResponseHeaders().set("Connection", "close");
+      if (exchange.getRequestMethod().equals("HEAD")) {
+        exchange.getResponseHeaders().set("Content-Length", String.valueOf(text.length));
+        exchange.sendResponseHeaders(response.status(), NO_BODY);
+      } else {
+        exchange.sendResponseHeaders(response.status(), text.length);
+        exchange.getResponseBody().write(text);
       }
     }
   }
 
-  private void handle(Socket client) {
-    try (client) {
-      client.setSoTimeout(READ_TIMEOUT_MILLIS);
-      InputStream in = new BufferedInputStream(client.getInputStream());
-      OutputStream out = client.getOutputStream();
-      Response response;
-      boolean headersOnly = false;
-      try {
-        Http.Request request = Http.read(in, out, MAX_VALUE_BYTES);
-        headersOnly = request.method().equals("HEAD");
-        response = respond(request);
-      } catch (ProtocolException e) {
-        response = lineResponse(400, String.valueOf(e.getMessage()));
-      }
-      Http.write(out, response, headersOnly);
-    } catch (IOException e) {
-      // The client didn't wait for its response.
-    }
-  }
-
-  private Response respond(Http.Request request) {
+  private Response respond(HttpExchange request) throws IOException {
+    byte[] body = request.getRequestBody().readNBytes(MAX_VALUE_BYTES + 1);
+    // A client that is still sending would miss the response.
+    request.getRequestBody().transferTo(OutputStream.nullOutputStream());
+    String host = Objects.toString(request.getRequestHeaders().getFirst("Host"), "");
     // Prevents DNS rebinding: a web page can point its own name at this machine, but it can't forge
     // the Host header.
-    if (!LOOPBACK_HOST.matcher(request.host()).matches()) {
-      return lineResponse(403, "this server answers to localhost only, not to " + request.host());
-    } else if (request.isBodyTooLarge()) {
+    if (!LOOPBACK_HOST.matcher(host).matches()) {
+      return lineResponse(403, "this server answers to localhost only, not to " + host);
+    } else if (body.length > MAX_VALUE_BYTES) {
       return lineResponse(413, "a value may have 64 KB");
     }
     String value;
     try {
-      value = decodeUtf8(request.body().get());
+      value = decodeUtf8(body);
     } catch (CharacterCodingException e) {
       return lineResponse(400, "a value is text in UTF-8; this one is not");
     }
     // HTTP allows a whole URL as the target; reduce "http://localhost:8000/key" to "/key".
-    String target = request.target().replaceFirst("^https?://[^/]*", "");
+    String target = request.getRequestURI().toString().replaceFirst("^https?://[^/]*", "");
     if (target.contains("?")) {
       return lineResponse(400, "a key has no query; if the question mark belongs to it, write %3F");
     }
-    Matcher invalidEscape = INVALID_ESCAPE.matcher(target);
-    if (invalidEscape.find()) {
-      return lineResponse(
-          400, "a % in a key is written %25; this one has " + invalidEscape.group());
-    }
     String path;
     try {
-      path = decodeUtf8(percentDecode(target));
-    } catch (CharacterCodingException e) {
+      // The server has made one character of each byte. URI.getPath would accept invalid UTF-8.
+      path = decodeUtf8(new PercentCodec().decode(target.getBytes(StandardCharsets.ISO_8859_1)));
+    } catch (CharacterCodingException | DecoderException e) {
       return lineResponse(400, "a key is text in UTF-8; this one is not");
     }
     // HEAD is a GET whose response body is left out when it is written.
-    String method = request.method().equals("HEAD") ? "GET" : request.method();
+    String method = request.getRequestMethod().equals("HEAD") ? "GET" : request.getRequestMethod();
     return isStore ? respondAsStore(method, path, value) : respondAsPeer(method, path, value);
-  }
-
-  private static byte[] percentDecode(String target) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    for (int i = 0; i < target.length(); i++) {
-      if (target.charAt(i) == '%') {
-        bytes.write(Integer.parseInt(target.substring(i + 1, i + 3), 16));
-        i += 2;
-      } else {
-        bytes.write(target.charAt(i));
-      }
-    }
-    return bytes.toByteArray();
   }
 
   private static String decodeUtf8(byte[] bytes) throws CharacterCodingException {

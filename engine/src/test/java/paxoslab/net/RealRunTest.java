@@ -170,12 +170,12 @@ class RealRunTest {
           .startsWith("400 an empty value can't be stored; give one, as in curl -X PUT -d hello");
       assertThat(ask(launcher, 0, "PUT", "/k?x=1", "a")).startsWith("400 a key has no query");
       assertThat(ask(launcher, 0, "GET", "/k", "")).isEqualTo("404 no value");
-      assertThat(askAs("localhost", "/%zz", launcher.httpPort(0)))
-          .endsWith("a % in a key is written %25; this one has %zz\n");
+      assertThat(askAs("localhost", "/%zz", launcher.httpPort(0))).startsWith("HTTP/1.1 400 ");
       assertThat(askAs("localhost", "/%ff", launcher.httpPort(0)))
           .endsWith("a key is text in UTF-8; this one is not\n");
       assertThat(ask(launcher, 0, "PUT", "/gr%C3%B6%C3%9Fe", "1")).isEqualTo("200 ok");
-      assertThat(askAs("localhost", "/größe", launcher.httpPort(0))).endsWith("\r\n\r\n1");
+      assertThat(ask(launcher, 0, "PUT", "/%C3%B6l+1", "2")).isEqualTo("200 ok");
+      assertThat(askAs("localhost", "/öl%2B1", launcher.httpPort(0))).endsWith("\r\n\r\n2");
       assertThat(ask(launcher, 0, "HEAD", "/gr%C3%B6%C3%9Fe", "")).isEqualTo("200");
       assertThat(ask(launcher, 0, "DELETE", "/k", "")).startsWith("405 ");
       String longest = "ü".repeat(HttpApi.MAX_VALUE_BYTES / 2);
