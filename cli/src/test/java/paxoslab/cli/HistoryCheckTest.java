@@ -147,11 +147,11 @@ class HistoryCheckTest {
   @Test
   void fileThatIsNeitherTraceNorHistoryIsRejected() throws IOException {
     String expected =
-        "FILE, line 1, column 1: expected the header of a trace, {\"format\":\"paxoslab-trace\",…},"
+        "FILE, line 1: expected the header of a trace, {\"format\":\"paxoslab-trace\",…},"
             + " or of a history, {\"format\":\"paxoslab-history\",\"version\":1}";
     assertRefused(PUT, expected);
     assertRefused("{\"format\":\"paxoslab-results\"}", expected);
-    assertRefused("", "FILE, line 1, column 1: the file is empty");
+    assertRefused("", "FILE, line 1: the file is empty");
   }
 
   @Test
@@ -163,43 +163,39 @@ class HistoryCheckTest {
   void aHistoryOfAnotherVersionIsRejected() throws IOException {
     assertRefused(
         HEADER.replace("1}", "2}"),
-        "FILE, line 1, column 40: \"version\": 2; this version of Paxos Lab reads version 1: update Paxos Lab");
+        "FILE, line 1: \"version\": 2; this version of Paxos Lab reads version 1: update Paxos Lab");
   }
 
   @Test
   void malformedLineIsReportedWithItsPosition() throws IOException {
     assertRefused(
         HEADER + PUT.replace("put", "set"),
-        "FILE, line 2, column 18: \"op\": expected \"get\", \"put\" or \"append\", found \"set\"");
+        "FILE, line 2: \"op\": expected \"get\", \"put\" or \"append\", found \"set\"");
     assertRefused(
-        HEADER + PUT.replace("\"invoked\":0,", ""),
-        "FILE, line 2, column 59: the line needs \"invoked\"");
+        HEADER + PUT.replace("\"invoked\":0,", ""), "FILE, line 2: the line needs \"invoked\"");
     assertRefused(
-        HEADER + PUT.replace("\"x\"", "3"),
-        "FILE, line 2, column 30: \"key\": expected a string, found a number");
+        HEADER + PUT.replace("\"x\"", "3"), "FILE, line 2: \"key\": expected a string, found 3");
     assertRefused(
         HEADER + PUT.replace(":0,", ":0.5,"),
-        "FILE, line 2, column 56: \"invoked\":"
+        "FILE, line 2: \"invoked\":"
             + " expected a whole number, found one that is not whole, or too large");
     assertRefused(
         HEADER + PUT.replace("\"client\":1", "\"client\":-1"),
-        "FILE, line 2, column 11: \"client\": expected a number from 0 to 2147483647, found -1");
+        "FILE, line 2: \"client\": expected a number from 0 to 2147483647, found -1");
     assertRefused(
         HEADER + PUT.replace(":5}", ":-1}"),
-        "FILE, line 2, column 70: \"completed\": -1 is before \"invoked\", 0");
+        "FILE, line 2: \"completed\": -1 is before \"invoked\", 0");
     assertRefused(
         HEADER + GET.replace(",\"completed\":9", ""),
-        "FILE, line 2, column 42: \"value\":"
-            + " a get that isn't completed has none; add \"completed\"");
-    assertRefused(
-        HEADER + "[]", "FILE, line 2, column 1: expected an object, found a list in brackets");
+        "FILE, line 2: \"value\":" + " a get that isn't completed has none; add \"completed\"");
+    assertRefused(HEADER + "[]", "FILE, line 2: expected an object, found []");
   }
 
   @Test
   void overlappingOperationsOfOneClientAreRejected() throws IOException {
     assertRefused(
         HEADER + PUT + GET.replace(":2,", ":1,").replace(":6,", ":4,"),
-        "FILE, line 3, column 56: \"invoked\": client 1 invokes get(x) at 4,"
+        "FILE, line 3: \"invoked\": client 1 invokes get(x) at 4,"
             + " but its put(x, \"a\") before lasts until 5; a client does one thing at a time");
   }
 
@@ -207,8 +203,7 @@ class HistoryCheckTest {
   void aHistoryThatIsTruncatedIsRejected() throws IOException {
     assertRefused(
         HEADER + PUT + GET.substring(0, 30),
-        "FILE, line 3, column 31: the file is cut short:"
-            + " the line ends before its object does");
+        "FILE, line 3: the file is cut short:" + " the line ends before its object does");
   }
 
   @Test

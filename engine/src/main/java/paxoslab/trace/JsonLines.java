@@ -1,26 +1,42 @@
 package paxoslab.trace;
 
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;
-import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.MalformedJsonException;
+import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.Reader;
+import java.io.InputStreamReader;
+import java.io.LineNumberReader;
 import java.io.StringReader;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.io.input.ProxyInputStream;
+import org.apache.commons.io.input.ProxyReader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a file in the JSON Lines format, such as a trace, in which each line is one JSON object.
- * Errors name the file, line and column, and distinguish a truncated file from a malformed one. The
- * file is opened only once, so it may be a pipe. This class is not thread-safe.
+ * Errors name the file and line, and distinguish a truncated file from a malformed one. The file is
+ * opened only once, so it may be a pipe. This class is not thread-safe.
  *
  * <pre>{@code
  * try (JsonLines lines = JsonLines.open(file)) {
@@ -31,14 +47,33 @@ import java.util.function.LongConsumer;
  * }</pre>
  */
 public final class JsonLines implements Closeable {
+  /**
+   * The limit on a line's bytes, so that a file without line ends can't fill the memory. It leaves
+   * ample room for ten values of 1 MB.
+   */
+  static final int MAX_LINE_BYTES = 64 << 20;
+
+  /** The readers' buffers hold less than this beyond the current line. */
+  private static final int MAX_READ_AHEAD_BYTES = 1 << 16;
+
   private static final int MAX_NESTING = 1000;
 
+  /** Replaces undecodable bytes. JSON never contains it, whereas it may contain U+FFFD. */
+  private static final String UNDECODABLE = "\0";
+
+  /**
+   * Keeps a reader's default strictness. JsonParser would be lenient, or else so strict that it
+   * rejects a lone surrogate, which a trace may hold.
+   */
+  private static final TypeAdapter<JsonElement> PARSER = new Gson().getAdapter(JsonElement.class);
+
   private final String file;
-  private final InputStream in;
-  private final TextLineReader lines;
+  private final LineNumberReader lines;
 
   /** The current line, or an empty object before the first one is read. */
   private JsonValue line;
+
+  private long bytesOfLine;
 
   /**
    * True if {@link #format} has read ahead, so that {@link #next} must stay on the current line
@@ -47,12 +82,63 @@ public final class JsonLines implements Closeable {
   private boolean hasReadAhead;
 
   private boolean isTruncated;
+  private boolean isGzipTruncated;
 
   JsonLines(String file, InputStream in) throws IOException {
     this.file = file;
-    this.in = in;
-    lines = new TextLineReader(file, in);
-    line = JsonValue.emptyObject(new TextLine(file, 1, ""));
+    line = new JsonValue(file, /* line= */ 1, /* name= */ "", new JsonObject());
+    try {
+      BOMInputStream bytes =
+          BOMInputStream.builder()
+              .setInputStream(new LineBytes(decompress(new BufferedInputStream(in))))
+              .setByteOrderMarks(
+                  ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+              .get();
+      CharsetDecoder decoder =
+          Charset.forName(Objects.requireNonNullElse(bytes.getBOMCharsetName(), "UTF-8"))
+              .newDecoder()
+              .onMalformedInput(CodingErrorAction.REPLACE)
+              .replaceWith(UNDECODABLE);
+      lines = new LineNumberReader(new InputStreamReader(bytes, decoder));
+    } catch (EOFException e) {
+      throw gzipTruncated(1);
+    } catch (ZipException e) {
+      throw gzipDamaged(1, e);
+    }
+  }
+
+  private static InputStream decompress(BufferedInputStream in) throws IOException {
+    in.mark(2);
+    byte[] start = in.readNBytes(2);
+    in.reset();
+    return GzipCompressorInputStream.matches(start, start.length) ? new GZIPInputStream(in) : in;
+  }
+
+  /** Limits the length of a line, and ends where truncated compressed data ends. */
+  private final class LineBytes extends ProxyInputStream {
+    LineBytes(InputStream in) {
+      super(in);
+    }
+
+    @Override
+    protected void afterRead(int count) throws TraceFormatException {
+      bytesOfLine += count;
+      if (bytesOfLine > MAX_LINE_BYTES + MAX_READ_AHEAD_BYTES) {
+        throw new TraceFormatException(
+            file,
+            lines.getLineNumber() + 1,
+            "the line is longer than 64 MB: this is no file of JSON Lines");
+      }
+    }
+
+    /** An exception would discard what the readers have buffered, which is all of a small file. */
+    @Override
+    protected void handleIOException(IOException e) throws IOException {
+      if (!(e instanceof EOFException)) {
+        throw e;
+      }
+      isGzipTruncated = true;
+    }
   }
 
   public static JsonLines open(Path file) throws IOException {
@@ -68,31 +154,21 @@ public final class JsonLines implements Closeable {
       throw new FileNotFoundException("no such file: " + file);
     }
     // Files.newInputStream won't do, because its stream queries the position, which a pipe lacks.
-    InputStream in = new CountingStream(new FileInputStream(file.toFile()), progressListener);
+    InputStream in =
+        new ProxyInputStream(new FileInputStream(file.toFile())) {
+          private long totalBytes;
+
+          @Override
+          protected void afterRead(int count) {
+            totalBytes += Math.max(0, count);
+            progressListener.accept(totalBytes);
+          }
+        };
     try {
       return new JsonLines(file.toString(), in);
     } catch (IOException e) {
       in.close();
       throw e;
-    }
-  }
-
-  /** Reports the total number of bytes after each read. */
-  private static final class CountingStream extends FilterInputStream {
-    private final LongConsumer progressListener;
-    private long totalBytes;
-
-    CountingStream(InputStream in, LongConsumer progressListener) {
-      super(in);
-      this.progressListener = progressListener;
-    }
-
-    @Override
-    public int read(byte[] bytes, int offset, int length) throws IOException {
-      int count = super.read(bytes, offset, length);
-      totalBytes += Math.max(0, count);
-      progressListener.accept(totalBytes);
-      return count;
     }
   }
 
@@ -109,8 +185,7 @@ public final class JsonLines implements Closeable {
   /** Reads the first line, and throws if the file is empty. */
   JsonValue readFirstLine() throws IOException {
     if (!next()) {
-      throw new TraceFormatException(
-          file, Math.max(1, lines.lineNumber()), /* column= */ 1, "the file is empty");
+      throw new TraceFormatException(file, 1, "the file is empty");
     }
     return line;
   }
@@ -125,106 +200,82 @@ public final class JsonLines implements Closeable {
       hasReadAhead = false;
       return true;
     }
-    TextLine text = lines.next();
+    String text = nextText();
     if (text != null) {
-      line = parse(text);
-    } else if (lines.isGzipTruncated()) {
-      isTruncated = true;
-      throw new TraceFormatException(
-          file,
-          lines.lineNumber() + 1,
-          /* column= */ 1,
-          "the file is cut short: its compressed data ends too soon");
+      int number = lines.getLineNumber();
+      line = new JsonValue(file, number, /* name= */ "", parse(text, number)).requireObject();
+    } else if (isGzipTruncated) {
+      throw gzipTruncated(lines.getLineNumber() + 1);
     }
     return text != null;
   }
 
-  private JsonValue parse(TextLine text) throws IOException {
+  /** The next line that isn't blank; null at the end. */
+  private @Nullable String nextText() throws IOException {
     try {
-      return parse(text, new StringReader(text.text()));
-    } catch (MalformedJsonException | EOFException e) {
-      throw locateSyntaxError(text);
+      String text;
+      do {
+        bytesOfLine = 0;
+        text = lines.readLine();
+      } while (text != null && text.isBlank());
+      return text;
+    } catch (ZipException e) {
+      throw gzipDamaged(lines.getLineNumber() + 1, e);
     }
   }
 
-  private static JsonValue parse(TextLine text, Reader characters) throws IOException {
+  private JsonElement parse(String text, int number) throws IOException {
+    // The end of a truncated file may cut a character in two.
+    String decoded = text.endsWith(UNDECODABLE) ? text.substring(0, text.length() - 1) : text;
+    if (decoded.contains(UNDECODABLE)) {
+      throw new TraceFormatException(file, number, "the line is not UTF-8; save the file as UTF-8");
+    }
+    LineCharacters characters = new LineCharacters(decoded);
     JsonReader json = new JsonReader(characters);
     json.setNestingLimit(MAX_NESTING);
-    JsonValue value = JsonValue.readLine(text, json);
-    // peek() throws if more text follows the value.
-    boolean isFullyParsed = json.peek() == JsonToken.END_DOCUMENT;
-    if (isFullyParsed && value.type() == JsonToken.BEGIN_OBJECT) {
-      return value;
-    }
-    throw text.error(
-        text.column(0), "expected an object, found " + JsonValue.describeType(value.type()));
-  }
-
-  /** Parses a line again, one character at a time, to find the column of the error. */
-  private TraceFormatException locateSyntaxError(TextLine text) throws IOException {
-    SingleCharacterReader characters = new SingleCharacterReader(text.text());
-    Optional<String> detail = Optional.empty();
     try {
-      parse(text, characters);
+      JsonElement value = PARSER.read(json);
+      json.peek(); // It throws if more text follows the value.
+      return value;
     } catch (MalformedJsonException | EOFException e) {
-      detail = detailForUser(String.valueOf(e.getMessage()));
-    }
-    if (characters.reachedEnd) {
-      isTruncated = nextReadFindsEnd();
-      return text.error(
-          text.text().length() + 1,
+      if (!characters.reachedEnd) {
+        throw new TraceFormatException(
+            file,
+            number,
+            "the JSON is malformed, or nested over %d levels, near column %d"
+                .formatted(MAX_NESTING, json.getCharacterOffset() + 1));
+      }
+      isTruncated = nextText() == null;
+      throw new TraceFormatException(
+          file,
+          number,
           (isTruncated ? "the file is cut short: " : "") + "the line ends before its object does");
     }
-    int column = characters.charactersRead;
-    String problem = "expected JSON, found " + describe(text.text().charAt(column - 1));
-    return text.error(column, detail.isPresent() ? problem + " (" + detail.get() + ')' : problem);
   }
 
-  private static String describe(char c) {
-    boolean isVisibleAscii = c > ' ' && c <= '~';
-    return isVisibleAscii ? "'" + c + "'" : String.format("U+%04x", (int) c);
-  }
-
-  /**
-   * Returns Gson's message up to the location at its end; empty if it has no location, or only
-   * advises programmers to use another setting.
-   */
-  private static Optional<String> detailForUser(String message) {
-    int end = message.indexOf(" at line ");
-    return end < 0 || message.startsWith("Use ")
-        ? Optional.empty()
-        : Optional.of(message.substring(0, end));
-  }
-
-  /** Consumes the next line, and returns true if there is none. */
-  private boolean nextReadFindsEnd() throws IOException {
-    try {
-      return lines.next() == null;
-    } catch (TraceFormatException e) {
-      // Another line follows, although it can't be read.
-      return false;
-    }
-  }
-
-  /**
-   * Supplies one character per read. The parser then can't buffer ahead, so the number of
-   * characters read shows where it failed.
-   */
-  private static final class SingleCharacterReader extends StringReader {
-    private int charactersRead;
+  /** Notes whether the parser has asked for more than the line has. */
+  private static final class LineCharacters extends ProxyReader {
     private boolean reachedEnd;
 
-    SingleCharacterReader(String text) {
-      super(text);
+    LineCharacters(String text) {
+      super(new StringReader(text));
     }
 
     @Override
-    public int read(char[] buffer, int offset, int length) throws IOException {
-      int count = super.read(buffer, offset, 1);
-      reachedEnd |= count < 0;
-      charactersRead += Math.max(0, count);
-      return count;
+    protected void afterRead(int count) {
+      reachedEnd = count < 0;
     }
+  }
+
+  private TraceFormatException gzipTruncated(int number) {
+    isTruncated = true;
+    return new TraceFormatException(
+        file, number, "the file is cut short: its compressed data ends too soon");
+  }
+
+  private TraceFormatException gzipDamaged(int number, ZipException e) {
+    return new TraceFormatException(
+        file, number, "the compressed data is damaged here: " + e.getMessage());
   }
 
   String file() {
@@ -245,6 +296,6 @@ public final class JsonLines implements Closeable {
 
   @Override
   public void close() throws IOException {
-    in.close();
+    lines.close();
   }
 }

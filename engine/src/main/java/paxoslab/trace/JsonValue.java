@@ -1,8 +1,7 @@
 package paxoslab.trace;
 
-import com.google.gson.stream.JsonReader;
-import com.google.gson.stream.JsonToken;
-import java.io.IOException;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonPrimitive;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -10,130 +9,61 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Value;
 
 /**
- * A parsed JSON value that remembers its position in a {@link JsonLines} file. Its accessors check
- * the type that the caller expects, and throw a {@link TraceFormatException} with the file, line
- * and column if the value has another type or a required field is missing.
+ * A value in a {@link JsonLines} file. Its accessors check the type that the caller expects, and
+ * throw a {@link TraceFormatException} with the file, line and field if the value has another type
+ * or a required field is missing.
  *
  * <p>Methods that take a field name are for objects. If an object repeats a name, the last field
  * counts, and a field whose value is null counts as absent.
  *
- * @param line the line that contains the value
  * @param name the name of the field that holds the value, or holds the array that it is in; empty
  *     for the line's top-level value
- * @param offset the number of the line's characters that the parser had consumed before the value
- * @param type the value's first token, such as {@code BEGIN_OBJECT}
- * @param content a list of JsonValues for an object or array, a String for a string or number, a
- *     Boolean for a boolean, and null for null
  */
-public record JsonValue(
-    TextLine line, String name, int offset, JsonToken type, @Nullable Object content) {
-
-  static JsonValue emptyObject(TextLine line) {
-    return new JsonValue(line, /* name= */ "", /* offset= */ 0, JsonToken.BEGIN_OBJECT, List.of());
-  }
-
-  /** Parses the top-level value of a line. */
-  static JsonValue readLine(TextLine line, JsonReader in) throws IOException {
-    return read(line, /* name= */ "", /* offset= */ 0, in);
-  }
-
-  private static JsonValue read(TextLine line, String name, int offset, JsonReader in)
-      throws IOException {
-    JsonToken type = in.peek();
-    Object content =
-        switch (type) {
-          case BEGIN_OBJECT -> readFields(line, in);
-          case BEGIN_ARRAY -> readItems(line, name, in);
-          case STRING, NUMBER -> in.nextString();
-          case BOOLEAN -> in.nextBoolean();
-          default -> {
-            in.nextNull();
-            yield null;
-          }
-        };
-    return new JsonValue(line, name, offset, type, content);
-  }
-
-  private static List<JsonValue> readFields(TextLine line, JsonReader in) throws IOException {
-    List<JsonValue> fields = new ArrayList<>();
-    in.beginObject();
-    while (in.hasNext()) {
-      String name = in.nextName();
-      fields.add(read(line, name, offset(in), in));
-    }
-    in.endObject();
-    return fields;
-  }
-
-  private static List<JsonValue> readItems(TextLine line, String name, JsonReader in)
-      throws IOException {
-    List<JsonValue> items = new ArrayList<>();
-    in.beginArray();
-    int offset = offset(in);
-    while (in.hasNext()) {
-      items.add(read(line, name, offset, in));
-      offset = offset(in);
-    }
-    in.endArray();
-    return items;
-  }
-
-  private static int offset(JsonReader in) {
-    return Math.toIntExact(in.getCharacterOffset());
-  }
+public record JsonValue(String file, int line, String name, JsonElement json) {
+  private static final int MAX_QUOTED_LENGTH = 40;
 
   /** Checks that this value is an object, and returns it. */
   JsonValue requireObject() throws TraceFormatException {
-    requireType(JsonToken.BEGIN_OBJECT);
+    require(json.isJsonObject(), "an object");
     return this;
   }
 
   /** Returns the items of this value, which must be an array. */
   public List<JsonValue> items() throws TraceFormatException {
-    requireType(JsonToken.BEGIN_ARRAY);
-    return children();
+    require(json.isJsonArray(), "a list in brackets");
+    return json.getAsJsonArray().asList().stream().map(item -> child(name, item)).toList();
   }
 
-  /** Returns the fields of an object or the items of an array, in order. */
-  @SuppressWarnings("unchecked") // read() stores such a list for every object and array.
-  List<JsonValue> children() {
-    return (List<JsonValue>) Objects.requireNonNull(content);
+  /** Returns the fields of this value, which must be an object, in order. */
+  List<JsonValue> fields() throws TraceFormatException {
+    return requireObject().json.getAsJsonObject().entrySet().stream()
+        .map(field -> child(field.getKey(), field.getValue()))
+        .toList();
+  }
+
+  private JsonValue child(String field, JsonElement value) {
+    return new JsonValue(file, line, field, value);
   }
 
   /** Returns the field with this name, or null if it is absent. */
   @Nullable JsonValue find(String field) {
-    List<JsonValue> fields = children();
-    for (int i = fields.size() - 1; i >= 0; i--) {
-      JsonValue found = fields.get(i);
-      if (found.name.equals(field)) {
-        return found.type == JsonToken.NULL ? null : found;
-      }
-    }
-    return null;
+    JsonElement found = json.getAsJsonObject().get(field);
+    return found == null || found.isJsonNull() ? null : child(field, found);
   }
 
   /** Returns the field with this name, and throws if it is absent. */
   public JsonValue get(String field) throws TraceFormatException {
     JsonValue found = find(field);
     if (found == null) {
-      throw missingField(field);
+      String subject = name.isEmpty() ? "the line" : "the object";
+      throw error(subject + " needs \"" + field + '"' + describeKind());
     }
     return found;
-  }
-
-  private TraceFormatException missingField(String field) {
-    String problem = "needs \"" + field + '"' + describeKind();
-    return isTopLevel()
-        ? line.error(line.lastColumn(), "the line " + problem)
-        : line.error(line.column(offset), "the object " + problem);
-  }
-
-  private boolean isTopLevel() {
-    return name.isEmpty();
   }
 
   /**
@@ -162,7 +92,7 @@ public record JsonValue(
     }
     return Stream.of("kind", "op", "msg")
         .filter(this::isString)
-        .map(field -> field + " " + Objects.requireNonNull(find(field)).content)
+        .map(field -> field + " " + Objects.requireNonNull(find(field)).json.getAsString())
         .collect(Collectors.joining(", ", " (", ")"));
   }
 
@@ -174,7 +104,19 @@ public record JsonValue(
   /** True if there is such a field, and it is a string. */
   public boolean isString(String field) {
     JsonValue found = find(field);
-    return found != null && found.type == JsonToken.STRING;
+    return found != null && found.isString();
+  }
+
+  boolean isString() {
+    return json instanceof JsonPrimitive value && value.isString();
+  }
+
+  boolean isBoolean() {
+    return json instanceof JsonPrimitive value && value.isBoolean();
+  }
+
+  private boolean isNumber() {
+    return json instanceof JsonPrimitive value && value.isNumber();
   }
 
   public String string(String field) throws TraceFormatException {
@@ -226,24 +168,24 @@ public record JsonValue(
   }
 
   String string() throws TraceFormatException {
-    return (String) requireType(JsonToken.STRING);
+    require(isString(), "a string");
+    return json.getAsString();
   }
 
   /** Returns the content of a string, or the text of a number exactly as it is written. */
   String digitsOrString() throws TraceFormatException {
-    return type == JsonToken.NUMBER ? (String) requireType(JsonToken.NUMBER) : string();
+    return isNumber() ? json.getAsString() : string();
   }
 
   boolean booleanValue() throws TraceFormatException {
-    return (Boolean) requireType(JsonToken.BOOLEAN);
+    require(isBoolean(), "true or false");
+    return json.getAsBoolean();
   }
 
   long longValue() throws TraceFormatException {
-    if (type != JsonToken.NUMBER || content == null) {
-      throw error("expected a whole number, found " + describeType(type));
-    }
+    require(isNumber(), "a whole number");
     try {
-      return Long.parseLong((String) content);
+      return Long.parseLong(json.getAsString());
     } catch (NumberFormatException e) {
       throw error("expected a whole number, found one that is not whole, or too large");
     }
@@ -278,15 +220,17 @@ public record JsonValue(
 
   /** Creates the error for a string that isn't among the allowed ones. */
   TraceFormatException notOneOfError(Collection<String> allowed) {
-    return error("expected " + String.join(", ", allowed) + ", found \"" + content + '"');
+    return error("expected " + String.join(", ", allowed) + ", found " + json);
   }
 
-  /** Checks this value's type, and returns its content. */
-  private Object requireType(JsonToken expected) throws TraceFormatException {
-    if (type != expected || content == null) {
-      throw error("expected " + describeType(expected) + ", found " + describeType(type));
+  private void require(boolean hasType, String expected) throws TraceFormatException {
+    if (!hasType) {
+      throw error(
+          "expected "
+              + expected
+              + ", found "
+              + StringUtils.abbreviate(json.toString(), MAX_QUOTED_LENGTH));
     }
-    return content;
   }
 
   /** Creates an error located at a field, or at this object if the field is missing. */
@@ -297,18 +241,7 @@ public record JsonValue(
 
   /** Creates an error located at this value. */
   public TraceFormatException error(String problem) {
-    String prefix = isTopLevel() ? "" : '"' + name + "\": ";
-    return line.error(line.column(offset), prefix + problem);
-  }
-
-  static String describeType(JsonToken type) {
-    return switch (type) {
-      case BEGIN_OBJECT -> "an object";
-      case BEGIN_ARRAY -> "a list in brackets";
-      case STRING -> "a string";
-      case NUMBER -> "a number";
-      case BOOLEAN -> "true or false";
-      default -> "null";
-    };
+    String prefix = name.isEmpty() ? "" : '"' + name + "\": ";
+    return new TraceFormatException(file, line, prefix + problem);
   }
 }

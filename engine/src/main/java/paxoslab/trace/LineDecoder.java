@@ -59,7 +59,7 @@ final class LineDecoder {
   static Header readHeader(JsonValue line) throws TraceFormatException {
     int version = readSupportedVersion(line);
     Map<String, String> params = new LinkedHashMap<>();
-    for (JsonValue param : line.get("params").requireObject().children()) {
+    for (JsonValue param : line.get("params").fields()) {
       params.put(param.name(), param.string());
     }
     List<Header.Node> nodes = new ArrayList<>();

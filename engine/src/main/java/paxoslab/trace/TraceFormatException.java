@@ -6,13 +6,11 @@ import java.io.IOException;
 public final class TraceFormatException extends IOException {
   private final String file;
   private final int line;
-  private final int column;
 
-  TraceFormatException(String file, int line, int column, String problem) {
-    super(file + ", line " + line + ", column " + column + ": " + problem);
+  TraceFormatException(String file, int line, String problem) {
+    super(file + ", line " + line + ": " + problem);
     this.file = file;
     this.line = line;
-    this.column = column;
   }
 
   /** The file, as the caller named it. */
@@ -23,10 +21,5 @@ public final class TraceFormatException extends IOException {
   /** The line of the first thing wrong, counted from 1. */
   public int line() {
     return line;
-  }
-
-  /** The column of the first thing wrong, in UTF-16 units counted from 1. */
-  public int column() {
-    return column;
   }
 }

@@ -10,9 +10,9 @@ import java.util.TreeSet;
 import java.util.function.LongConsumer;
 
 /**
- * Reads traces, whole or line by line in constant memory. It names the file, line and column of the
- * first mistake. A file that was cut short is no error: it is read as far as it goes, with a
- * warning. Unknown fields are skipped.
+ * Reads traces, whole or line by line in constant memory. It names the file and line of the first
+ * mistake. A file that was cut short is no error: it is read as far as it goes, with a warning.
+ * Unknown fields are skipped.
  */
 public final class TraceReader {
   /** The format that the header of a trace names. */

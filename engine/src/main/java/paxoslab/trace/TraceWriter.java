@@ -127,7 +127,7 @@ public final class TraceWriter implements TraceSink {
         lineEnd--;
       }
       left -= length;
-      if (left < 0 || line + length > TextLineReader.MAX_LINE_BYTES) {
+      if (left < 0 || line + length > JsonLines.MAX_LINE_BYTES) {
         throw new TooLargeException();
       }
       line = lineEnd > offset ? offset + length - lineEnd : line + length;

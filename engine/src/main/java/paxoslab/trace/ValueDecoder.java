@@ -10,15 +10,16 @@ final class ValueDecoder {
 
   /** Any value; null is one within a record or a list. */
   static Value value(JsonValue json) throws TraceFormatException {
-    return switch (json.type()) {
-      case STRING -> new Value.Text(json.string());
-      case BOOLEAN -> new Value.Scalar(json.booleanValue());
-      case BEGIN_OBJECT -> typed(json);
-      case NULL -> new Value.Nil();
-      default ->
-          throw json.error(
-              "expected a value with its type, such as {\"type\":\"int\",\"value\":3}");
-    };
+    if (json.isString()) {
+      return new Value.Text(json.string());
+    } else if (json.isBoolean()) {
+      return new Value.Scalar(json.booleanValue());
+    } else if (json.json().isJsonObject()) {
+      return typed(json);
+    } else if (json.json().isJsonNull()) {
+      return new Value.Nil();
+    }
+    throw json.error("expected a value with its type, such as {\"type\":\"int\",\"value\":3}");
   }
 
   private static Value typed(JsonValue json) throws TraceFormatException {
@@ -28,7 +29,7 @@ final class ValueDecoder {
       return new Value.Constant(type, parts.string("constant"));
     } else if (parts.has("fields")) {
       List<Value.Field> fields = new ArrayList<>();
-      for (JsonValue field : parts.get("fields").requireObject().children()) {
+      for (JsonValue field : parts.get("fields").fields()) {
         fields.add(new Value.Field(field.name(), value(field)));
       }
       return new Value.Struct(type, fields);

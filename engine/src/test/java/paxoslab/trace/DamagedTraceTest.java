@@ -41,8 +41,6 @@ class DamagedTraceTest {
         named++;
         // An id or a time that was made larger shows in the line after it.
         assertThat(e.line()).as(e.getMessage()).isGreaterThanOrEqualTo(before + 2);
-        assertThat(e.column())
-            .isBetween(1, changed.lines().toList().get(e.line() - 1).length() + 1);
       }
 
       assertThat(events.subList(0, before)).isEqualTo(whole.subList(0, before));

@@ -42,16 +42,9 @@ class SavedTextTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "UTF-8, true",
-    "UTF-16LE, true",
-    "UTF-16BE, true",
-    "UTF-16LE, false",
-    "UTF-16BE, false"
-  })
-  void everyUnicodeEncodingIsReadWithAndWithoutAByteOrderMark(String encoding, boolean mark)
-      throws IOException {
-    assertReadWhole(((mark ? "\ufeff" : "") + CLEAN).getBytes(Charset.forName(encoding)));
+  @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void byteOrderMarkNamesTheEncoding(String encoding) throws IOException {
+    assertReadWhole(("\ufeff" + CLEAN).getBytes(Charset.forName(encoding)));
   }
 
   @Test
@@ -73,20 +66,14 @@ class SavedTextTest {
     assertReadWhole(utf8(ends + CLEAN.strip()));
   }
 
-  @Test
-  void errorColumnDoesNotCountTheByteOrderMark() {
-    assertThatExceptionOfType(TraceFormatException.class)
-        .isThrownBy(() -> read(utf8("\ufeff{\"format\":7}")))
-        .withMessageContaining("line 1, column 11: ");
-  }
-
-  @Test
-  void unsupportedEncodingIsReportedWithARemedy() {
-    byte[] bytes = CLEAN.getBytes(Charset.forName("windows-1252"));
+  @ParameterizedTest
+  @CsvSource({"windows-1252", "UTF-16LE", "UTF-16BE"})
+  void otherEncodingIsReportedWithARemedy(String encoding) {
+    byte[] bytes = CLEAN.getBytes(Charset.forName(encoding));
 
     assertThatExceptionOfType(TraceFormatException.class)
         .isThrownBy(() -> read(bytes))
-        .withMessageContaining("expected UTF-8, found the byte 0xe9; save the file as UTF-8");
+        .withMessageContaining("save the file as UTF-8");
   }
 
   @Test
@@ -99,11 +86,17 @@ class SavedTextTest {
 
   @Test
   void aLineWithoutEndDoesNotFillTheMemory() {
-    byte[] line = new byte[TextLineReader.MAX_LINE_BYTES + (1 << 17)];
+    byte[] line = new byte[JsonLines.MAX_LINE_BYTES + (1 << 17)];
     Arrays.fill(line, (byte) ' ');
 
     assertThatExceptionOfType(TraceFormatException.class)
         .isThrownBy(() -> read(line))
-        .withMessageContaining("line 1, column 1: the line is longer than 64 MB");
+        .withMessageContaining("line 1: the line is longer than 64 MB");
+  }
+
+  @Test
+  void limitAppliesToEachLineAndNotToTheFile() throws IOException {
+    assertReadWhole(
+        utf8(" ".repeat(JsonLines.MAX_LINE_BYTES - 1) + "\n" + CLEAN + " ".repeat(1 << 17)));
   }
 }

@@ -150,7 +150,7 @@ class SizeLimitTest {
   @Test
   void eventThatIsTooLongForAReaderIsOmitted() throws IOException {
     Value wide = new Value.Text("x".repeat(1 << 20));
-    Value huge = new Value.Sequence(Collections.nCopies(TextLineReader.MAX_LINE_BYTES >> 20, wide));
+    Value huge = new Value.Sequence(Collections.nCopies(JsonLines.MAX_LINE_BYTES >> 20, wide));
     Trace run = run(id -> new TraceEvent.Call(id, id, 0, "start", id, id == 9 ? huge : Samples.X));
 
     assertThat(stored("t.jsonl", run, TraceWriter.MOST_BYTES).trace().events()).hasSize(9);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TraceReaderErrorsTest {
   private static final String HEADER =
@@ -55,23 +56,21 @@ class TraceReaderErrorsTest {
 
   @Test
   void anEmptyFileIsSaidToBeEmpty() {
-    assertProblem("", 1, 1, "the file is empty");
-    assertProblem("\n \n", 2, 1, "the file is empty");
+    assertProblem("", 1, "the file is empty");
+    assertProblem("\n \n", 1, "the file is empty");
   }
 
   @Test
-  void whatIsNotJsonIsToldFromItsFirstCharacter() {
-    assertProblem("hello\n", 1, 1, "expected JSON, found 'h'");
-    assertProblem("[1]\n", 1, 1, "expected an object, found a list");
-    assertProblem("{'id':0,'t':0,'kind':'heal'}\n", 1, 1, "expected the header of a trace");
-    assertProblem(
-        HEADER + "{'id':4,'t':9 'kind':'heal'}\n" + HEAL,
-        2,
-        15,
-        "expected JSON, found '\"' (Unterminated object)");
-    assertProblem(HEADER + "{'id':4,'t':9,}\n" + HEAL, 2, 15, "found '}' (Expected name)");
-    assertProblem(HEADER + "{'id':04}\n" + HEAL, 2, 8, "expected JSON, found '4'");
-    assertProblem(HEADER + HEAL.replace("}\n", "} x\n"), 2, 30, "expected JSON, found 'x'");
+  void jsonThatIsNoHeaderIsRejected() {
+    assertProblem("[1]\n", 1, "expected an object, found [1]");
+    assertProblem("{'id':0,'t':0,'kind':'heal'}\n", 1, "expected the header of a trace");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"hello", "{'id':4 't':9}", "{'id':4,}", "{'id':04}", "{id:4}", "{} x", "{}{}"})
+  void malformedLastLineIsNotTakenForATruncatedOne(String line) {
+    assertProblem(HEADER + line + "\n", 2, "the JSON is malformed");
   }
 
   @Test
@@ -79,25 +78,23 @@ class TraceReaderErrorsTest {
     assertProblem(
         "{'format':'pcap','nodes':3}\n",
         1,
-        11,
         "expected the header of a trace: {\"format\":\"paxoslab-trace\"");
     assertProblem(
         "{'format':'paxoslab-trace','version':4,'nodes':{}}\n",
         1,
-        38,
         "4; this version of Paxos Lab reads versions 1 to 3: update Paxos Lab");
-    assertProblem("{'format':'paxoslab-trace','version':0}\n", 1, 38, "record the run again");
+    assertProblem("{'format':'paxoslab-trace','version':0}\n", 1, "record the run again");
   }
 
   @Test
   void aHeaderSaysWhatItLacks() {
-    assertProblem(HEADER.replace("'seed':1,", ""), 1, 165, "the line needs \"seed\"");
-    assertProblem(HEADER.replace("'version':1,", ""), 1, 162, "the line needs \"version\"");
+    assertProblem(HEADER.replace("'seed':1,", ""), 1, "the line needs \"seed\"");
+    assertProblem(HEADER.replace("'version':1,", ""), 1, "the line needs \"version\"");
     assertProblem(
-        HEADER.replace("'seed':1", "'seed':'1'"), 1, 74, "expected a whole number, found a string");
-    assertProblem(HEADER.replace("'seed':1", "'seed':1.5"), 1, 74, "found one that is not whole");
-    assertProblem(HEADER.replace("'params':{}", "'params':{'a':1}"), 1, 90, "expected a string");
-    assertProblem(HEADER.replace("'name':'p1',", ""), 1, 125, "the object needs \"name\"");
+        HEADER.replace("'seed':1", "'seed':'1'"), 1, "expected a whole number, found \"1\"");
+    assertProblem(HEADER.replace("'seed':1", "'seed':1.5"), 1, "found one that is not whole");
+    assertProblem(HEADER.replace("'params':{}", "'params':{'a':1}"), 1, "expected a string");
+    assertProblem(HEADER.replace("'name':'p1',", ""), 1, "the object needs \"name\"");
   }
 
   @ParameterizedTest
@@ -105,84 +102,82 @@ class TraceReaderErrorsTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{'id':5,'t':9,'kind':'sned'} | 22 | expected call, choice," + " deaf, deliver,",
-        "{'id':4,'t':9,'kind':'heal'} | 7 | \"id\": expected an id" + " above 4, found 4",
-        "{'id':5,'t':8,'kind':'heal'} | 13 | time never falls:" + " expected 9 or more, found 8",
-        "{'t':9,'kind':'heal'} | 21 | the line" + " needs \"id\"",
-        "{'id':5,'t':9} | 14 | the line needs \"kind\"",
-        "{'id':'5','t':9,'kind':'heal'} | 7 | expected a whole number," + " found a string",
-        "{'id':5.0,'t':9,'kind':'heal'} | 7 | expected a whole number,"
+        "{'id':5,'t':9,'kind':'sned'} | expected call, choice," + " deaf, deliver,",
+        "{'id':4,'t':9,'kind':'heal'} | \"id\": expected an id" + " above 4, found 4",
+        "{'id':5,'t':8,'kind':'heal'} | time never falls:" + " expected 9 or more, found 8",
+        "{'t':9,'kind':'heal'} | the line" + " needs \"id\"",
+        "{'id':5,'t':9} | the line needs \"kind\"",
+        "{'id':'5','t':9,'kind':'heal'} | expected a whole number," + " found \"5\"",
+        "{'id':5.0,'t':9,'kind':'heal'} | expected a whole number,"
             + " found one that is not whole",
-        "{'id':5000000000,'t':9,'kind':'heal'} | 7 | expected a whole number" + " of 32 bits",
-        "{'id':5,'t':99999999999999999999,'kind':'heal'} | 13 | or too large",
-        "{'id':5,'t':9,'kind':'kill','peer':2} | 36 | the header has 2 nodes,"
+        "{'id':5000000000,'t':9,'kind':'heal'} | expected a whole number" + " of 32 bits",
+        "{'id':5,'t':99999999999999999999,'kind':'heal'} | or too large",
+        "{'id':5,'t':9,'kind':'kill','peer':2} | the header has 2 nodes,"
             + " counted from 0; found 2",
-        "{'id':5,'t':9,'kind':'kill','peer':-1} | 36 | found -1",
-        "{'id':5,'t':9,'kind':'duplicate','send':5} | 41 | expected the id of an"
+        "{'id':5,'t':9,'kind':'kill','peer':-1} | found -1",
+        "{'id':5,'t':9,'kind':'duplicate','send':5} | expected the id of an"
             + " earlier event, found 5",
-        "{'id':5,'t':9,'kind':'timer','peer':0,'cause':-1} | 47 | expected the id of an"
+        "{'id':5,'t':9,'kind':'timer','peer':0,'cause':-1} | expected the id of an"
             + " earlier event, found -1",
-        "{'id':5,'t':9,'kind':'drop','send':4,'why':'fun'} | 44 | expected loss,"
+        "{'id':5,'t':9,'kind':'drop','send':4,'why':'fun'} | expected loss,"
             + " partition, dead, late, found \"fun\"",
-        "{'id':5,'t':9,'kind':'drop','send':4,'why':'LOSS'} | 44 | found \"LOSS\"",
-        "{'id':5,'t':9,'kind':'call','peer':0,'op':'stop','seq':1} | 43 | expected start, done,"
+        "{'id':5,'t':9,'kind':'drop','send':4,'why':'LOSS'} | found \"LOSS\"",
+        "{'id':5,'t':9,'kind':'call','peer':0,'op':'stop','seq':1} | expected start, done,"
             + " get, put, append, found \"stop\"",
-        "{'id':5,'t':9,'kind':'call','peer':0,'op':'get','seq':1} | 56 | the line needs \"key\""
+        "{'id':5,'t':9,'kind':'call','peer':0,'op':'get','seq':1} | the line needs \"key\""
             + " (kind call, op get)",
-        "{'id':5,'t':9,'kind':'call','peer':0,'op':'put','seq':1,'key':'k'} | 66 | the line needs"
+        "{'id':5,'t':9,'kind':'call','peer':0,'op':'put','seq':1,'key':'k'} | the line needs"
             + " \"value\" (kind call, op put)",
-        "{'id':5,'t':9,'kind':'result','peer':0,'op':'get','seq':1} | 58 | the line needs \"value\""
+        "{'id':5,'t':9,'kind':'result','peer':0,'op':'get','seq':1} | the line needs \"value\""
             + " (kind result, op get)",
         "{'id':5,'t':9,'kind':'reply','rpc':1,'from':0,'to':1,'msg':'PutReply','result':'DONE'} |"
-            + " 80 | expected done, retry, found \"DONE\"",
-        "{'id':5,'t':9,'kind':'call','peer':0,'op':'start','seq':1,'value':3} | 67 | expected a"
+            + " expected done, retry, found \"DONE\"",
+        "{'id':5,'t':9,'kind':'call','peer':0,'op':'start','seq':1,'value':3} | expected a"
             + " value with its type",
-        "{'id':5,'t':9,'kind':'call','peer':0,'op':'start','seq':1,'value':[]} | 67 | expected a"
+        "{'id':5,'t':9,'kind':'call','peer':0,'op':'start','seq':1,'value':[]} | expected a"
             + " value",
-        "{'id':5,'t':9,'kind':'call','peer':0,'op':'start','seq':1,'value':{'type':'int','value':'x'}}"
-            + " | 89 | expected one int, found \"x\"",
-        "{'id':5,'t':9,'kind':'call','peer':0,'op':'start','seq':1,'value':{'value':1}}            "
-            + " | 67 | the object needs \"type\"",
-        "{'id':5,'t':9,'kind':'call','peer':0,'op':'start','seq':1} | 58 | the line needs \"value\""
+        "{'id':5,'t':9,'kind':'call','peer':0,'op':'start','seq':1,'value':{'type':'int','value':'x'}} |"
+            + " expected one int, found \"x\"",
+        "{'id':5,'t':9,'kind':'call','peer':0,'op':'start','seq':1,'value':{'value':1}}             |"
+            + " the object needs \"type\"",
+        "{'id':5,'t':9,'kind':'call','peer':0,'op':'start','seq':1} | the line needs \"value\""
             + " (kind call, op start)",
-        "{'id':5,'t':9,'kind':'call','peer':0,'op':'start','seq':1,'value':null} | 71 | the line"
+        "{'id':5,'t':9,'kind':'call','peer':0,'op':'start','seq':1,'value':null} | the line"
             + " needs \"value\"",
-        "{'id':5,'t':9,'kind':'send','rpc':1,'from':0,'to':1,'msg':'AcceptArgs','seq':1,'n':2}"
-            + " | 85 | the line needs \"v\" (kind send, msg AcceptArgs)",
-        "{'id':5,'t':9,'kind':'send','rpc':1,'from':0,'to':1,'msg':'ChooseArgs','seq':1} | 79 |"
+        "{'id':5,'t':9,'kind':'send','rpc':1,'from':0,'to':1,'msg':'AcceptArgs','seq':1,'n':2} |"
+            + " the line needs \"v\" (kind send, msg AcceptArgs)",
+        "{'id':5,'t':9,'kind':'send','rpc':1,'from':0,'to':1,'msg':'ChooseArgs','seq':1} |"
             + " the line needs \"v\" (kind send, msg ChooseArgs)",
-        "{'id':5,'t':9,'kind':'result','peer':0,'op':'status','seq':1} | 61 | needs" + " \"fate\"",
-        "{'id':5,'t':9,'kind':'result','peer':0,'op':'min'} | 50 | needs" + " \"number\"",
-        "{'id':5,'t':9,'kind':'send','rpc':1,'from':0,'to':1,'msg':'SeqReply','ok':true} | 59 |"
+        "{'id':5,'t':9,'kind':'result','peer':0,'op':'status','seq':1} | needs" + " \"fate\"",
+        "{'id':5,'t':9,'kind':'result','peer':0,'op':'min'} | needs" + " \"number\"",
+        "{'id':5,'t':9,'kind':'send','rpc':1,'from':0,'to':1,'msg':'SeqReply','ok':true} |"
             + " expected PrepareArgs, AcceptArgs, ChooseArgs, SeqArgs, GetArgs, PutArgs,"
             + " AppendArgs, found \"SeqReply\"",
-        "{'id':5,'t':9,'kind':'send','rpc':1,'from':0,'to':1,'msg':'PrepareArgs','seq':1} | 80 |"
+        "{'id':5,'t':9,'kind':'send','rpc':1,'from':0,'to':1,'msg':'PrepareArgs','seq':1} |"
             + " the line needs \"n\" (kind send, msg PrepareArgs)",
-        "{'id':5,'t':9,'kind':'deaf','peer':0,'deaf':1} | 45 | expected true or false,"
-            + " found a number",
-        "{'kind':'choice','key':'k','value':1} | 9 | a choice comes before the" + " first event",
-        "{'kind':'finding','rule':'r','text':'t','evidence':['a']} | 53 | expected a whole number",
-        "{'kind':'finding','rule':'r','text':'t','evidence':7} | 52 | expected a list"
-            + " in brackets",
-        "{'kind':'finding','rule':'r','text':'t','severity':'bad'} | 52 | expected hard, bound,"
+        "{'id':5,'t':9,'kind':'deaf','peer':0,'deaf':1} | expected true or false," + " found 1",
+        "{'kind':'choice','key':'k','value':1} | a choice comes before the" + " first event",
+        "{'kind':'finding','rule':'r','text':'t','evidence':['a']} | expected a whole number",
+        "{'kind':'finding','rule':'r','text':'t','evidence':7} | expected a list" + " in brackets",
+        "{'kind':'finding','rule':'r','text':'t','severity':'bad'} | expected hard, bound,"
             + " advice",
-        "{'id':5,'t':9,'kind':'note','text':'\\x'} | 38 | Invalid escape",
-        "{'id':5,'t':9,'kind':'note','text':'\\u00g0'} | 42 | Malformed" + " Unicode escape",
+        "{'id':5,'t':9,'kind':'note','text':'\\x'} | malformed",
+        "{'id':5,'t':9,'kind':'note','text':'\\u00g0'} | malformed",
       })
-  void theFirstThingWrongIsNamedWithItsColumn(String line, int column, String problem) {
-    assertProblem(HEADER + HEAL + line + "\n{'id':6,'t':9,'kind':'heal'}\n", 3, column, problem);
+  void theFirstThingWrongIsNamed(String line, String problem) {
+    assertProblem(HEADER + HEAL + line + "\n{'id':6,'t':9,'kind':'heal'}\n", 3, problem);
   }
 
   @Test
   void aLineCutInTheMiddleOfTheFileIsAnError() {
-    assertProblem(HEADER + "{'id':4,'t':\n" + HEAL, 2, 13, "the line ends before its object");
+    assertProblem(HEADER + "{'id':4,'t':\n" + HEAL, 2, "the line ends before its object");
   }
 
   @Test
   void anEventAfterAFindingIsOutOfOrder() {
     String finding = "{'kind':'finding','rule':'r','text':'t','evidence':[]}\n";
 
-    assertProblem(HEADER + finding + HEAL, 3, 22, "an event comes before the first finding");
+    assertProblem(HEADER + finding + HEAL, 3, "an event comes before the first finding");
   }
 
   @Test
@@ -194,20 +189,20 @@ class TraceReaderErrorsTest {
 
     TraceFormatException e = problem(bytes);
 
-    assertThat(e).hasMessageContaining("line 2, column 10: expected UTF-8, found the byte 0xe9");
+    assertThat(e).hasMessageContaining("line 2: the line is not UTF-8");
   }
 
   @Test
   void deepNestingIsRefusedNotOverflowed() {
-    assertProblem(HEADER + "{'new':" + "[".repeat(100_000) + "\n", 2, 1007, "Nesting limit 1000");
+    assertProblem(HEADER + "{'new':" + "[".repeat(100_000) + "\n", 2, "nested over 1000");
   }
 
-  private static void assertProblem(String text, int line, int column, String problem) {
+  private static void assertProblem(String text, int line, String problem) {
     TraceFormatException e = problem(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
 
-    assertThat(e).hasMessageStartingWith("bad.jsonl, line " + e.line() + ", column " + e.column());
-    assertThat(e).hasMessageContaining(problem);
-    assertThat(e.line() + ":" + e.column()).as(e.getMessage()).isEqualTo(line + ":" + column);
+    assertThat(e)
+        .hasMessageStartingWith("bad.jsonl, line " + line + ": ")
+        .hasMessageContaining(problem);
   }
 
   private static TraceFormatException problem(byte[] bytes) {

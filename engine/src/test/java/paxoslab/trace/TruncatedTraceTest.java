@@ -63,7 +63,7 @@ class TruncatedTraceTest {
 
     assertThatExceptionOfType(TraceFormatException.class)
         .isThrownBy(() -> TraceReader.read(file))
-        .withMessageContaining("line 1, column 23: the file is cut short: the line ends");
+        .withMessageContaining("line 1: the file is cut short: the line ends");
   }
 
   @Test

@@ -71,7 +71,7 @@ public final class CheckCommand extends LabCommand {
         default ->
             throw new UserError(
                 path
-                    + (", line 1, column 1: expected the header of a trace, {\"format\":\"%s\",…},"
+                    + (", line 1: expected the header of a trace, {\"format\":\"%s\",…},"
                             + " or of a history, {\"format\":\"%s\",\"version\":1}")
                         .formatted(TraceReader.FORMAT, HistoryReader.FORMAT));
       };

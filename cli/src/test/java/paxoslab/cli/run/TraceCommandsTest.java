@@ -300,7 +300,7 @@ class TraceCommandsTest {
     Files.writeString(root.resolve("no.jsonl"), "hello\n");
 
     assertThat(lab.run("check", "no.jsonl")).isEqualTo(2);
-    assertThat(lab.err()).contains("no.jsonl, line 1, column 1: ").hasLineCount(1);
+    assertThat(lab.err()).contains("no.jsonl, line 1: ").hasLineCount(1);
   }
 
   @Test
