@@ -58,9 +58,14 @@ record BundleManifest(SortedMap<String, String> checksums, Optional<Instant> cre
   }
 
   static BundleManifest read(Path list) throws IOException {
+    return parse(Files.readAllBytes(list), list);
+  }
+
+  /** Parses the content of the file {@code list}, which messages name. */
+  static BundleManifest parse(byte[] content, Path list) throws IOException {
     SortedMap<String, String> sums = new TreeMap<>();
     Optional<Instant> made = Optional.empty();
-    for (String line : Files.readAllLines(list)) {
+    for (String line : new String(content, StandardCharsets.UTF_8).lines().toList()) {
       int space = line.indexOf(' ');
       String path = line.substring(space + 1);
       if (line.startsWith(TIME_PREFIX)) {

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,8 @@ import paxoslab.solution.SolutionFinder;
  * a manifest ({@link BundleManifest}) with the checksums of the files as they were handed out,
  * which reveals the student's edits. A newer bundle leaves edited files alone in the folders where
  * students write, and replaces them elsewhere. Before the first file changes, all affected files
- * are saved in an {@link UpdateBackup}, so no work is lost.
+ * are saved in an {@link UpdateBackup}, so no work is lost. {@link UpdateJournal} lets the next
+ * command finish an interrupted change.
  */
 public final class TreeUpdate {
   /**
@@ -40,9 +40,8 @@ public final class TreeUpdate {
    */
   public static final String NEW_VERSIONS_FOLDER = ".lab/new/";
 
-  private static final String CHANGELOG = "CHANGELOG.md";
-
   private final Path tree;
+  private final UpdateJournal journal;
 
   /** The bundle or older tree that supplies the files; null for an undo. */
   private final @Nullable Path source;
@@ -70,7 +69,8 @@ public final class TreeUpdate {
     EDIT_LEFT
   }
 
-  private TreeUpdate(Path tree, @Nullable Path source) {
+  private TreeUpdate(Path tree, UpdateJournal journal, @Nullable Path source) {
+    this.journal = journal;
     this.tree = tree;
     this.source = source;
   }
@@ -79,7 +79,8 @@ public final class TreeUpdate {
    * Plans the update of a student's tree; without a bundle, uses the latest one next to the tree.
    */
   public static TreeUpdate planUpdate(Optional<Path> bundle, Path tree) throws IOException {
-    BundleManifest oldManifest = BundleManifest.readFromTree(tree);
+    UpdateJournal journal = new UpdateJournal(tree);
+    BundleManifest oldManifest = journal.manifest();
     if (oldManifest.checksums().isEmpty()) {
       throw new IOException(
           "this folder has no list of its files; unpack the new zip beside it, and run"
@@ -87,7 +88,7 @@ public final class TreeUpdate {
     }
     BundleContents contents =
         bundle.isPresent() ? BundleContents.read(bundle.get()) : findBundleBeside(tree);
-    TreeUpdate update = new TreeUpdate(tree, contents.from());
+    TreeUpdate update = new TreeUpdate(tree, journal, contents.from());
     boolean isSameBundle = contents.manifest().checksums().equals(oldManifest.checksums());
     if (isSameBundle) {
       update.planRestoringTests(contents, oldManifest);
@@ -111,7 +112,7 @@ public final class TreeUpdate {
       throws IOException {
     for (var file : bundle.files().entrySet()) {
       String path = file.getKey();
-      Optional<byte[]> current = readIfExists(tree.resolve(path));
+      Optional<byte[]> current = journal.read(path);
       if (path.startsWith(TestSources.FOLDER)
           && (current.isEmpty() || isEdited(path, current, manifest))) {
         planBundleFile(path, file.getValue(), manifest);
@@ -132,7 +133,7 @@ public final class TreeUpdate {
       planBundleFile(file.getKey(), file.getValue(), oldManifest);
     }
     for (String path : oldManifest.checksums().keySet()) {
-      Optional<byte[]> current = readIfExists(tree.resolve(path));
+      Optional<byte[]> current = journal.read(path);
       if (bundle.files().containsKey(path) || current.isEmpty()) {
         continue;
       }
@@ -172,14 +173,14 @@ public final class TreeUpdate {
           older + " holds no lab-skeleton with your peer; name your older folder");
     }
     BundleManifest oldManifest = BundleManifest.readFromTree(older);
-    BundleManifest newManifest = BundleManifest.readFromTree(tree);
-    TreeUpdate update = new TreeUpdate(tree, older);
+    TreeUpdate update = new TreeUpdate(tree, new UpdateJournal(tree), older);
+    BundleManifest newManifest = update.journal.manifest();
     for (String folder : BundleManifest.STUDENT_FOLDERS) {
       for (String file : ProjectFiles.found(older.resolve(folder))) {
         String path = folder + file;
         byte[] content = Files.readAllBytes(older.resolve(path));
         if (!oldManifest.isUntouched(path, content)) {
-          Optional<byte[]> current = readIfExists(tree.resolve(path));
+          Optional<byte[]> current = update.journal.read(path);
           if (isEdited(path, current, newManifest) && !hasContent(current, content)) {
             update.recordFate(Fate.EDIT_REPLACED, path);
           }
@@ -200,18 +201,24 @@ public final class TreeUpdate {
    * Returns the applied change; empty if there was no update.
    */
   public static Optional<TreeUpdate> undo(Path tree) throws IOException {
+    return undo(tree, () -> {});
+  }
+
+  static Optional<TreeUpdate> undo(Path tree, Runnable afterEachWrite) throws IOException {
+    UpdateJournal journal = new UpdateJournal(tree);
+    journal.closeInterruptedUpdate();
     if (UpdateBackup.BEFORE_UPDATE.count(tree) == 0) {
       return Optional.empty();
     }
-    TreeUpdate undo = new TreeUpdate(tree, null);
+    TreeUpdate undo = new TreeUpdate(tree, journal, null);
     Path zip = UpdateBackup.BEFORE_UPDATE.latest(tree);
     try (FileSystem backup = FileSystems.newFileSystem(zip)) {
       BundleManifest written = UpdateBackup.writtenFiles(backup);
       for (String path : written.checksums().keySet()) {
-        undo.planRevert(path, readIfExists(backup.getPath(path)), written);
+        undo.planRevert(path, UpdateJournal.readIfExists(backup.getPath(path)), written);
       }
     }
-    undo.apply(UpdateBackup.BEFORE_UNDO);
+    journal.write(UpdateBackup.BEFORE_UNDO, undo.plannedFiles, afterEachWrite);
     HeldFiles.delete(zip);
     return Optional.of(undo);
   }
@@ -224,15 +231,17 @@ public final class TreeUpdate {
    */
   private void planRevert(String path, Optional<byte[]> original, BundleManifest written)
       throws IOException {
-    Optional<byte[]> current = readIfExists(tree.resolve(path));
+    Optional<byte[]> current = journal.read(path);
+    if (original.isPresent() && hasContent(current, original.get())) {
+      return;
+    }
     if (isEdited(path, current, written)) {
       if (BundleManifest.isInStudentFolder(path)) {
         recordFate(Fate.EDIT_KEPT, path);
         return;
       }
-      boolean isAlreadyReverted = original.isPresent() && hasContent(current, original.get());
       // A jar whose deletion was postponed looks edited, but isn't.
-      if (!isAlreadyReverted && !path.startsWith(LabJars.LIB)) {
+      if (!path.startsWith(LabJars.LIB)) {
         recordFate(Fate.EDIT_REPLACED, path);
       }
     }
@@ -266,69 +275,16 @@ public final class TreeUpdate {
 
   /** True if the tree is up to date. */
   public boolean isEmpty() {
-    return plannedFiles.isEmpty();
+    return plannedFiles.isEmpty() && !journal.wasInterrupted();
   }
 
   /** Saves a backup, and then writes and deletes the planned files. */
   public void apply() throws IOException {
-    apply(UpdateBackup.BEFORE_UPDATE);
+    apply(() -> {});
   }
 
-  private void apply(UpdateBackup backup) throws IOException {
-    backup.write(tree, plannedFiles);
-    List<Map.Entry<String, Optional<byte[]>>> inOrder = new ArrayList<>(plannedFiles.entrySet());
-    inOrder.sort(Comparator.comparing(file -> writeOrder(file.getKey())));
-    for (var file : inOrder) {
-      Path path = tree.resolve(file.getKey());
-      if (file.getValue().isEmpty() && file.getKey().startsWith(LabJars.LIB)) {
-        deleteAtExit(path);
-      } else if (file.getValue().isEmpty()) {
-        HeldFiles.delete(path);
-        deleteEmptyFolders(tree.relativize(path).getParent());
-      } else {
-        ZipFile.write(path, file.getValue().get(), /* replace= */ true);
-        if (StudentTree.isExecutable(file.getKey()) && !path.toFile().setExecutable(true)) {
-          throw new IOException(path + " can't be made executable");
-        }
-      }
-    }
-  }
-
-  /** Deletes empty folders upwards, because an empty lab folder would still count as a lab. */
-  private void deleteEmptyFolders(@Nullable Path folder) {
-    for (Path ancestor = folder; ancestor != null; ancestor = ancestor.getParent()) {
-      // Deleting fails at the first folder that isn't empty.
-      if (!tree.resolve(ancestor).toFile().delete()) {
-        return;
-      }
-    }
-  }
-
-  /**
-   * Sorts the jars first and their index last, so that the program still starts after an
-   * interrupted update.
-   */
-  private static int writeOrder(String path) {
-    if (path.equals(LabJars.INDEX)) {
-      return 2;
-    }
-    return path.startsWith(LabJars.LIB) ? 0 : 1;
-  }
-
-  /**
-   * Deletes a jar and then its folder when this process ends, because it may be running from it. A
-   * jar that another process still uses is left to {@link UpdateLeftovers}.
-   */
-  private void deleteAtExit(Path jar) {
-    Path relative = tree.relativize(jar);
-    for (int depth = 1; depth <= relative.getNameCount(); depth++) {
-      // The JVM deletes in reverse order, and skips folders that aren't empty.
-      tree.resolve(relative.subpath(0, depth)).toFile().deleteOnExit();
-    }
-  }
-
-  private static Optional<byte[]> readIfExists(Path file) throws IOException {
-    return Files.isRegularFile(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+  void apply(Runnable afterEachWrite) throws IOException {
+    journal.write(UpdateBackup.BEFORE_UPDATE, plannedFiles, afterEachWrite);
   }
 
   private void recordFate(Fate fate, String path) {
@@ -343,7 +299,7 @@ public final class TreeUpdate {
   /** Plans taking one file from the new bundle, or keeping the student's version of it. */
   private void planBundleFile(String path, byte[] content, BundleManifest oldManifest)
       throws IOException {
-    Optional<byte[]> current = readIfExists(tree.resolve(path));
+    Optional<byte[]> current = journal.read(path);
     boolean wasEdited = isEdited(path, current, oldManifest);
     boolean wasDeleted = current.isEmpty() && oldManifest.checksums().containsKey(path);
 
@@ -377,7 +333,7 @@ public final class TreeUpdate {
     }
     plannedFiles.put(path, Optional.of(content));
     recordFate(current.isPresent() ? Fate.CHANGED : Fate.ADDED, path);
-    if (path.equals(CHANGELOG)) {
+    if (path.equals(Changelog.NAME)) {
       news.addAll(Changelog.newEntries(current.orElse(new byte[0]), content));
     }
   }

@@ -26,6 +26,8 @@ enum UpdateBackup {
    */
   private static final String WRITTEN_FILES = ".written";
 
+  private static final String UNDO_MARK = ".undo";
+
   private final String label;
 
   UpdateBackup(String label) {
@@ -33,26 +35,30 @@ enum UpdateBackup {
   }
 
   /**
-   * Writes the next backup of this series.
+   * Packs a backup of this series.
    *
    * @param plannedFiles the new contents by path; a value is empty if the file will be deleted
    */
-  void write(Path tree, SortedMap<String, Optional<byte[]>> plannedFiles) throws IOException {
-    Path zip = zip(tree, count(tree) + 1);
+  byte[] pack(SortedMap<String, Optional<byte[]>> plannedFiles, UpdateJournal tree)
+      throws IOException {
     SortedMap<String, byte[]> entries = new TreeMap<>();
     SortedMap<String, byte[]> newContents = new TreeMap<>();
     for (var planned : plannedFiles.entrySet()) {
-      Path file = tree.resolve(planned.getKey());
-      if (Files.isRegularFile(file)) {
-        entries.put(planned.getKey(), Files.readAllBytes(file));
-      }
+      tree.read(planned.getKey()).ifPresent(content -> entries.put(planned.getKey(), content));
       newContents.put(planned.getKey(), planned.getValue().orElse(new byte[0]));
     }
     entries.put(WRITTEN_FILES, BundleManifest.of(newContents, Optional.empty()).text());
-    ZipFile.write(zip, ZipFile.pack(entries, Set.of()), /* replace= */ false);
+    if (this == BEFORE_UNDO) {
+      entries.put(UNDO_MARK, new byte[0]);
+    }
+    return ZipFile.pack(entries, Set.of());
   }
 
-  /** The number of backups in this series, including that of an interrupted change. */
+  /** The series of an opened backup that has no number yet. */
+  static UpdateBackup seriesOf(FileSystem backup) {
+    return Files.exists(backup.getPath(UNDO_MARK)) ? BEFORE_UNDO : BEFORE_UPDATE;
+  }
+
   int count(Path tree) {
     int count = 0;
     while (Files.exists(zip(tree, count + 1))) {
@@ -63,6 +69,10 @@ enum UpdateBackup {
 
   Path latest(Path tree) {
     return zip(tree, count(tree));
+  }
+
+  Path next(Path tree) {
+    return zip(tree, count(tree) + 1);
   }
 
   /** Reads, from an opened backup, the checksums of the files as its change left them. */

@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
       "Your solution and your own tests stay as they are. If you changed another",
       "file of the zip, the new one replaces it; --undo brings yours back. An update",
       "from the zip that you already have restores the sources of the graded tests.",
+      "If an update is interrupted, run it again.",
       "Exit status: 0 updated, or nothing was new, 2 the command could not run."
     })
 public final class UpdateCommand extends LabCommand {

@@ -111,7 +111,7 @@ public final class WholeFile {
   /**
    * Moves the temporary file {@code partial} to {@code target}, atomically if the system allows it.
    */
-  static void replace(Path target, Path partial) throws IOException {
+  public static void replace(Path target, Path partial) throws IOException {
     try {
       HeldFiles.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
     } catch (AtomicMoveNotSupportedException e) {
