@@ -69,12 +69,12 @@ public final class ProjectFiles {
     }
   }
 
-  /** True for the top of a checkout, and for a project that a larger repository tracks. */
+  /** True for the top of a checkout, and for a folder that a larger repository tracks. */
   static boolean hasGit(Path root) throws IOException {
     return Files.exists(root.resolve(".git"))
         || (Stream.iterate(root.toAbsolutePath(), Objects::nonNull, Path::getParent)
                 .anyMatch(folder -> Files.exists(folder.resolve(".git")))
-            && !git(root, "ls-files", "-z", StudentProject.POM).isEmpty());
+            && !git(root, "ls-files", "-z").isEmpty());
   }
 
   private static SortedSet<String> git(Path root, String... words) throws IOException {

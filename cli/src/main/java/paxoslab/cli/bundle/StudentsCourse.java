@@ -181,7 +181,7 @@ public final class StudentsCourse {
   /** Makes the example test and the launch configurations use the course's first lab. */
   private void replacePaxosExamples() throws IOException {
     Assignment firstLab = course.labs().get(0);
-    ExampleLesson.generate(otherLabs.get(0), firstLab.lessons())
+    ExampleLesson.generate(otherLabs.get(0), CourseExamples.testsOf(firstLab))
         .ifPresent(source -> putText(ExampleLesson.FILE, source));
     CourseExamples examples = CourseExamples.of(firstLab);
     for (String path : LAUNCH_CONFIGURATIONS) {

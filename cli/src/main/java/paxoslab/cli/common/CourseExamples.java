@@ -10,7 +10,7 @@ import paxoslab.store.Assignment;
  * Rewrites example commands, which are written for Paxos or the lab {@code counter}, so that they
  * use a course's first lab.
  *
- * @param testId the id of that lab's last test
+ * @param testId the id of that lab's last test that isn't hidden
  * @param firstTopic the letter with which the id of its first test begins
  * @param server the name of a server in that test
  */
@@ -18,10 +18,17 @@ public record CourseExamples(String lab, String testId, char firstTopic, String 
   private static final Pattern EXAMPLE_TEST_ID = Pattern.compile("(?i)\\b(?:[AB]\\d\\d|Z04)\\b");
 
   public static CourseExamples of(Assignment firstLab) {
-    List<LessonMethod> tests = firstLab.lessons();
+    List<LessonMethod> tests = testsOf(firstLab);
     LessonMethod last = tests.get(tests.size() - 1);
     return new CourseExamples(
         firstLab.name(), last.id(), tests.get(0).id().charAt(0), last.cast().names().get(0));
+  }
+
+  /** The tests from which examples may be taken: those that students get, unless there are none. */
+  public static List<LessonMethod> testsOf(Assignment lab) {
+    List<LessonMethod> handedOut =
+        lab.lessons().stream().filter(test -> !test.isWithheld()).toList();
+    return handedOut.isEmpty() ? lab.lessons() : handedOut;
   }
 
   /** Returns the text with this course's test, server and lab in place of the default examples. */

@@ -125,6 +125,22 @@ class CourseBundleTest {
   }
 
   @Test
+  void hiddenTestOfALabIsNamedNowhere() throws IOException {
+    tree.put(
+        "labs/counter/hidden/Surprise.java",
+        """
+        package counter.hidden;
+        import paxoslab.junit.*;
+        class Surprise {
+          @Lesson(id = "Z77", title = "An ambush")
+          void run(@Servers(value = 1, clients = 1) Service<counter.api.Adder> counter) {}
+        }
+        """);
+
+    assertNothingNames(bundle("counter"), "\\bZ77|ambush");
+  }
+
+  @Test
   void courseOnMultiPaxosHasNothingOfRaft() throws IOException {
     Map<String, String> files = bundle("A multipaxos kv shards");
 

@@ -206,8 +206,7 @@ class GeneratedCoursesTest {
         "{'leaveOut': 'Y02', 'lessons': [{'id': 'Y02', 'points': 9}]}",
         "{'stages': [{'stage': '1', 'lessons': 'A Y02'}, {'stage': '2', 'lessons': 'Y'},], 'lessons': [{'id': 'Y02'}]}",
         "{'leaveOut': 'G', 'due': null, 'labs': [{'lab': 'A', 'leaveOut': null}]}",
-        "{'lessons': [{'id': 'A02', 'visibility': 'hidden'}], 'labs': [{'lab': 'A', 'lessons': []}]}",
-        "{'topics': [{'topic': 'B', 'points': 101}], 'lessons': [{'id': 'B02', 'visibility': 'hidden'}]}"
+        "{'topics': [{'topic': 'B', 'points': 101}], 'lessons': [{'id': 'Y02', 'visibility': 'hidden'}]}"
       })
   void removingSecretsChangesNoVisibleTest(String course) throws IOException {
     Files.writeString(root.resolve("course.json"), course);
