@@ -81,8 +81,9 @@ public final class AcceptorRecord {
     boolean higher = now.ballot() > promised.ballot();
     promised = higher ? now : promised;
     if (handling.reply().msg() instanceof PrepareReply answer) {
-      reported.merge(answer.na(), now.ballot(), Math::max);
-      promises(now, answer.na());
+      int na = Accepted.ballotIn(answer);
+      reported.merge(na, now.ballot(), Math::max);
+      promises(now, na);
     } else if (handling.send.msg() instanceof AcceptArgs args) {
       accepts(new Accepted(args.n(), (Value) args.v(), at));
     }

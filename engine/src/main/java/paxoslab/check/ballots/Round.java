@@ -171,7 +171,8 @@ public final class Round {
     }
     // A refused prepare may tell what was accepted, too: no promise, but news to learn from.
     if (answer.reply().msg() instanceof PrepareReply p && (p.ok() || p.na() >= 0)) {
-      PromiseGot now = new PromiseGot(this, answer.peer(), p.na(), (Value) p.va(), got);
+      PromiseGot now =
+          new PromiseGot(this, answer.peer(), Accepted.ballotIn(p), (Value) p.va(), got);
       List<PromiseGot> same = p.ok() ? promises : refusals;
       if (same.stream().noneMatch(now::saysTheSame)) {
         same.add(now);

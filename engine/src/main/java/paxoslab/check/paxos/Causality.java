@@ -149,12 +149,12 @@ public final class Causality extends Monitor {
     Value value = handling.reply().msg() instanceof PrepareReply p ? (Value) p.va() : null;
     if (event instanceof Reply reply) {
       pastByMessage.put(reply.id(), past.tookPart[reply.from()]);
-      if (handling.isYes() || past.isSecret(value)) {
+      boolean reportsVote = reply.msg() instanceof PrepareReply p && p.ok() && p.na() >= 0;
+      if (reportsVote || past.isSecret(value)) {
         checkOutput(handling.seq(), reply, "replies to prepare with", value);
       }
     } else {
-      // A rejection may carry a placeholder as its value, so count only values that its sender
-      // knew.
+      // A reply without a vote may carry a placeholder, so count only values that its sender knew.
       boolean isRealValue = value != null && past.values.get(handling.peer()).contains(value);
       long senderPast = pastByMessage.getOrDefault(event.send(), 0L);
       past.learn(event.peer(), senderPast, isRealValue ? value : null);

@@ -236,6 +236,7 @@ public final class PaxosChecks {
       } else if (handling.reply().msg() instanceof PrepareReply promise) {
         promiseRises.promised(handling);
         promiseHonest.promised(handling, promise);
+        replyFields.promised(handling, promise);
         chooseEarned.promised(handling);
       } else if (handling.send.msg() instanceof AcceptArgs accept) {
         promiseKept.accepted(handling);

@@ -20,7 +20,7 @@ import paxoslab.wire.Value;
  * <p>It must report at least what was certainly accepted (answered before the prepare arrived, or
  * answered meanwhile at a lower ballot), and only what may have been: answered, still being
  * handled, stored before a rejection, or its own proposal, which it may have handed to itself once
- * a majority had promised. A value without a ballot does no harm if it is the chosen one.
+ * a majority had promised. If it rightly reports no vote, {@link ReplyFields} checks the fields.
  */
 final class PromiseHonest extends Monitor {
   PromiseHonest(Run run) {
@@ -31,7 +31,8 @@ final class PromiseHonest extends Monitor {
     Accepted owed = handling.accepted;
     int na = answer.na();
     Value va = (Value) answer.va();
-    if (na >= owed.ballot() && mayReport(handling, na, va)) {
+    int vote = Accepted.ballotIn(answer);
+    if (vote >= owed.ballot() && (vote < 0 || mayReport(handling, vote, va))) {
       return;
     }
     // What a choose brought was learned, not accepted: it has no ballot.
@@ -92,8 +93,8 @@ final class PromiseHonest extends Monitor {
   private boolean mayReport(Handling handling, int na, @Nullable Value va) {
     int peer = handling.peer();
     InstanceRecord instance = handling.known();
-    if (va == null || na < 0) {
-      return na < 0 && (va == null || instance.isKnown(peer, va));
+    if (va == null) {
+      return false;
     } else if (instance.mayHaveAccepted(peer, na, va)) {
       return true;
     }

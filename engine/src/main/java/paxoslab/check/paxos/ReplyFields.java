@@ -4,12 +4,15 @@ import paxoslab.api.AcceptReply;
 import paxoslab.api.ChooseReply;
 import paxoslab.api.PrepareReply;
 import paxoslab.api.SeqReply;
+import paxoslab.check.ballots.Accepted;
 import paxoslab.check.ballots.Handling;
 import paxoslab.rules.Rules;
+import paxoslab.wire.Brief;
+import paxoslab.wire.Value;
 
 /**
- * Checks the fields of replies that safety doesn't depend on: the promised ballot, and the {@code
- * ok} of an acknowledgement. Each peer is reported once.
+ * Checks the fields of replies that safety doesn't depend on: the promised ballot, how a promise
+ * says that it has no vote, and the {@code ok} of an acknowledgement. Each peer is reported once.
  */
 final class ReplyFields extends Monitor {
   ReplyFields(Run run) {
@@ -27,6 +30,24 @@ final class ReplyFields extends Monitor {
       checkBallot(handling, vote.n());
     } else if (reply instanceof AcceptReply vote) {
       checkBallot(handling, vote.n());
+    }
+  }
+
+  /** A promise without a vote may carry the chosen value, if its acceptor has learned it. */
+  void promised(Handling handling, PrepareReply promise) {
+    Value va = (Value) promise.va();
+    boolean hasNoVote = handling.accepted.ballot() < 0 && Accepted.ballotIn(promise) < 0;
+    boolean saysSo =
+        promise.na() == -1 && (va == null || handling.known().isKnown(handling.peer(), va));
+    if (hasNoVote && !saysSo) {
+      report(
+          handling,
+          "replies to prepare %d for instance %d with na = %d and va = %s; without a vote they should be -1 and null"
+              .formatted(
+                  handling.ballot(),
+                  handling.seq(),
+                  promise.na(),
+                  va == null ? "null" : Brief.of(va)));
     }
   }
 

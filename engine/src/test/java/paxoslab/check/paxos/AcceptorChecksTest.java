@@ -2,8 +2,10 @@ package paxoslab.check.paxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import paxoslab.api.PrepareReply;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.check.TraceBuilder;
 import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.rules.Severity;
@@ -346,11 +348,31 @@ class AcceptorChecksTest {
     assertThat(run.broken()).isEmpty();
   }
 
-  @Test
-  void promiseWithAValueButNoBallotIsDishonest() {
-    int rpc = run.sendPrepare(0, 1, 3);
-    run.deliver(rpc).reply(rpc, new PrepareReply(true, 3, -1, TraceBuilder.text("x")));
+  @ParameterizedTest
+  @CsvSource({"-1, b", "-1, placeholder", "-2,", "0,"})
+  void wrongFieldsInAPromiseWithoutAVoteOnlyWarn(int na, @Nullable String va) {
+    run.prepare(0, 0, 3).prepare(0, 1, 3, na, va).accept(0, 1, 3, "a");
+    assertThat(run.broken()).containsExactly("reply-fields");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-1, a", "0,"})
+  void promiseThatReportsHalfOfItsVoteIsDishonest(int na, @Nullable String va) {
+    run.prepare(0, 0, 0).prepare(0, 1, 0).accept(0, 1, 0, "a").prepare(2, 1, 5, na, va);
     assertThat(run.broken()).containsExactly("promise-honest");
+  }
+
+  @Test
+  void valueWithoutABallotMayNotReplaceAVote() {
+    run.prepare(0, 0, 3).prepare(0, 1, 3).accept(0, 1, 3, "a");
+    run.prepare(2, 1, 5, 3, "a").prepare(2, 2, 5, -1, "b").sendAccept(2, 1, 5, "b");
+    assertThat(run.broken()).containsExactly("reply-fields", "value-adopted");
+  }
+
+  @Test
+  void placeholderWithoutABallotMayNotBeProposed() {
+    run.prepare(0, 0, 3).prepare(0, 1, 3, -1, "placeholder").sendAccept(0, 1, 3, "placeholder");
+    assertThat(run.broken()).containsExactly("reply-fields", "value-proposed");
   }
 
   @Test

@@ -116,7 +116,7 @@ class CrashExplainerTest {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     run.deliver(run.sendAccept(0, 1, 3, "a"));
     run.disk(1, DiskOp.WRITE, "vote/0", run.last());
-    run.kill(1).restart(1).prepare(2, 1, 5, -1, "a");
+    run.kill(1).restart(1).prepare(2, 1, 5, 2, "a");
 
     Finding found = forgotten(run);
 

@@ -77,7 +77,7 @@ final class VoteEntries {
                 .exchange(0, 1, new PrepareArgs(0, 6), new PrepareReply(false, 5, -1, null))),
         drawn(
             Rules.REPLY_FIELDS,
-            "A wrong field may not harm your own code, but other peers and applications rely on it. For example, reply ok to an updateDoneSeqs whose number you already knew, or its sender may retry forever.",
+            "A wrong field may not harm your own code, but other peers and applications rely on it. For example, reply ok to an updateDoneSeqs whose number you already knew, or its sender may retry forever. A promise without a vote should report -1 and null, or a proposer may adopt a value that nobody accepted.",
             "p1 has promised ballot 5, but its rejection reports -1.",
             new HandRun(3)
                 .promised(2, 1, 5)
