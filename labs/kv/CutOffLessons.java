@@ -32,15 +32,22 @@ class CutOffLessons {
     store.client(0).tell(c -> c.put("a", "old"));
     store.await();
     for (int server = 0; server < 3; server++) {
-      String value = "new" + server;
-      String others = "s%d s%d".formatted((server + 1) % 3, (server + 2) % 3);
-      store.partition("s%d c0 | %s c1".formatted(server, others));
-      store.client(1).tell(c -> c.put("a", value));
-      store.await(List.of(store.client(1)));
-      store.client(0).ask(c -> c.get("a"));
-      store.run(seconds(2));
-      store.heal();
-      store.await();
+      readAtIsolatedServer(store, server, "a");
     }
+    store.scenario(
+        "The key doesn't exist yet when the server is isolated",
+        () -> readAtIsolatedServer(store, /* server= */ 0, "b"));
+  }
+
+  private static void readAtIsolatedServer(Service<Store> store, int server, String key) {
+    String value = "new" + server;
+    String others = "s%d s%d".formatted((server + 1) % 3, (server + 2) % 3);
+    store.partition("s%d c0 | %s c1".formatted(server, others));
+    store.client(1).tell(c -> c.put(key, value));
+    store.await(List.of(store.client(1)));
+    store.client(0).ask(c -> c.get(key));
+    store.run(seconds(2));
+    store.heal();
+    store.await();
   }
 }

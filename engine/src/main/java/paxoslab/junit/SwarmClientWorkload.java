@@ -41,9 +41,6 @@ final class SwarmClientWorkload implements SwarmWorkload {
   private static final int MAX_COMPETITORS = 4;
   private static final int MAX_OPERATIONS_PER_COMPETITOR = 3;
 
-  /** The key for which clients compete. Random operations use it too. */
-  private static final String HOT_KEY = "a";
-
   private final Service<?> service;
 
   /** The clients that take part in this run. */
@@ -66,6 +63,11 @@ final class SwarmClientWorkload implements SwarmWorkload {
    * have missed those writes, and no assignment specifies how fast they must catch up.
    */
   private Duration catchUpTime = Duration.ZERO;
+
+  /** The key for which clients compete. Random operations use the first one too. */
+  private String hotKey = "a";
+
+  private int newKeys;
 
   SwarmClientWorkload(Service<?> service, List<Method> allowedOperations, SwarmRandom random) {
     this.service = service;
@@ -161,9 +163,19 @@ final class SwarmClientWorkload implements SwarmWorkload {
     int operationsPerClient = random.between(1, MAX_OPERATIONS_PER_COMPETITOR);
     for (int node : random.sample(clients, Math.min(MAX_COMPETITORS, clients.size()))) {
       for (int i = 0; i < operationsPerClient; i++) {
-        requestOnKey(node, random.pick(allowedOperations), HOT_KEY, random);
+        requestOnKey(node, random.pick(allowedOperations), hotKey, random);
       }
     }
+  }
+
+  @Override
+  public boolean hasKeys() {
+    return hasKeys;
+  }
+
+  @Override
+  public void competeForNewKey() {
+    hotKey = "new" + newKeys++;
   }
 
   @Override
@@ -178,12 +190,12 @@ final class SwarmClientWorkload implements SwarmWorkload {
 
   @Override
   public void write(int client, SwarmRandom random) {
-    requestOnKey(client, random.pick(allowedOrAll(this::isWrite)), HOT_KEY, random);
+    requestOnKey(client, random.pick(allowedOrAll(this::isWrite)), hotKey, random);
   }
 
   @Override
   public void read(int client, SwarmRandom random) {
-    requestOnKey(client, random.pick(allowedOrAll(this::isRead)), HOT_KEY, random);
+    requestOnKey(client, random.pick(allowedOrAll(this::isRead)), hotKey, random);
   }
 
   private boolean isWrite(Method operation) {
@@ -252,7 +264,7 @@ final class SwarmClientWorkload implements SwarmWorkload {
         allowedOperations.stream()
             .sorted(Comparator.comparingInt(Method::getParameterCount))
             .toList();
-    for (String key : List.of(HOT_KEY, "k0")) {
+    for (String key : List.of(hotKey, "k0")) {
       int node = random.pick(clients);
       readsFirst.forEach(method -> requestOnKey(node, method, key, random));
     }
@@ -277,7 +289,7 @@ final class SwarmClientWorkload implements SwarmWorkload {
   @Override
   public void readEdgeValues(List<Integer> servers, SwarmRandom random) {
     int node = random.pick(clients);
-    for (String key : hasKeys ? EdgeValues.STRINGS : List.of(HOT_KEY)) {
+    for (String key : hasKeys ? EdgeValues.STRINGS : List.of(hotKey)) {
       requestOnKey(node, random.pick(allowedOrAll(this::isRead)), key, random);
     }
     await(clients);

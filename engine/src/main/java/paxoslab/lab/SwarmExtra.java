@@ -11,5 +11,7 @@ public enum SwarmExtra {
   /** One instance or slot is held up while a later one proceeds. */
   HELD_SLOT,
   /** Clients keep reading at a slow server, during writes and reconfigurations. */
-  STEADY_READS
+  STEADY_READS,
+  /** A key is created while servers are isolated, and then read there. */
+  NEW_KEYS
 }

@@ -33,12 +33,13 @@ public final class ClientGroup {
 
   /**
    * Each client starts this many random operations on a few keys: 50 % appends, 10 % puts and 40 %
-   * gets.
+   * gets. Every fourth operation has a new key instead, so some gets race with a key's creation.
    */
   public static void mix(Store store, int operations, int keys) {
     for (int number = 1; number <= operations; number++) {
       for (int client = 0; client < store.clients(); client++) {
-        String key = "k" + store.random().nextInt(keys);
+        String usualKey = "k" + store.random().nextInt(keys);
+        String key = number % 4 == 0 ? "new" + number : usualKey;
         int roll = store.random().nextInt(10);
         if (roll < 5) {
           store.client(client).append(key, mark(client, number));

@@ -140,6 +140,12 @@ final class AimedCycles {
               /* period= */ 4,
               /* turn= */ 2,
               new SteadyReadsCycle(network, faults, workload)::run);
+      case NEW_KEYS ->
+          new ExtraCycle(
+              "new-keys",
+              /* period= */ 4,
+              /* turn= */ 3,
+              new NewKeyCycle(network, faults, workload)::run);
     };
   }
 

@@ -20,6 +20,16 @@ public interface SwarmWorkload {
   /** Makes requests for one key or instance at several nodes, and doesn't wait for them. */
   void compete(SwarmRandom random);
 
+  /** Whether the requests name keys, as a store's do. */
+  default boolean hasKeys() {
+    return false;
+  }
+
+  /** Replaces the key for which clients compete with one that no request has named. */
+  default void competeForNewKey() {
+    throw new UnsupportedOperationException("these requests name no keys");
+  }
+
   /** True if all requests so far are complete. */
   boolean isIdle();
 
