@@ -33,9 +33,10 @@ jobs:
         with:
           distribution: temurin
           java-version: "17"
+      # The machine is disposable, and runs only its owner's code, so it needs no sandbox.
       - name: Grade
         working-directory: lab
-        run: sh lab grade ../handed-in --out ../results --format autolab,html
+        run: sh lab grade ../handed-in --out ../results --format autolab,html --no-sandbox
       # A course with several labs has a file for each lab that the student has begun.
       - name: Show the points
         if: ${{ !cancelled() }}

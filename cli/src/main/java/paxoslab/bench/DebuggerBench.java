@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import paxoslab.child.Placement;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debuggee;
 import paxoslab.debug.Debugger;
@@ -53,7 +54,8 @@ public record DebuggerBench(CarrierPool pool, Path root) {
     Stopwatch watch = new Stopwatch();
     Debugger debugger =
         new Debugger(
-            new Debuggee(trace, sources, false, false, Hints.FULL, compiler -> solution, replay));
+            new Debuggee(
+                trace, sources, false, Placement.THIS_JVM, Hints.FULL, () -> solution, replay));
     Recording recording = debugger.record(0);
     Figure recorded =
         watch.figure("replaying and recording a node of " + run, watch.cpuSeconds(), "s", target);

@@ -10,6 +10,7 @@ import paxoslab.explore.RunResult;
 import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.local.LocalHosts;
 import paxoslab.rules.Rules;
 import paxoslab.solution.Solution;
 
@@ -40,7 +41,8 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
 
   private List<Figure> measureExhaustive() {
     Stopwatch watch = new Stopwatch();
-    ExhaustiveSearch search = new ExhaustiveSearch(solution, pool, new Scope(3, 2, 1));
+    ExhaustiveSearch search =
+        new ExhaustiveSearch(solution, pool, new LocalHosts(solution), new Scope(3, 2, 1));
     Optional<RunResult> failing = search.run(() -> true, traces -> {});
     if (failing.isPresent()) {
       throw new IllegalStateException("a rule was violated: " + failing.get().failure());

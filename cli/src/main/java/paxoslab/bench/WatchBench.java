@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.os.JvmArguments;
 
 /**
@@ -34,7 +35,8 @@ public record WatchBench(List<String> program, String lab, Path solution, int ro
     String source = Files.readString(file);
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of("test", "--watch", "--fail-fast", "--lab", lab));
-    command.addAll(List.of("--solution", JvmArguments.encode(solution.toString())));
+    command.addAll(
+        List.of(SandboxPolicy.OPTION, "--solution", JvmArguments.encode(solution.toString())));
     Process watcher = new ProcessBuilder(command).redirectErrorStream(true).start();
     try {
       awaitLines(watcher, 1);

@@ -21,6 +21,7 @@ import paxoslab.bench.RunBench;
 import paxoslab.bench.ScheduleBench;
 import paxoslab.bench.WatchBench;
 import paxoslab.bench.Workload;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Json;
 import paxoslab.cli.common.LabCommand;
@@ -178,7 +179,8 @@ final class BenchCommand extends LabCommand {
   private List<Figure> gradingJob(Path submission, Path folder)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(WorkerCommands.javaCommand(surroundings(), "-Xmx256m"));
-    command.addAll(List.of("grade", JvmArguments.encode(submission.toString())));
+    command.addAll(
+        List.of("grade", SandboxPolicy.OPTION, JvmArguments.encode(submission.toString())));
     command.addAll(List.of("--out", JvmArguments.encode(folder.resolve("out").toString())));
     return new JobBench(command).measure();
   }

@@ -278,7 +278,14 @@ public final class MavenReport implements LessonListener {
   private Report report(Header played) {
     SolutionName name = SolutionName.parse(solution(played));
     // Maven runs tests in a module's directory, but people call it from the project's.
-    RunAgain again = new RunAgain(root, root, name.servers(), name.base(), /* hasPeers= */ true);
+    RunAgain again =
+        new RunAgain(
+            root,
+            root,
+            name.servers(),
+            name.base(),
+            /* hasPeers= */ true,
+            /* skipsSandbox= */ false);
     CodeLines code = new CodeLines(SolutionFinder.sources(name.servers(), root).files());
     return new Report(Palette.PLAIN, again, traces::traceOf, hints(), code);
   }

@@ -164,6 +164,7 @@ class MaelstromTest {
                   Main.class.getName(),
                   "run",
                   "--maelstrom",
+                  "--no-sandbox",
                   "--solution",
                   store.toString())
               .directory(directory.toFile())

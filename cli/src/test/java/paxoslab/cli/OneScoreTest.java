@@ -198,7 +198,8 @@ class OneScoreTest {
       assertThat(lab.run("test", "--solution", folder, option)).isEqualTo(ExitStatus.FAILED);
       assertThat(savedScore()).as(option).isEqualTo(alone);
     }
-    JUnitBridge maven = JUnitBridge.start(root, List.of("test", "--maven", "--solution", folder));
+    JUnitBridge maven =
+        JUnitBridge.start(root, List.of("test", "--maven", "--no-sandbox", "--solution", folder));
     assertThat(maven.outcome().status()).isEqualTo(ExitStatus.FAILED);
     assertThat(savedScore()).as("as Maven runs them").isEqualTo(alone);
     WatchingStudent student = new WatchingStudent();

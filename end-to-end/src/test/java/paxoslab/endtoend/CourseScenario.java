@@ -138,7 +138,8 @@ abstract class CourseScenario {
         """);
 
     Screen graded =
-        grader.succeed("./lab grade --in ../submissions --out ../results --roster ../roster.csv");
+        grader.succeed(
+            "./lab grade --no-sandbox --in ../submissions --out ../results --roster ../roster.csv");
 
     assertThat(graded.text()).containsPattern("(?i)bob .*" + draft.regex());
     boolean hasDeadline = staff.run("test -f course.json").status() == 0;
@@ -152,6 +153,8 @@ abstract class CourseScenario {
     home.succeed("mkdir gradescope && unzip -q autograder.zip -d gradescope/source");
     Terminal gradescope = home.in("gradescope");
     gradescope.succeed("mkdir -p source/target/lab");
+    // This computer may have neither bwrap nor root's setpriv.
+    gradescope.succeed("echo --no-sandbox >>source/options");
 
     gradescope.succeed(upload);
     gradescope.succeed("LAB_AUTOGRADER_BASE=$PWD sh source/run_autograder");

@@ -44,7 +44,7 @@ class TwoPartsCourseIT extends CourseScenario {
     home.write("october.csv", "submission,submitted\nzoe,2020-10-28T10:00Z\n");
     home.write("november.csv", "submission,submitted\nzoe,2020-11-29T10:00Z\n");
     home.succeed("unzip -q submissions/zoe.zip -x '*Kv*' -d zoe");
-    String grade = "./lab grade --rubric ../term.json ";
+    String grade = "./lab grade --no-sandbox --rubric ../term.json ";
     staff.succeed(grade + "../zoe --roster ../october.csv --out ../term");
     staff.succeed(grade + "../submissions/zoe.zip --shard 1/2 --out ../part1");
     staff.succeed(grade + "../submissions/zoe.zip --shard 2/2 --out ../part2");

@@ -75,7 +75,11 @@ public final class ChildCompiler implements AutoCloseable {
 
   /** Compiles as {@link SolutionCompiler#compile(Sources)}, but within limits. */
   public Solution compile(Sources sources) {
-    return sources.onPeers(ScopedBuild.build(sources, this::classes), this::compile);
+    return sources.onPeers(compileWithoutBase(sources), this::compile);
+  }
+
+  Solution compileWithoutBase(Sources sources) {
+    return ScopedBuild.build(sources, this::classes);
   }
 
   private Map<String, byte[]> classes(Sources sources) {

@@ -20,7 +20,7 @@ import paxoslab.solution.Solution;
  *
  * <p>Not thread-safe. A violation of {@link #RULE} reports that the child was lost, and why.
  */
-public final class ChildHosts implements HostFactory, AutoCloseable {
+public final class ChildHosts implements HostFactory {
   /** The rule that a solution violates if it ends, blocks or takes over the child. */
   public static final String RULE = HostRules.PEER_PROCESS.id();
 

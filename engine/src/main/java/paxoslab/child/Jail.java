@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@code bwrap} hides the network, other processes, and all files except those that Java
  *       needs, which are read-only.
- *   <li>{@code setpriv} runs the child as another user, who can't read root's files. It is the
- *       fallback if {@code bwrap} doesn't work and the grader runs as root, as in containers.
+ *   <li>{@code setpriv} runs the child as another user, who can't read root's files. It is used if
+ *       {@code bwrap} doesn't work and the grader runs as root, but doesn't count as a sandbox.
  *   <li>{@code prlimit} limits threads and open files, and forbids writing to files.
  * </ul>
  *
@@ -52,12 +52,12 @@ public final class Jail {
   private static final String CHOWN_PIPES_SCRIPT =
       "chown " + NOBODY + " /proc/self/fd/0 /proc/self/fd/1 && exec \"$@\"";
 
-  /** Holds 1 if AppArmor forbids user namespaces. */
+  /** Holds 1 if AppArmor forbids user namespaces, as on Ubuntu from 24.04 on. */
   private static final Path APPARMOR_RESTRICTION =
       Path.of("/proc/sys/kernel/apparmor_restrict_unprivileged_userns");
 
   private static final String APPARMOR_INSTRUCTIONS =
-      " (AppArmor forbids it until its profile is loaded: sudo apt install apparmor-profiles &&"
+      "load its AppArmor profile (sudo apt install apparmor-profiles &&"
           + " sudo cp /usr/share/apparmor/extra-profiles/bwrap-userns-restrict /etc/apparmor.d/ &&"
           + " sudo apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict)";
 
@@ -101,7 +101,11 @@ public final class Jail {
   }
 
   static Jail best(Probe probe) {
-    return best(System.getenv().getOrDefault("PATH", ""), isRoot(), probe);
+    return best(searchPath(), isRoot(), probe);
+  }
+
+  private static String searchPath() {
+    return System.getenv().getOrDefault("PATH", "");
   }
 
   /** True if this process may switch to any user. */
@@ -125,8 +129,7 @@ public final class Jail {
     Path bwrap = findExecutable("bwrap", searchPath);
     Path prlimit = findExecutable("prlimit", searchPath);
     Path setpriv = isRoot ? findExecutable("setpriv", searchPath) : null;
-    boolean isLinux = System.getProperty("os.name", "").equals("Linux");
-    String noBwrapReason = isLinux ? "bwrap is not installed" : "a sandbox needs Linux";
+    String noBwrapReason = isLinux() ? "bwrap is not installed" : "a sandbox needs Linux";
     if (bwrap != null) {
       for (Path prlimitChoice : withAndWithout(prlimit)) {
         Jail jail = new Jail(bwrap, prlimitChoice, /* setpriv= */ null, noBwrapReason);
@@ -134,8 +137,7 @@ public final class Jail {
         if (failure.isEmpty()) {
           return jail;
         }
-        noBwrapReason =
-            "bwrap does not work here: " + failure.get() + appArmorRemedy(APPARMOR_RESTRICTION);
+        noBwrapReason = "bwrap does not work here: " + failure.get();
       }
     }
     Optional<String> lastFailure = Optional.empty();
@@ -151,16 +153,39 @@ public final class Jail {
     throw new ChildStartException(lastFailure.orElseThrow());
   }
 
-  /**
-   * Instructions for a machine on which AppArmor forbids namespaces to programs without a profile,
-   * as Ubuntu does from 24.04 on; empty elsewhere.
-   */
-  static String appArmorRemedy(Path restriction) {
+  private static boolean isLinux() {
+    return System.getProperty("os.name", "").equals("Linux");
+  }
+
+  /** The one-line message for code that may not run in this jail, because it is no sandbox. */
+  public String refusal(String code) {
+    boolean isInstalled = findExecutable("bwrap", searchPath()) != null;
+    return "%s may run only in a sandbox, but %s; %s, or if you trust the code, run ./lab with %s"
+        .formatted(
+            code,
+            noBwrapReason,
+            remedy(isLinux(), isInstalled, APPARMOR_RESTRICTION),
+            SandboxPolicy.OPTION);
+  }
+
+  /** How to get a sandbox on a system that has none. */
+  static String remedy(boolean isLinux, boolean isInstalled, Path appArmorRestriction) {
+    if (!isLinux) {
+      return "use a Linux computer or virtual machine with the package bubblewrap";
+    } else if (!isInstalled) {
+      return "install the package bubblewrap (sudo apt install bubblewrap)";
+    }
+    return isEnabled(appArmorRestriction)
+        ? APPARMOR_INSTRUCTIONS
+        : "allow user namespaces, which most containers forbid";
+  }
+
+  private static boolean isEnabled(Path kernelSetting) {
     try {
-      return Files.readString(restriction).strip().equals("1") ? APPARMOR_INSTRUCTIONS : "";
+      return Files.readString(kernelSetting).strip().equals("1");
     } catch (IOException e) {
-      // No such restriction in this kernel.
-      return "";
+      // This kernel has no such setting.
+      return false;
     }
   }
 

@@ -16,10 +16,7 @@ public record DebugNotice(Kind kind, String text) {
     DIVERGES,
     /** The course's hints setting withholds the {@link FailingStep}. */
     HINTS,
-    /** The code ran in a sandboxed child JVM. */
-    SANDBOX,
-    /** The code ran in a child JVM that this computer can sandbox only partly, or not at all. */
-    WEAK_SANDBOX,
+
     CYCLE,
     HUGE_COLLECTION,
     /** A {@link NodeStep}, a method or the run is too long to record in full. */

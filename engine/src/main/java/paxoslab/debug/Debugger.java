@@ -9,21 +9,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import paxoslab.child.ChildCompiler;
-import paxoslab.child.ChildHosts;
-import paxoslab.child.ChildLimits;
-import paxoslab.child.ChildRecorder;
 import paxoslab.child.ChildStartException;
-import paxoslab.child.Jail;
 import paxoslab.diagnose.Hints;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.HostFactory;
 import paxoslab.host.LostHostException;
 import paxoslab.host.NodeList;
-import paxoslab.host.local.LocalHosts;
 import paxoslab.recorder.NodeInput;
 import paxoslab.recorder.Tape;
-import paxoslab.recorder.TapeRecorder;
 import paxoslab.rules.Cause;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
@@ -63,10 +56,8 @@ public final class Debugger {
    * The result of replaying the whole run.
    *
    * @param tracedSolution the solution with the instrumented classes of {@code code}
-   * @param jail the sandbox; null if the code runs in this JVM
    */
-  private record ReplayedRun(
-      ReplayedStimuli replay, Solution tracedSolution, TracedClasses code, @Nullable Jail jail) {}
+  private record ReplayedRun(ReplayedStimuli replay, Solution tracedSolution, TracedClasses code) {}
 
   private final Debuggee debuggee;
   private final Trace trace;
@@ -220,8 +211,8 @@ public final class Debugger {
 
   private ReplayedRun replayOnce() throws DebugException {
     if (replayedRun == null) {
-      try (CarrierPool pool = new CarrierPool()) {
-        replayedRun = debuggee.sandboxed() ? replayInChild(pool) : replayInThisJvm(pool);
+      try {
+        replayedRun = replay(debuggee.builder().get());
       } catch (SolutionException e) {
         throw new DebugException(DebugNotice.Kind.NOT_COMPILED, String.valueOf(e.getMessage()));
       }
@@ -229,30 +220,18 @@ public final class Debugger {
     return replayedRun;
   }
 
-  private ReplayedRun replayInThisJvm(CarrierPool pool) throws DebugException {
-    Solution solution = debuggee.builder().build(/* compiler= */ null);
-    return replay(solution, pool, new LocalHosts(solution), /* jail= */ null);
-  }
-
-  private ReplayedRun replayInChild(CarrierPool pool) throws DebugException {
-    try (ChildCompiler compiler = ChildCompiler.inBestJail(ChildLimits.DEFAULT)) {
-      Solution solution = debuggee.builder().build(compiler::compile);
-      try (ChildHosts hosts = compiler.hosts(solution)) {
-        return replay(solution, pool, hosts, compiler.jail());
-      }
-    }
-  }
-
-  private ReplayedRun replay(
-      Solution solution, CarrierPool pool, HostFactory hosts, @Nullable Jail jail)
-      throws DebugException {
+  private ReplayedRun replay(Solution solution) throws DebugException {
     if (!solution.refusals().isEmpty()) {
       throw new DebugException(
           DebugNotice.Kind.NOT_COMPILED,
           "The solution has forbidden code: " + solution.refusals().get(0));
     }
     ReplayedStimuli.Listener stimuli = new ReplayedStimuli.Listener();
-    Trace replayedTrace = debuggee.scenario().replay(solution, pool, hosts, stimuli);
+    Trace replayedTrace;
+    try (CarrierPool pool = new CarrierPool();
+        HostFactory hosts = debuggee.placement().hosts(solution)) {
+      replayedTrace = debuggee.scenario().replay(solution, pool, hosts, stimuli);
+    }
     TracedClasses code =
         TracedClasses.instrument(
             solution.classes(),
@@ -266,7 +245,7 @@ public final class Debugger {
             solution.withoutWait(),
             solution.reusable(),
             solution.kit());
-    return new ReplayedRun(new ReplayedStimuli(trace, replayedTrace, stimuli), traced, code, jail);
+    return new ReplayedRun(new ReplayedStimuli(trace, replayedTrace, stimuli), traced, code);
   }
 
   /**
@@ -325,9 +304,9 @@ public final class Debugger {
             PeerSeeds.derive(trace.header().seed(), node),
             visiblePackages,
             stimuli.stream().map(ReplayedStimuli.Received::turn).toList());
+    Tape tape = debuggee.placement().record(run.tracedSolution, input);
     TapeReader reader =
-        new TapeReader(
-            recordTape(run, input), run.code, mainClass(run.tracedSolution, nodes, node), stimuli);
+        new TapeReader(tape, run.code, mainClass(run.tracedSolution, nodes, node), stimuli);
     reader.read();
     return reader;
   }
@@ -344,15 +323,6 @@ public final class Debugger {
             failure -> failure.peer() == node && failure.rule().equals(LabRules.SAVE_RESTORE.id()))
         .filter(failure -> !Cause.MACHINE_UNFIT.id().equals(failure.cause()))
         .isPresent();
-  }
-
-  private static Tape recordTape(ReplayedRun run, NodeInput input) {
-    if (run.jail != null) {
-      return ChildRecorder.record(run.tracedSolution, input, run.jail, ChildLimits.DEFAULT);
-    }
-    try (CarrierPool pool = new CarrierPool()) {
-      return TapeRecorder.record(run.tracedSolution, input, pool);
-    }
   }
 
   private static DebugNotice nondeterminismNotice(String nodeName, int event) {
@@ -409,11 +379,7 @@ public final class Debugger {
               "Too large to trace: %s. Split it to see its lines."
                   .formatted(String.join(", ", run.code.tooLarge()))));
     }
-    if (run.jail != null) {
-      DebugNotice.Kind kind =
-          run.jail.isSandboxed() ? DebugNotice.Kind.SANDBOX : DebugNotice.Kind.WEAK_SANDBOX;
-      notices.add(new DebugNotice(kind, run.jail.describe()));
-    }
+
     return notices;
   }
 

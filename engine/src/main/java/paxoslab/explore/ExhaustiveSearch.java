@@ -18,6 +18,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.HostFactory;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Choices;
 import paxoslab.sim.Latency;
@@ -110,8 +111,8 @@ public final class ExhaustiveSearch {
   private long longestSendDelayMicros;
 
   /** Creates a search of this scope, which must limit the number of ballots. */
-  public ExhaustiveSearch(Solution solution, CarrierPool pool, Scope scope) {
-    this(solution, pool, scope, /* orderListener= */ null);
+  public ExhaustiveSearch(Solution solution, CarrierPool pool, HostFactory hosts, Scope scope) {
+    this(solution, pool, hosts, scope, /* orderListener= */ null);
   }
 
   /**
@@ -121,16 +122,17 @@ public final class ExhaustiveSearch {
   ExhaustiveSearch(
       Solution solution,
       CarrierPool pool,
+      HostFactory hosts,
       Scope scope,
       @Nullable Consumer<Map<Integer, List<Integer>>> orderListener) {
     if (scope.ballots() == 0) {
       throw new IllegalArgumentException("a scope without a limit of ballots has no end");
     }
-    this.peers = new SolutionPeers(solution, pool, scope);
+    this.peers = new SolutionPeers(solution, pool, hosts, scope);
     this.scope = scope;
     this.orderListener = orderListener;
     this.numbering = new MoveNumbering(scope.proposers());
-    this.replays = new ScheduleRunner(solution, pool, scope);
+    this.replays = new ScheduleRunner(solution, pool, hosts, scope);
     this.tree = newTree();
   }
 

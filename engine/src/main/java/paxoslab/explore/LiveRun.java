@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.HostFactory;
+import paxoslab.host.local.LocalHosts;
 import paxoslab.rules.Rules;
 import paxoslab.sim.Choices;
 import paxoslab.sim.RecordedStimulus;
@@ -48,6 +50,7 @@ public final class LiveRun {
   private LiveRun(
       Solution solution,
       CarrierPool pool,
+      HostFactory hosts,
       Map<String, String> params,
       long seed,
       Map<String, Long> choiceValues) {
@@ -55,7 +58,7 @@ public final class LiveRun {
     Scope.requirePeers(count);
     this.disabledRule = params.get(DISABLED_RULE_PARAM);
     String title = "A run by hand" + (disabledRule == null ? "" : " without " + disabledRule);
-    this.peers = new SolutionPeers(solution, pool, SCENARIO, title, count, params);
+    this.peers = new SolutionPeers(solution, pool, hosts, SCENARIO, title, count, params);
     this.seed = seed;
     this.choiceValues = choiceValues;
     this.script = LiveScript.fromChoices(choiceValues, count);
@@ -83,7 +86,9 @@ public final class LiveRun {
     if (disabledRule != null) {
       params.put(DISABLED_RULE_PARAM, disabledRule);
     }
-    return new LiveRun(solution, pool, params, SEED, Map.of(Choices.HELD, 1L)).execute();
+    return new LiveRun(
+            solution, pool, new LocalHosts(solution), params, SEED, Map.of(Choices.HELD, 1L))
+        .execute();
   }
 
   /**
@@ -93,18 +98,19 @@ public final class LiveRun {
    *     run
    */
   public static Trace replay(Solution solution, CarrierPool pool, Trace recorded) {
-    return replay(solution, pool, recorded, (stimulus, nextEvent) -> {});
+    return replay(solution, pool, new LocalHosts(solution), recorded, (stimulus, nextEvent) -> {});
   }
 
   /** Replays a live run, with a listener that gets each stimulus, and the id of the next event. */
   public static Trace replay(
       Solution solution,
       CarrierPool pool,
+      HostFactory hosts,
       Trace recorded,
       ObjIntConsumer<RecordedStimulus> listener) {
     Header header = recorded.header();
     LiveRun run =
-        new LiveRun(solution, pool, header.params(), header.seed(), recorded.choiceValues());
+        new LiveRun(solution, pool, hosts, header.params(), header.seed(), recorded.choiceValues());
     run.peers.listen(listener);
     return run.execute();
   }

@@ -30,7 +30,7 @@ public final class RandomSearch {
    */
   public RandomSearch(ScheduleRunner schedules, int threads) {
     this.schedules = schedules;
-    this.threads = threads;
+    this.threads = schedules.allowsParallelRuns() ? threads : 1;
   }
 
   /** Runs each seed from the first on, as {@link #run(long, int, BooleanSupplier, Consumer)}. */

@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.explore.Shrinker.Experiment;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.HostFactory;
 import paxoslab.host.WorkMeter;
+import paxoslab.host.local.LocalHosts;
 import paxoslab.rules.Rules;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Choices;
@@ -80,21 +82,37 @@ public final class ScheduleRunner {
   }
 
   private final Solution solution;
+  private final HostFactory hosts;
   private final SolutionPeers peers;
   private final WorkMeter work;
   private final Scope scope;
   private final Predicate<String> isRuleEnabled;
 
-  /** Schedules of this scope, under all rules. */
+  /** Schedules of this scope, under all rules, with the peers in this JVM. */
   public ScheduleRunner(Solution solution, CarrierPool pool, Scope scope) {
     this(solution, pool, scope, rule -> true);
   }
 
-  /** Schedules of this scope, under the rules that the predicate selects. */
+  /** The same under the rules that the predicate selects. */
   public ScheduleRunner(
       Solution solution, CarrierPool pool, Scope scope, Predicate<String> isRuleEnabled) {
+    this(solution, pool, new LocalHosts(solution), scope, isRuleEnabled);
+  }
+
+  /** Schedules of this scope, under all rules, with the peers where the factory makes them. */
+  public ScheduleRunner(Solution solution, CarrierPool pool, HostFactory hosts, Scope scope) {
+    this(solution, pool, hosts, scope, rule -> true);
+  }
+
+  private ScheduleRunner(
+      Solution solution,
+      CarrierPool pool,
+      HostFactory hosts,
+      Scope scope,
+      Predicate<String> isRuleEnabled) {
     this.solution = solution;
-    this.peers = new SolutionPeers(solution, pool, scope);
+    this.hosts = hosts;
+    this.peers = new SolutionPeers(solution, pool, hosts, scope);
     this.scope = scope;
     this.isRuleEnabled = isRuleEnabled;
     this.work = pool.work();
@@ -102,7 +120,12 @@ public final class ScheduleRunner {
 
   /** Returns a copy that runs its peers on another pool of threads. */
   ScheduleRunner withPool(CarrierPool otherPool) {
-    return new ScheduleRunner(solution, otherPool, scope, isRuleEnabled);
+    return new ScheduleRunner(solution, otherPool, hosts, scope, isRuleEnabled);
+  }
+
+  /** False if the peers are in another process, which serves one run at a time. */
+  boolean allowsParallelRuns() {
+    return hosts instanceof LocalHosts;
   }
 
   /** Runs the schedule of a seed. */
@@ -121,7 +144,7 @@ public final class ScheduleRunner {
    * @throws IllegalArgumentException if its header's parameters are not those of a search
    */
   public static Trace replay(Solution solution, CarrierPool pool, Trace recorded) {
-    return replay(solution, pool, recorded, (stimulus, nextEvent) -> {});
+    return replay(solution, pool, new LocalHosts(solution), recorded, (stimulus, nextEvent) -> {});
   }
 
   /**
@@ -131,10 +154,11 @@ public final class ScheduleRunner {
   public static Trace replay(
       Solution solution,
       CarrierPool pool,
+      HostFactory hosts,
       Trace recorded,
       ObjIntConsumer<RecordedStimulus> listener) {
     ScheduleRunner schedules =
-        new ScheduleRunner(solution, pool, Scope.fromParams(recorded.header().params()));
+        new ScheduleRunner(solution, pool, hosts, Scope.fromParams(recorded.header().params()));
     schedules.peers.listen(listener);
     long seed = recorded.header().seed();
     return schedules.replay(seed, recorded.choiceValues(), Integer.MAX_VALUE).trace();

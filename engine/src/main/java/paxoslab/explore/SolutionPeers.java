@@ -1,6 +1,5 @@
 package paxoslab.explore;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -8,10 +7,14 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.ClassCopy;
+import paxoslab.host.Host;
+import paxoslab.host.HostFactory;
+import paxoslab.host.LostHostException;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.host.StuckTaskException;
-import paxoslab.host.local.RestartableHost;
+import paxoslab.rules.HostRules;
 import paxoslab.sim.Choices;
 import paxoslab.sim.PeerSeeds;
 import paxoslab.sim.Picker;
@@ -24,6 +27,7 @@ import paxoslab.trace.Header;
 final class SolutionPeers {
   private final Solution solution;
   private final CarrierPool pool;
+  private final HostFactory factory;
   private final String scenario;
   private final String title;
   private final Map<String, String> params;
@@ -32,8 +36,15 @@ final class SolutionPeers {
   private final NodeList nodeList;
   private ObjIntConsumer<RecordedStimulus> listener = (stimulus, nextEvent) -> {};
 
-  SolutionPeers(Solution solution, CarrierPool pool, Scope scope) {
-    this(solution, pool, Scope.SCENARIO, "Explored schedules", scope.peers(), scope.params());
+  SolutionPeers(Solution solution, CarrierPool pool, HostFactory factory, Scope scope) {
+    this(
+        solution,
+        pool,
+        factory,
+        Scope.SCENARIO,
+        "Explored schedules",
+        scope.peers(),
+        scope.params());
   }
 
   /**
@@ -45,12 +56,14 @@ final class SolutionPeers {
   SolutionPeers(
       Solution solution,
       CarrierPool pool,
+      HostFactory factory,
       String scenario,
       String title,
       int peerCount,
       Map<String, String> params) {
     this.solution = solution;
     this.pool = pool;
+    this.factory = factory;
     this.scenario = scenario;
     this.title = title;
     this.params = params;
@@ -84,10 +97,9 @@ final class SolutionPeers {
       @Nullable Picker picker,
       Consumer<World> scenario) {
     Stage stage = new Stage(pool);
-    List<RestartableHost> hosts = new ArrayList<>();
-    for (int peer = 0; peer < names.size(); peer++) {
-      hosts.add(new RestartableHost(stage, solution, nodeList, peer, PeerSeeds.derive(seed, peer)));
-    }
+    List<Long> seeds =
+        IntStream.range(0, names.size()).mapToObj(peer -> PeerSeeds.derive(seed, peer)).toList();
+    List<Host> hosts = factory.hosts(stage, nodeList, seeds, ClassCopy.ANY);
     try (World world = new World(stage, hosts, hosts.size(), choices, recorder, picker)) {
       recorder.attachTo(world);
       world.listen(stimulus -> listener.accept(stimulus, world.nextEvent()));
@@ -99,8 +111,10 @@ final class SolutionPeers {
       }
     } catch (StuckTaskException e) {
       recorder.reportViolation(e, hosts.indexOf(e.host()));
+    } catch (LostHostException e) {
+      recorder.reportViolation(HostRules.PEER_PROCESS.id(), String.valueOf(e.getMessage()));
     } finally {
-      hosts.forEach(RestartableHost::release);
+      hosts.forEach(Host::release);
     }
   }
 }

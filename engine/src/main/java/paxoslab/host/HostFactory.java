@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Makes the hosts of a solution's peers for each run, in this process or elsewhere. */
-public interface HostFactory {
+public interface HostFactory extends AutoCloseable {
   /**
    * The hosts of one run; release them when it is over.
    *
@@ -35,4 +35,8 @@ public interface HostFactory {
   default Optional<SoloDifference> replayAlone() {
     return Optional.empty();
   }
+
+  /** Ends the process that the peers run in, if they have their own. */
+  @Override
+  default void close() {}
 }

@@ -4,6 +4,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.trace.TraceEvent;
 
 /**
@@ -14,9 +15,15 @@ import paxoslab.trace.TraceEvent;
  * @param solution {@code skeleton}, {@code reference}, or a path
  * @param below the solution on whose base the servers ran; null for the solution's own
  * @param hasPeers false if the user can't have those peers, because they are the staff's
+ * @param skipsSandbox true if the user runs this solution with {@link SandboxPolicy#OPTION}
  */
 public record RunAgain(
-    Path root, Path directory, String solution, @Nullable String below, boolean hasPeers) {
+    Path root,
+    Path directory,
+    String solution,
+    @Nullable String below,
+    boolean hasPeers,
+    boolean skipsSandbox) {
   public RunAgain {
     root = root.toAbsolutePath().normalize();
     directory = directory.toAbsolutePath().normalize();
@@ -24,12 +31,18 @@ public record RunAgain(
 
   /** Commands for a solution whose servers, if any, ran on its own peers. */
   public RunAgain(Path root, Path directory, String solution) {
-    this(root, directory, solution, null, true);
+    this(root, directory, solution, null, /* hasPeers= */ true, /* skipsSandbox= */ false);
   }
 
   /** The same for servers that ran on the base of another solution, which is here. */
   public RunAgain onPeersOf(String other) {
-    return new RunAgain(root, directory, solution, other, true);
+    return new RunAgain(root, directory, solution, other, /* hasPeers= */ true, skipsSandbox);
+  }
+
+  /** The same commands, with the option that the user gave to run this code. */
+  public RunAgain under(SandboxPolicy sandbox) {
+    return new RunAgain(
+        root, directory, solution, below, hasPeers, sandbox.exempts(solution, below));
   }
 
   /** A file as the user would name it: relative if it lies below their directory, with slashes. */
@@ -63,6 +76,10 @@ public record RunAgain(
   }
 
   private String which() {
+    return solutionOptions() + (skipsSandbox ? " " + SandboxPolicy.OPTION : "");
+  }
+
+  private String solutionOptions() {
     if (below != null) {
       return " --solution " + quoted(solution) + " --base " + quoted(below);
     }

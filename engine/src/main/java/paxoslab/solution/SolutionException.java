@@ -1,7 +1,7 @@
 package paxoslab.solution;
 
 /** A solution can't be used at all: it is missing, doesn't compile, or isn't a peer. */
-public final class SolutionException extends RuntimeException {
+public class SolutionException extends RuntimeException {
   private final String full;
 
   public SolutionException(String message) {

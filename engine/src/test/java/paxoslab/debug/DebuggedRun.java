@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import paxoslab.child.Jail;
+import paxoslab.child.Placement;
 import paxoslab.config.ProjectRoot;
 import paxoslab.diagnose.Hints;
 import paxoslab.host.CarrierPool;
@@ -62,15 +64,16 @@ record DebuggedRun(LessonMethod lesson, Sources sources, Solution solution, Trac
     return debugger(false, Hints.FULL);
   }
 
-  Debugger debugger(boolean sandboxed, Hints hints) {
+  Debugger debugger(boolean inChild, Hints hints) {
+    Placement placement = inChild ? Placement.inChild(Jail::best) : Placement.THIS_JVM;
     return new Debugger(
         new Debuggee(
             trace,
             sources,
             !sources.wereIn(trace.header().solutionSha256()),
-            sandboxed,
+            placement,
             hints,
-            compiler -> compiler == null ? solution : compiler.apply(sources),
+            () -> inChild ? placement.compile(sources, ProjectRoot.ofProcess()) : solution,
             (code, pool, hosts, listener) ->
                 new LessonRunner(code, pool, hosts).replay(lesson, trace, listener)));
   }

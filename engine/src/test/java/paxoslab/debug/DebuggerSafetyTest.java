@@ -151,9 +151,7 @@ class DebuggerSafetyTest {
 
     Recording there = COUNTER.debugger(true, Hints.FULL).record(0);
 
-    assertThat(kinds(there.notices()))
-        .singleElement()
-        .isIn(DebugNotice.Kind.SANDBOX, DebugNotice.Kind.WEAK_SANDBOX);
+    assertThat(there.notices()).isEmpty();
     assertThat(there.steps()).hasSizeGreaterThan(1).isEqualTo(here.steps());
     here.steps().forEach(event -> assertThat(there.step(event)).isEqualTo(here.step(event)));
   }

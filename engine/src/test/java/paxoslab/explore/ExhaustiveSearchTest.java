@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.explore.ExhaustiveSearch.Gap;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
+import paxoslab.host.local.LocalHosts;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -44,15 +45,16 @@ class ExhaustiveSearchTest {
       int peers, int proposers, int ballots) {
     Scope scope = new Scope(peers, proposers, ballots);
     Set<Map<Integer, List<Integer>>> distinct = new HashSet<>();
-    play(new ExhaustiveSearch(good, pool, scope, distinct::add));
-    ExhaustiveSearch reduced = new ExhaustiveSearch(good, pool, scope);
+    play(new ExhaustiveSearch(good, pool, new LocalHosts(good), scope, distinct::add));
+    ExhaustiveSearch reduced = new ExhaustiveSearch(good, pool, new LocalHosts(good), scope);
     play(reduced);
     assertThat(reduced.completedSchedules()).isEqualTo(distinct.size());
   }
 
   @Test
   void searchThatRunsOutOfBudgetIsIncomplete() {
-    ExhaustiveSearch limited = new ExhaustiveSearch(good, pool, new Scope(3, 2, 1));
+    ExhaustiveSearch limited =
+        new ExhaustiveSearch(good, pool, new LocalHosts(good), new Scope(3, 2, 1));
     assertThat(limited.run(() -> limited.completedSchedules() < 50, traces -> {})).isEmpty();
     assertThat(limited.isComplete()).isFalse();
     assertThat(limited.completedSchedules()).isEqualTo(50);
@@ -61,7 +63,8 @@ class ExhaustiveSearchTest {
   @Test
   void bugIsFoundShrunkAndReplayed() {
     Solution flawed = GoodPeer.but("if (args.n() < slot.np)", "if (false)");
-    ExhaustiveSearch all = new ExhaustiveSearch(flawed, pool, new Scope(3, 2, 1));
+    ExhaustiveSearch all =
+        new ExhaustiveSearch(flawed, pool, new LocalHosts(flawed), new Scope(3, 2, 1));
     RunResult failing = all.run(() -> true, traces -> {}).orElseThrow();
     assertThat(failing.failure()).map(Finding::rule).contains("promise-kept");
     ShrinkResult shrunk = new ScheduleRunner(flawed, pool, new Scope(3, 2, 1)).shrink(failing);
@@ -73,7 +76,8 @@ class ExhaustiveSearchTest {
   @Test
   void failingScheduleReplaysWithTheSameEventsAndViolations() {
     Solution flawed = GoodPeer.but("if (args.n() < slot.np)", "if (false)");
-    ExhaustiveSearch all = new ExhaustiveSearch(flawed, pool, new Scope(3, 2, 1));
+    ExhaustiveSearch all =
+        new ExhaustiveSearch(flawed, pool, new LocalHosts(flawed), new Scope(3, 2, 1));
     RunResult failing = all.run(() -> true, traces -> {}).orElseThrow();
     assertThat(ScheduleRunner.replay(flawed, pool, failing.trace()).findings())
         .isEqualTo(failing.trace().findings());
@@ -83,7 +87,8 @@ class ExhaustiveSearchTest {
 
   @Test
   void scopeWithoutABallotLimitIsRejected() {
-    assertThatThrownBy(() -> new ExhaustiveSearch(good, pool, new Scope(3, 2, 0)))
+    assertThatThrownBy(
+            () -> new ExhaustiveSearch(good, pool, new LocalHosts(good), new Scope(3, 2, 0)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("ballots");
   }
@@ -98,7 +103,9 @@ class ExhaustiveSearchTest {
     Scope scope = new Scope(3, 2, 1);
 
     RunResult failing =
-        new ExhaustiveSearch(flawed, pool, scope).run(() -> true, traces -> {}).orElseThrow();
+        new ExhaustiveSearch(flawed, pool, new LocalHosts(flawed), scope)
+            .run(() -> true, traces -> {})
+            .orElseThrow();
 
     Trace shortest = new ScheduleRunner(flawed, pool, scope).shrink(failing).trace();
     Trace replayed = ScheduleRunner.replay(flawed, pool, shortest);
@@ -111,7 +118,8 @@ class ExhaustiveSearchTest {
   void searchOfAPeerThatSleepsIsIncomplete(long micros, Gap gap) {
     Solution sleeper =
         GoodPeer.but("best[0] = null;", "env.sleep(Duration.ofNanos(" + micros + "000L));");
-    ExhaustiveSearch all = new ExhaustiveSearch(sleeper, pool, new Scope(2, 1, 1));
+    ExhaustiveSearch all =
+        new ExhaustiveSearch(sleeper, pool, new LocalHosts(sleeper), new Scope(2, 1, 1));
 
     assertThat(all.run(() -> true, traces -> {})).isEmpty();
 
@@ -122,7 +130,8 @@ class ExhaustiveSearchTest {
   void bugThatNeedsALateStartIsFoundAndReplays() {
     Solution flawed =
         GoodPeer.but("slot(seq).busy = true;", "slot(seq).busy = true; slot(seq).na = -1;");
-    ExhaustiveSearch all = new ExhaustiveSearch(flawed, pool, new Scope(3, 2, 1));
+    ExhaustiveSearch all =
+        new ExhaustiveSearch(flawed, pool, new LocalHosts(flawed), new Scope(3, 2, 1));
     Trace failing = all.run(() -> true, traces -> {}).orElseThrow().trace();
     assertThat(ScheduleRunner.replay(flawed, pool, failing).failure()).isEqualTo(failing.failure());
   }

@@ -102,13 +102,15 @@ class JailTest {
   }
 
   @Test
-  void appArmorRestrictionYieldsInstructionsToLiftIt() throws IOException {
+  void remedyFitsTheSystem() throws IOException {
     Path restriction = tools.resolve("restriction");
-    assertThat(Jail.appArmorRemedy(restriction)).isEmpty();
+    assertThat(Jail.remedy(true, true, restriction)).contains("namespaces");
     Files.writeString(restriction, "0\n");
-    assertThat(Jail.appArmorRemedy(restriction)).isEmpty();
+    assertThat(Jail.remedy(true, true, restriction)).contains("namespaces");
     Files.writeString(restriction, "1\n");
-    assertThat(Jail.appArmorRemedy(restriction))
+    assertThat(Jail.remedy(false, false, restriction)).contains("Linux").doesNotContain("apt");
+    assertThat(Jail.remedy(true, false, restriction)).contains("install bubblewrap");
+    assertThat(Jail.remedy(true, true, restriction))
         .contains("apt install apparmor-profiles", "apparmor_parser -r")
         .contains("/usr/share/apparmor/extra-profiles/bwrap-userns-restrict");
   }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import paxoslab.bundle.Bundle;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.ClassArchive;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
@@ -65,7 +66,7 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
       if (testedLab.lab() != null) {
         options.addAll(List.of("--part", testedLab.name()));
       }
-      options.addAll(List.of("--solution", solution.toString()));
+      options.addAll(List.of("--solution", solution.toString(), SandboxPolicy.OPTION));
       check.runTestCommand(options);
       return testId;
     } finally {

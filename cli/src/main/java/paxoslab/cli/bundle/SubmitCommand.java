@@ -7,13 +7,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.SubmissionArchive;
 import paxoslab.bundle.ZipFile;
+import paxoslab.child.Placement;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.GradedBase;
 import paxoslab.cli.common.Progress;
+import paxoslab.cli.common.SandboxOption;
 import paxoslab.cli.common.TaughtLabs;
 import paxoslab.cli.common.UserError;
 import paxoslab.course.rubric.Base;
+import paxoslab.host.HostFactory;
 import paxoslab.lab.InstalledLab;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
@@ -26,6 +29,7 @@ import paxoslab.solution.SourceScope;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -73,6 +77,8 @@ public final class SubmitCommand extends ZipCommand {
           "The lab or part to pack, and to grade with --test. One zip holds all parts of Paxos. A: the peer; B: the store on top of it; AB: both; D: crash recovery;"
               + " or the name of a lab in the folder labs. Default: the parts or the lab that you have begun.")
   private @Nullable String lab;
+
+  @Mixin private SandboxOption sandbox = new SandboxOption();
 
   private boolean hasOwnBase = true;
 
@@ -275,8 +281,11 @@ public final class SubmitCommand extends ZipCommand {
   private void printPoints(
       Solution submission, List<LessonMethod> lessons, CourseFile course, String name) {
     String total;
-    try (Progress progress = progress()) {
-      Grading grading = new Grader(submission, RunOptions.defaults()).score(lessons, progress);
+    Placement placement = sandbox.policy(root()).place(solution, /* base= */ null);
+    try (HostFactory hosts = placement.hosts(submission);
+        Progress progress = progress()) {
+      Grading grading =
+          new Grader(submission, RunOptions.defaults(), hosts).score(lessons, progress);
       total =
           new Report(palette(), rerunCommands(solution), lesson -> Optional.empty())
               .total(name, grading.withUnsafeShare(course.unsafeShare(lessons)));

@@ -17,6 +17,7 @@ import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.HostFactory;
 import paxoslab.solution.Solution;
 
 /**
@@ -28,14 +29,18 @@ import paxoslab.solution.Solution;
  * @param scope the numbers of peers, proposers and ballots
  */
 record PaxosExploration(
-    Surroundings surroundings, Solution solution, CarrierPool pool, Scope scope) {
+    Surroundings surroundings,
+    Solution solution,
+    CarrierPool pool,
+    HostFactory hosts,
+    Scope scope) {
   /**
    * Tries a random schedule for each of the shard's seeds. The seeds of the whole search begin at
    * {@code seed}.
    */
   ExploreText searchRandomSchedules(ExploreBudget budget, long seed, Shard shard, int jobs)
       throws IOException {
-    ScheduleRunner schedules = new ScheduleRunner(solution, pool, scope);
+    ScheduleRunner schedules = new ScheduleRunner(solution, pool, hosts, scope);
     RandomSearch search = new RandomSearch(schedules, jobs);
     Coverage coverage = search.coverage();
     BooleanSupplier shouldContinue = budget.allowsAnotherRun(coverage::runs, shard);
@@ -62,7 +67,7 @@ record PaxosExploration(
 
   /** Tries every schedule. Without a budget, it runs to the end, however long that takes. */
   ExploreText searchAllSchedules(@Nullable ExploreBudget budget) throws IOException {
-    ExhaustiveSearch search = new ExhaustiveSearch(solution, pool, scope);
+    ExhaustiveSearch search = new ExhaustiveSearch(solution, pool, hosts, scope);
     BooleanSupplier shouldContinue =
         budget == null
             ? () -> true
@@ -74,7 +79,7 @@ record PaxosExploration(
               .run(shouldContinue, count -> progress.now(() -> Numbers.counted(count, "schedule")))
               .orElse(null);
     }
-    ScheduleRunner schedules = new ScheduleRunner(solution, pool, scope);
+    ScheduleRunner schedules = new ScheduleRunner(solution, pool, hosts, scope);
     FailingRun failure = failing == null ? null : shrinkAndSave(failing, schedules::shrink, "all");
     return ExploreText.ofExhaustiveSearch(scope, search, failure);
   }

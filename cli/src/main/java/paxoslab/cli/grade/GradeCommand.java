@@ -153,6 +153,8 @@ public final class GradeCommand extends LabCommand {
 
   @Mixin private CourseOptions options = new CourseOptions();
 
+  @Mixin private GraderSandbox sandbox = new GraderSandbox();
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     boolean hasSubmissions = !merge && !(paths.isEmpty() && downloads.isEmpty());
@@ -172,7 +174,7 @@ public final class GradeCommand extends LabCommand {
     // The secret is no option, because other users of the machine can see a command line.
     String secret = surroundings().environment().get("LAB_SECRET_SEED");
     Course course =
-        new CourseResolver(rootCommand(), options, secret, results, mergeSources)
+        new CourseResolver(rootCommand(), options, sandbox, secret, results, mergeSources)
             .resolve(submissionFolders(), hasSubmissions, !earlierStages.isEmpty());
     LoweredGrades lowered = new LoweredGrades(surroundings(), results);
     GradeConsole console =

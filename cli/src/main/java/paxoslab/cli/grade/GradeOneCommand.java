@@ -64,6 +64,8 @@ public final class GradeOneCommand extends LabCommand {
 
   @Mixin private CourseOptions options = new CourseOptions();
 
+  @Mixin private GraderSandbox sandbox = new GraderSandbox();
+
   @Override
   public Integer call() throws IOException {
     String seed = worker ? secretFromInput() : null;
@@ -88,10 +90,16 @@ public final class GradeOneCommand extends LabCommand {
     return ExitStatus.PASSED;
   }
 
-  /** Thrown if the child process for the peers can't start, before any submitted code has run. */
+  /**
+   * Thrown if the child process can't start or has no sandbox, before any submitted code has run.
+   */
   private static final class CannotRunPeers extends RuntimeException {
     CannotRunPeers(ChildStartException cause) {
       super(cause.getMessage(), cause);
+    }
+
+    CannotRunPeers(String reason) {
+      super(reason);
     }
   }
 
@@ -105,6 +113,9 @@ public final class GradeOneCommand extends LabCommand {
       throw new CannotRunPeers(e);
     }
     try (ChildCompiler compiler = started) {
+      if (!sandbox.accepts(compiler.jail())) {
+        throw new CannotRunPeers(compiler.jail().refusal("a submission"));
+      }
       return new SubmissionGrader(settings, compiler, limits, System::nanoTime)
           .grade(submission, traceFolder, this::progress);
     }

@@ -2,10 +2,11 @@ package paxoslab.cli.run;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import paxoslab.child.Placement;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.UserError;
 import paxoslab.debug.DebugException;
@@ -31,11 +32,7 @@ import paxoslab.trace.Trace;
 
 /**
  * Opens the {@link Debugger} for a trace. It finds the test and the solution that produced the
- * trace, and decides whether the solution's code may be shown and whether it must run in the
- * sandbox.
- *
- * <p>A trace may come from anybody. So code at a path that the trace names runs in the sandbox,
- * unless the user named it too.
+ * trace, and decides whether the solution's code may be shown.
  *
  * <p>A solution's <i>base</i> is the consensus implementation that its servers run on, which the
  * engine calls its "peers". A null base means that the solution uses its own.
@@ -46,16 +43,12 @@ public final class Debuggers {
 
   private static final String REFERENCE = "reference";
 
-  /** The solutions that belong to the project. Any other name is a path. */
-  private static final List<String> TRUSTED_SOLUTIONS =
-      List.of(SKELETON, REFERENCE, SolutionFinder.DURABLE);
-
   /**
    * The user's options. Where an option is null, the trace or the course supplies its value.
    *
    * @param base the solution whose consensus implementation the servers run on; its code isn't
    *     shown
-   * @param child true to run the code in the sandbox even if the user named it
+   * @param child true to run even trusted code in a child process
    */
   record Options(
       @Nullable String solution, @Nullable String base, boolean child, @Nullable Hints hints) {}
@@ -66,17 +59,17 @@ public final class Debuggers {
    * Opens a debugger. This reads the sources, but neither compiles nor replays yet.
    *
    * @param solution as for {@code --solution}; null for the one that the trace names
-   * @param root the project's directory
    */
-  public static Debugger open(Trace trace, @Nullable String solution, Path root)
+  public static Debugger open(Trace trace, @Nullable String solution, SandboxPolicy sandbox)
       throws DebugException {
     return open(
         trace,
         new Options(solution, /* base= */ null, /* child= */ false, /* hints= */ null),
-        root);
+        sandbox);
   }
 
-  static Debugger open(Trace trace, Options options, Path root) throws DebugException {
+  static Debugger open(Trace trace, Options options, SandboxPolicy sandbox) throws DebugException {
+    Path root = sandbox.root();
     Header header = trace.header();
     if (header.scenario().equals(Header.PROCESSES)) {
       throw new DebugException(
@@ -92,8 +85,7 @@ public final class Debuggers {
         options.solution == null ? recorded : SolutionName.parse(options.solution);
     String defaultBase = requested.base() != null ? requested.base() : recorded.base();
     String base = options.base != null ? options.base : defaultBase;
-    boolean userNamedBase =
-        options.base != null || (options.solution != null && requested.base() != null);
+
     boolean usesOwnBase = base == null;
     try {
       Assignment assignment = Assignment.of(header, root);
@@ -101,10 +93,10 @@ public final class Debuggers {
           options.solution == null && isSkeleton(header, assignment, usesOwnBase, root)
               ? SKELETON
               : requested.servers();
-      boolean untrustedSolution =
-          options.solution == null && !TRUSTED_SOLUTIONS.contains(solutionName);
-      boolean untrustedBase = base != null && !userNamedBase && !TRUSTED_SOLUTIONS.contains(base);
-      boolean sandboxed = options.child || untrustedSolution || untrustedBase;
+      Placement placement =
+          options.child
+              ? sandbox.placeInChild(solutionName, base)
+              : sandbox.place(solutionName, base);
       Optional<LessonMethod> test = assignment.lesson(header.scenario(), root);
       Sources sources =
           readSources(assignment, solutionName, usesOwnBase, root)
@@ -113,9 +105,9 @@ public final class Debuggers {
           options.hints != null
               ? options.hints
               : CourseFile.ofProject(root).hints(test.stream().toList());
-      Debuggee.Builder builder =
-          compiler -> {
-            Solution servers = compile(sources, compiler, root);
+      Supplier<Solution> builder =
+          () -> {
+            Solution servers = placement.compile(sources, root);
             return base == null
                 ? servers
                 : servers.onPeersOf(Assignment.compilePeers(base, assignment.lab(), root));
@@ -127,10 +119,10 @@ public final class Debuggers {
               trace,
               sources,
               sourcesChanged,
-              sandboxed,
+              placement,
               hints,
               builder,
-              replayScenario(trace, test, sandboxed)));
+              replayScenario(trace, test)));
     } catch (SolutionException | IOException | UserError e) {
       throw new DebugException(
           Kind.NOT_REPLAYABLE, "This run can't be replayed: " + e.getMessage());
@@ -183,32 +175,11 @@ public final class Debuggers {
   }
 
   /**
-   * Compiles a solution and its base, in the sandbox if one is given. Sources without files stand
-   * for the reference jar, which needs no compiler.
-   */
-  private static Solution compile(
-      Sources sources, @Nullable Function<Sources, Solution> sandbox, Path root) {
-    if (sandbox == null || sources.files().isEmpty()) {
-      return SolutionFinder.compile(sources, root);
-    }
-    Sources withoutBase =
-        new Sources(
-            sources.name(),
-            sources.packageName(),
-            sources.files(),
-            /* leftOut= */ List.of(),
-            sources.kit(),
-            /* peers= */ null,
-            sources.scope());
-    return sources.onPeers(sandbox.apply(withoutBase), peers -> compile(peers, sandbox, root));
-  }
-
-  /**
    * Chooses how to repeat the run: as a test, as a schedule of {@code ./lab explore}, or as a run
    * that a user drove by hand.
    */
-  private static Debuggee.Scenario replayScenario(
-      Trace trace, Optional<LessonMethod> test, boolean sandboxed) throws DebugException {
+  private static Debuggee.Scenario replayScenario(Trace trace, Optional<LessonMethod> test)
+      throws DebugException {
     String scenario = trace.header().scenario();
     boolean isExploredSchedule = scenario.equals(Scope.SCENARIO);
     boolean isDrivenByHand = scenario.equals(LiveRun.SCENARIO);
@@ -219,16 +190,12 @@ public final class Debuggers {
       throw new DebugException(
           Kind.NOT_REPLAYABLE,
           "No replay is possible, because " + VersionMismatch.missingTest(trace.header()) + ".");
-    } else if (sandboxed) {
-      throw new DebugException(
-          Kind.NOT_REPLAYABLE,
-          "Only tests can run in the sandbox, not searches or runs by hand. If you trust the code, name it with --solution, without --child.");
     }
     return (solution, pool, hosts, listener) -> {
       try {
         return isExploredSchedule
-            ? ScheduleRunner.replay(solution, pool, trace, listener)
-            : LiveRun.replay(solution, pool, trace, listener);
+            ? ScheduleRunner.replay(solution, pool, hosts, trace, listener)
+            : LiveRun.replay(solution, pool, hosts, trace, listener);
       } catch (IllegalArgumentException e) {
         throw new DebugException(Kind.NOT_REPLAYABLE, "The trace is damaged: " + e.getMessage());
       }

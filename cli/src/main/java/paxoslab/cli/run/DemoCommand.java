@@ -1,6 +1,7 @@
 package paxoslab.cli.run;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class DemoCommand extends LabCommand {
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      description = "The directory to write to; default: target/lab/demo.")
+      description = "The directory for the traces and diagrams; default: target/lab/demo.")
   private @Nullable Path out;
 
   @Option(names = "--no-window", description = "Write diagrams instead of opening the visualizer.")
@@ -83,10 +84,13 @@ public final class DemoCommand extends LabCommand {
     heading("2", "A peer with a bug: " + lowerCase(fault.title()) + ".");
     print(change(fault));
     CodeLines code = new CodeLines(fault.apply(trial.sources()));
-    Path folder = FaultsCommand.write(directory.resolve(DemoBug.FOLDER), code.files());
+    // Outside the output folder, the peer would count as somebody else's code.
+    Path folder =
+        FaultsCommand.write(output().resolve("demo").resolve(DemoBug.FOLDER), code.files());
     String broken = rerunCommands("").name(folder);
     LessonResult failed =
         firstFailure(SolutionFinder.find(broken, root), demo.order(GradedSuite.lessons()));
+    Files.createDirectories(directory);
     TraceWriter.write(wrong(), failed.told().orElseThrow());
     Report why =
         new Report(

@@ -19,6 +19,7 @@ import paxoslab.cli.common.Interruption;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Progress;
+import paxoslab.cli.common.SandboxOption;
 import paxoslab.cli.common.UserError;
 import paxoslab.host.Effect;
 import paxoslab.net.ClusterLauncher;
@@ -38,6 +39,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -121,6 +123,8 @@ public final class RunCommand extends LabCommand {
               + " because the store has no compare-and-set.")
   private boolean maelstrom;
 
+  @Mixin private SandboxOption sandbox = new SandboxOption();
+
   @Override
   public Integer call() throws IOException {
     if (serverCount > MAX_SERVERS) {
@@ -137,6 +141,7 @@ public final class RunCommand extends LabCommand {
     }
     // Servers can be restarted, so "reference" means the variant with crash recovery (part D).
     Sources sources = Assignment.of(Part.D).sources(solutionName, root());
+    sandbox.policy(root()).requireTrusted(solutionName, /* base= */ null, "a real process");
     boolean withStore = part == null ? !isStub(sources, STORE_SERVER_FILE, "put") : part == Part.B;
     requireImplemented(sources, withStore);
     Sources needed =

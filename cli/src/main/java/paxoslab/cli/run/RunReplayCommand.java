@@ -3,11 +3,13 @@ package paxoslab.cli.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
+import paxoslab.cli.common.SandboxOption;
 import paxoslab.cli.common.UserError;
 import paxoslab.net.RunFolder;
 import paxoslab.net.TurnReplay;
@@ -17,6 +19,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -34,6 +37,8 @@ final class RunReplayCommand extends LabCommand {
       arity = "0..1",
       description = "The run's folder or trace, such as target/lab/run/3; default: the last one.")
   private @Nullable Path run;
+
+  @Mixin private SandboxOption sandbox = new SandboxOption();
 
   @Override
   public Integer call() throws IOException {
@@ -55,12 +60,16 @@ final class RunReplayCommand extends LabCommand {
     if (node < 0) {
       throw new UserError("no server %s; there are %s".formatted(server, String.join(", ", names)));
     }
+    // The folder holds the classes that ran.
+    sandbox.policy(root()).requireTrusted(folder.toString(), /* base= */ null, "this replay");
     if (DebuggedReplay.isRequested(spec)) {
       List<Finding> serverFindings =
           trace.findings().stream().filter(f -> f.peer() == node).toList();
       Trace findingsOnly = new Trace(trace.header(), List.of(), List.of(), serverFindings);
+      List<String> arguments = new ArrayList<>(List.of("run", "replay", server, file.toString()));
+      arguments.addAll(sandbox.arguments());
       return new DebuggedReplay(surroundings(), findingsOnly, server, /* stop= */ null)
-          .run(List.of("run", "replay", server, file.toString()));
+          .run(arguments);
     }
     TurnReplay.Outcome outcome = TurnReplay.replayAll(folder, node);
     if (outcome.turns() == 0) {

@@ -2,6 +2,8 @@ package paxoslab.cli.run;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import paxoslab.child.Placement;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.diagnose.Hints;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.RunOptions;
@@ -14,7 +16,7 @@ import paxoslab.store.Part;
  * @param labs all selected tests, in the order of the report
  * @param onlyFailed true to run only the tests that failed last time, if there are any
  * @param unsafeShare the percentage of the points that an unsafe solution can earn
- * @param child true to run the solution in a sandboxed child process
+ * @param child true to run even trusted code in a child process
  * @param keepsReport true if {@code ./lab why} should still explain the previous round
  */
 record TestRequest(
@@ -25,6 +27,7 @@ record TestRequest(
     Hints hints,
     int unsafeShare,
     int jobs,
+    SandboxPolicy sandbox,
     boolean child,
     boolean failFast,
     boolean keepsReport,
@@ -38,6 +41,11 @@ record TestRequest(
     /** Each result goes to JUnit as soon as it is known. */
     MAVEN,
     JSON
+  }
+
+  /** Where the solution runs, if its servers run on this base. */
+  Placement placement(@Nullable String base) {
+    return child ? sandbox.placeInChild(solution, base) : sandbox.place(solution, base);
   }
 
   boolean isWatched() {

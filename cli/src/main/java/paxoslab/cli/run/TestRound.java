@@ -9,9 +9,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.child.ChildHosts;
-import paxoslab.child.ChildLimits;
-import paxoslab.child.Jail;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.RootCommand;
@@ -19,6 +16,7 @@ import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.explore.ExtraSearch;
 import paxoslab.cli.run.TestRequest.Output;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.HostFactory;
 import paxoslab.host.Processors;
 import paxoslab.host.StuckThreads;
 import paxoslab.intake.LeftOut;
@@ -218,19 +216,10 @@ final class TestRound {
     }
   }
 
-  /**
-   * Runs a lab's tests: in a sandboxed child JVM with {@code --child}, and otherwise in this one.
-   */
   private void gradeLab(TestedLab lab, Listener listener) {
     List<LessonMethod> tests = testsToRun.stream().filter(test -> labs.labOf(test) == lab).toList();
-    if (request.child()) {
-      Jail jail = Jail.best();
-      notices.accept(jail.describe());
-      try (ChildHosts hosts = new ChildHosts(lab.solution, jail, ChildLimits.DEFAULT)) {
-        new Grader(lab.solution, options, hosts).grade(tests, listener);
-      }
-    } else {
-      new Grader(lab.solution, options).grade(tests, listener, request.jobs());
+    try (HostFactory hosts = lab.placement.hosts(lab.solution)) {
+      new Grader(lab.solution, options, hosts).grade(tests, listener, request.jobs());
     }
   }
 
@@ -254,15 +243,15 @@ final class TestRound {
   }
 
   private String peerOutputSection() {
-    if (request.child()) {
-      return ""; // The section may need a rerun, and sandboxed code must not run in this process.
-    } else if (options.debugged()) {
+    if (options.debugged()) {
       return ""; // Each line was shown when it was printed.
     }
-    try (CarrierPool pool = new CarrierPool()) {
-      // The section gets a runner for that rerun, and the command that runs a single test.
+    // Only a single test's output needs a rerun, so the first lab is the right one.
+    TestedLab lab = labs.labOf(testsToRun.get(0));
+    try (CarrierPool pool = new CarrierPool();
+        HostFactory hosts = lab.placement.hosts(lab.solution)) {
       return peerOutput.text(
-          test -> new LessonRunner(labs.labOf(test).solution, pool), report.again()::only);
+          test -> new LessonRunner(lab.solution, pool, hosts), report.again()::only);
     }
   }
 
@@ -282,7 +271,9 @@ final class TestRound {
     List<@Nullable String> bases =
         request.labs().stream().map(TestRequest.LabTests::base).distinct().toList();
     String sharedBase = bases.size() == 1 ? bases.get(0) : null;
-    return sharedBase == null ? rerunCommands() : rerunCommands().onPeersOf(sharedBase);
+    RunAgain commands =
+        sharedBase == null ? rerunCommands() : rerunCommands().onPeersOf(sharedBase);
+    return commands.under(request.sandbox());
   }
 
   private void print(String text) {

@@ -4,9 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import paxoslab.child.ChildHosts;
-import paxoslab.child.ChildLimits;
-import paxoslab.child.Jail;
+import paxoslab.child.Placement;
+import paxoslab.host.HostFactory;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
 import paxoslab.report.Grader;
@@ -15,7 +14,6 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
-import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
@@ -27,6 +25,7 @@ import paxoslab.store.Assignment;
 final class TestedLab {
   final TestRequest.LabTests selected;
   final Solution solution;
+  final Placement placement;
   private final TestRequest request;
   private final Path root;
 
@@ -43,9 +42,10 @@ final class TestedLab {
     this.selected = selected;
     this.root = root;
     String base = selected.base();
+    placement = request.placement(base);
     boolean hasClients = selected.tests().stream().anyMatch(LessonMethod::isStore);
     Solution compiled =
-        SolutionFinder.compile(sources.scopedTo(SourceScope.of(hasClients, base == null)), root);
+        placement.compile(sources.scopedTo(SourceScope.of(hasClients, base == null)), root);
     compiled.buildNotes(sources).forEach(notices);
     InstalledLab lab = selected.tests().get(0).lab();
     solution =
@@ -76,7 +76,7 @@ final class TestedLab {
     if (onReference == null) {
       try {
         Solution store =
-            SolutionFinder.compile(
+            placement.compile(
                 selected
                     .assignment()
                     .sourcesWithoutPeers(request.solution(), root)
@@ -88,15 +88,9 @@ final class TestedLab {
         return false; // The store is the reference itself, or can't do without its own base.
       }
     }
-    if (!request.child()) {
-      return passes(new Grader(onReference, options), test);
+    try (HostFactory hosts = placement.hosts(onReference)) {
+      Grader grader = new Grader(onReference, options, hosts);
+      return grader.score(List.of(test), GradingListener.SILENT).allPassed();
     }
-    try (ChildHosts hosts = new ChildHosts(onReference, Jail.best(), ChildLimits.DEFAULT)) {
-      return passes(new Grader(onReference, options, hosts), test);
-    }
-  }
-
-  private static boolean passes(Grader grader, LessonMethod test) {
-    return grader.score(List.of(test), GradingListener.SILENT).allPassed();
   }
 }

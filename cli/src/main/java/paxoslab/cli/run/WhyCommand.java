@@ -10,6 +10,7 @@ import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.LessonChoice;
+import paxoslab.cli.common.SandboxOption;
 import paxoslab.cli.common.UserError;
 import paxoslab.cli.run.DebuggerLayout.Detail;
 import paxoslab.debug.DebugException;
@@ -29,6 +30,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -74,6 +76,8 @@ public final class WhyCommand extends LabCommand {
   /** Set by {@code ./lab test --watch}, which keeps its report in a separate file. */
   @Option(names = "--report", hidden = true, description = "The report of one --watch.")
   private @Nullable Path reportFile;
+
+  @Mixin private SandboxOption sandbox = new SandboxOption();
 
   @Override
   public Integer call() throws IOException {
@@ -130,7 +134,10 @@ public final class WhyCommand extends LabCommand {
       String command = "./lab vars " + Shell.ofProcess().path(surroundings().named(file));
       String step =
           new VarsReport(
-                  trace, Debuggers.open(trace, asRecorded, root()), Detail.ABBREVIATED, command)
+                  trace,
+                  Debuggers.open(trace, asRecorded, sandbox.policy(root())),
+                  Detail.ABBREVIATED,
+                  command)
               .explainFailingStep();
       return step.isEmpty() ? "\nNo single step of your code shows this failure.\n" : step;
     } catch (DebugException e) {

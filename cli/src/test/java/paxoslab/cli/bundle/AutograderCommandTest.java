@@ -12,6 +12,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Arrays;
 import java.util.List;
@@ -87,6 +88,8 @@ class AutograderCommandTest {
         Files.write(to, in.readAllBytes());
       }
     }
+    // This computer may have neither bwrap nor root's setpriv.
+    Files.writeString(source.resolve("options"), "--no-sandbox\n", StandardOpenOption.APPEND);
     Files.copy(source.resolve("run_autograder"), base.resolve("run_autograder"));
     Files.createDirectories(base.resolve("results"));
     Files.writeString(base.resolve("submission_metadata.json"), METADATA);

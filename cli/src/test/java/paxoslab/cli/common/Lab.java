@@ -5,11 +5,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.Main;
 import paxoslab.config.ProjectRoot;
 import picocli.CommandLine;
@@ -18,6 +21,9 @@ import picocli.CommandLine;
 public final class Lab {
   private static final Pattern TEST_LIBRARY =
       Pattern.compile("archunit|assertj|byte-buddy|hamcrest|openjfx-monocle|slf4j|testfx");
+
+  private static final Set<String> RUN_SOLUTIONS =
+      Set.of("test", "replay", "vars", "why", "explore", "run", "submit", "grade", "grade-one");
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
@@ -45,7 +51,10 @@ public final class Lab {
     return main(root).commandLine();
   }
 
-  /** The exit status; what earlier commands printed is forgotten. */
+  /**
+   * The exit status; what earlier commands printed is forgotten. The tests' solutions are trusted,
+   * and must run on systems without a sandbox, so commands get the option for that.
+   */
   public int run(String... args) {
     return runIn(root, args);
   }
@@ -54,7 +63,19 @@ public final class Lab {
   public int runIn(Path directory, String... args) {
     out.getBuffer().setLength(0);
     err.getBuffer().setLength(0);
-    return main(directory).run(args);
+    return main(directory).run(trusting(args));
+  }
+
+  /** Adds the option that waives the sandbox, if the command has it. */
+  public static String[] trusting(String... args) {
+    List<String> words = new ArrayList<>(List.of(args));
+    if (args.length > 0
+        && RUN_SOLUTIONS.contains(args[0])
+        && !words.contains(SandboxPolicy.OPTION)) {
+      boolean hasSubcommand = args[0].equals("run") && words.indexOf("replay") == 1;
+      words.add(hasSubcommand ? 2 : 1, SandboxPolicy.OPTION);
+    }
+    return words.toArray(String[]::new);
   }
 
   private Main main(Path directory) {

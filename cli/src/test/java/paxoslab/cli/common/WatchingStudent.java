@@ -78,7 +78,7 @@ public final class WatchingStudent {
     InputStream before = System.in;
     System.setIn(new PipedInputStream(keys));
     try (keys) {
-      return new Main(surroundings).run(command.toArray(String[]::new));
+      return new Main(surroundings).run(Lab.trusting(command.toArray(String[]::new)));
     } finally {
       System.setIn(before);
     }

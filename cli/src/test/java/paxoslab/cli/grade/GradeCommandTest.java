@@ -173,7 +173,7 @@ class GradeCommandTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Main.class.getName()));
-    command.addAll(List.of(args));
+    command.addAll(List.of(Lab.trusting(args)));
     ProcessBuilder builder = new ProcessBuilder(command).directory(root.toFile());
     builder.environment().put("LAB_SECRET_SEED", "hush");
     return builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();

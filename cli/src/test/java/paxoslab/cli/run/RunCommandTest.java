@@ -72,6 +72,7 @@ class RunCommandTest {
                 System.getProperty("java.class.path"),
                 Main.class.getName(),
                 "run",
+                "--no-sandbox",
                 "--solution",
                 store.toString(),
                 "--servers",

@@ -43,7 +43,8 @@ class WhyCommandTest {
     PrintWriter out = new PrintWriter(screen, true);
     Surroundings terminal =
         new Surroundings(root, root, out, out, true, false, Map.of(), List.of());
-    new Main(terminal).run("test", "--only", "A01", "--solution", solution.toString());
+    new Main(terminal)
+        .run("test", "--no-sandbox", "--only", "A01", "--solution", solution.toString());
 
     screen.getBuffer().setLength(0);
     assertThat(new Main(terminal).run("why")).isZero();

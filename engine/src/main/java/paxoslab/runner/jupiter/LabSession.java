@@ -2,6 +2,7 @@ package paxoslab.runner.jupiter;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -12,8 +13,11 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
+import paxoslab.child.Placement;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.diagnose.PrintedLines;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.HostFactory;
 import paxoslab.os.RegionalSettings;
 import paxoslab.runner.EventBreakpoint;
 import paxoslab.runner.FailureShortener;
@@ -45,7 +49,7 @@ final class LabSession {
   private final List<LessonListener> listeners =
       ServiceLoader.load(LessonListener.class).stream().map(ServiceLoader.Provider::get).toList();
 
-  private record Tested(Solution solution, LessonRunner runner) {}
+  private record Tested(Solution solution, HostFactory hosts, LessonRunner runner) {}
 
   LabSession() {
     // A report has the same digits everywhere.
@@ -88,8 +92,14 @@ final class LabSession {
     return listeners.isEmpty() ? "skeleton" : listeners.get(0).defaultSolution();
   }
 
-  private LessonRunner newRunner(Solution tested) {
-    return new LessonRunner(breakpoint == null ? tested : breakpoint.arm(tested, pool), pool);
+  /** A course's own Maven project has no stub, and names its solution in its pom. */
+  private Placement placement(Path root) {
+    boolean isOwnProject = !Files.isDirectory(root.resolve(SolutionFinder.SKELETON_SOURCES));
+    SandboxPolicy sandbox = new SandboxPolicy(root, /* isWaived= */ isOwnProject);
+    if (options.debugged()) {
+      sandbox.requireTrusted(solutionName, /* base= */ null, "a debugger");
+    }
+    return sandbox.place(solutionName, /* base= */ null);
   }
 
   private LessonRunner runnerFor(LessonMethod lesson) {
@@ -126,7 +136,9 @@ final class LabSession {
         scope == SourceScope.SERVICE
             ? solution.onPeersOf(SolutionFinder.find("reference", root))
             : solution;
-    return new Tested(solution, newRunner(runnable));
+    Solution armed = breakpoint == null ? runnable : breakpoint.arm(runnable, pool);
+    HostFactory hosts = placement(root).hosts(armed);
+    return new Tested(solution, hosts, new LessonRunner(armed, pool, hosts));
   }
 
   /** True unless a trace of another lesson is to be replayed. */
@@ -181,6 +193,7 @@ final class LabSession {
       output.text(this::runnerFor, "./lab test --only "::concat).lines().forEach(this::show);
     }
     listeners.forEach(LessonListener::allFinished);
+    testedByScope.values().forEach(tested -> tested.hosts().close());
     pool.close();
   }
 }

@@ -9,6 +9,7 @@ import java.util.Set;
 import paxoslab.bench.Figure;
 import paxoslab.bench.Stopwatch;
 import paxoslab.bench.Workload;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.run.Debuggers;
 import paxoslab.config.ProjectRoot;
 import paxoslab.debug.DebugException;
@@ -103,7 +104,8 @@ public final class ClusterBench implements Workload {
 
   private static RunFields readFields(PreparedRun run, Path root) {
     try {
-      return RunFields.read(run.timeline(), Debuggers.open(run.timeline().trace(), null, root));
+      return RunFields.read(
+          run.timeline(), Debuggers.open(run.timeline().trace(), null, SandboxPolicy.of(root)));
     } catch (DebugException e) {
       throw new IllegalStateException("the reference's fields can't be read", e);
     }

@@ -3,13 +3,16 @@ package paxoslab.visualizer.branch;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import paxoslab.child.Placement;
 import paxoslab.config.ProjectRoot;
 import paxoslab.debug.VersionMismatch;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.HostFactory;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
@@ -35,11 +38,22 @@ public interface Scenario {
   }
 
   /** The scenario that a header names. */
-  static Scenario of(Header header, Solution solution) throws NoWhatIfException {
+  static Scenario of(Header header, Solution solution, Placement placement)
+      throws NoWhatIfException {
     if (header.scenario().equals(Scope.SCENARIO)) {
-      return recorded -> runWithPool(pool -> ScheduleRunner.replay(solution, pool, recorded));
+      return recorded ->
+          run(
+              solution,
+              placement,
+              (pool, hosts) ->
+                  ScheduleRunner.replay(solution, pool, hosts, recorded, (stimulus, next) -> {}));
     } else if (header.scenario().equals(LiveRun.SCENARIO)) {
-      return recorded -> runWithPool(pool -> LiveRun.replay(solution, pool, recorded));
+      return recorded ->
+          run(
+              solution,
+              placement,
+              (pool, hosts) ->
+                  LiveRun.replay(solution, pool, hosts, recorded, (stimulus, next) -> {}));
     }
     Path root = ProjectRoot.ofProcess();
     Optional<LessonMethod> test = Assignment.of(header, root).lesson(header.scenario(), root);
@@ -47,12 +61,30 @@ public interface Scenario {
       throw new NoWhatIfException(
           "No what-if, because " + VersionMismatch.missingTest(header) + ".");
     }
-    return of(test.get(), solution);
+    return of(test.get(), solution, placement);
   }
 
+  /** A test, with trusted code. */
   static Scenario of(LessonMethod test, Solution solution) {
+    return of(test, solution, Placement.THIS_JVM);
+  }
+
+  private static Scenario of(LessonMethod test, Solution solution, Placement placement) {
     return recorded ->
-        runWithPool(pool -> new LessonRunner(solution, pool).replay(test, recorded).trace());
+        run(
+            solution,
+            placement,
+            (pool, hosts) ->
+                new LessonRunner(solution, pool, hosts).replay(test, recorded).trace());
+  }
+
+  private static Trace run(
+      Solution solution,
+      Placement placement,
+      BiFunction<CarrierPool, HostFactory, Trace> simulation) {
+    try (HostFactory hosts = placement.hosts(solution)) {
+      return runWithPool(pool -> simulation.apply(pool, hosts));
+    }
   }
 
   /** Runs a function with a thread pool that is closed afterwards. */

@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.child.NoSandboxException;
+import paxoslab.child.Placement;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.debug.VersionMismatch;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
@@ -89,8 +92,9 @@ public final class WhatIf {
    * @param solutionSpec the solution, as for {@link SolutionFinder#find}; null for the trace's own
    * @throws NoWhatIfException if there is no such solution, or it produces a different run
    */
-  public static WhatIf of(Trace trace, @Nullable String solutionSpec, Path projectRoot)
+  public static WhatIf of(Trace trace, @Nullable String solutionSpec, SandboxPolicy sandbox)
       throws NoWhatIfException {
+    Path projectRoot = sandbox.root();
     String solutionName = solutionSpec == null ? trace.header().solution() : solutionSpec;
     if (solutionName == null
         && Files.isDirectory(projectRoot.resolve(SolutionFinder.REFERENCE_SOURCES))) {
@@ -103,18 +107,23 @@ public final class WhatIf {
     try {
       // The name may have two parts: the servers' solution, and the consensus that they build on.
       SolutionName name = SolutionName.parse(solutionName);
-      return of(
-          trace,
-          Assignment.of(trace.header(), projectRoot)
-              .solutionFor(trace.header(), name.servers(), name.base(), projectRoot));
+      Header header = trace.header();
+      Placement placement = sandbox.place(name.servers(), name.base());
+      Solution solution =
+          Assignment.of(header, projectRoot)
+              .solutionFor(header, name.servers(), name.base(), projectRoot, placement);
+      return of(trace, solution, Scenario.of(header, solution, placement));
+    } catch (NoSandboxException e) {
+      throw new NoWhatIfException("No what-if: " + e.getMessage() + ".");
     } catch (SolutionException e) {
       throw new NoWhatIfException(
           "No what-if: the solution is not at hand (" + e.getMessage() + ")" + REMEDY);
     }
   }
 
+  /** The same for trusted code. */
   public static WhatIf of(Trace trace, Solution solution) throws NoWhatIfException {
-    return of(trace, solution, Scenario.of(trace.header(), solution));
+    return of(trace, solution, Scenario.of(trace.header(), solution, Placement.THIS_JVM));
   }
 
   /** Like {@link #of(Trace, Solution)}, for a scenario that the header doesn't name. */

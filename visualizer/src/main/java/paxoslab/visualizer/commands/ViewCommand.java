@@ -20,12 +20,14 @@ import javafx.beans.InvalidationListener;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.HeldErrorOutput;
+import paxoslab.cli.common.SandboxOption;
 import paxoslab.cli.common.UserError;
 import paxoslab.config.ProjectRoot;
 import paxoslab.explore.LiveRun;
 import paxoslab.lab.Labs;
 import paxoslab.os.NativeLibraries;
 import paxoslab.report.Shell;
+import paxoslab.solution.SolutionName;
 import paxoslab.store.LiveCluster;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.branch.DisabledRule;
@@ -34,6 +36,7 @@ import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.view.LabWindow;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -126,6 +129,8 @@ final class ViewCommand implements Callable<Integer> {
               + " promise-kept; Page down leads to two chosen values.")
   private @Nullable String without;
 
+  @Mixin private SandboxOption sandbox = new SandboxOption();
+
   private final Map<String, String> environment;
 
   ViewCommand(Map<String, String> environment) {
@@ -208,6 +213,19 @@ final class ViewCommand implements Callable<Integer> {
     if (solution != null) {
       Labs.sources(recorded == null ? "" : recorded.lab(), solution, ProjectRoot.ofProcess());
     }
+    if (live) {
+      requireTrusted(solution != null || recorded == null ? solution : recorded.solution());
+    }
+  }
+
+  /** A null name stands for one of the project's own solutions. */
+  private void requireTrusted(@Nullable String name) {
+    if (name != null) {
+      SolutionName parts = SolutionName.parse(name);
+      sandbox
+          .policy(ProjectRoot.ofProcess())
+          .requireTrusted(parts.servers(), parts.base(), "a live run");
+    }
   }
 
   private static boolean isLive(String scenario) {
@@ -218,6 +236,8 @@ final class ViewCommand implements Callable<Integer> {
     if (live || without != null) {
       throw new UserError("--cluster and --live start different runs; use one of them");
     } else if (lab != null) {
+      requireTrusted(solution);
+      requireTrusted(base);
       // Compiler errors are easier to read in the terminal. The window finds the classes cached.
       LiveSession.start(new LiveSession.Setup(lab, peers, solution, base), ProjectRoot.ofProcess());
     } else if (peers != null || solution != null || base != null) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.UserError;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
@@ -29,7 +30,8 @@ record CourseGallery(Path root, Consumer<String> warnings) {
    * @return the new trace
    * @throws UserError if the run's notes have a question there, or another run has the title
    */
-  Path add(Path trace, String title, String caption, String question) throws IOException {
+  Path add(Path trace, String title, String caption, String question, SandboxPolicy sandbox)
+      throws IOException {
     TraceFile file = TraceFile.open(trace);
     file.problems().forEach(warnings);
     Trace recorded = file.trace();
@@ -50,7 +52,7 @@ record CourseGallery(Path root, Consumer<String> warnings) {
     // The image needs the lab's declarations about its servers.
     Labs.tryLoad(recorded.header(), root);
     GalleryFolders.write(added, ExhibitRecorder.anonymized(exhibit, recorded));
-    new WhatIfRecorder(root, warnings).record(added, trace);
+    new WhatIfRecorder(sandbox, warnings).record(added, trace);
     writePage();
     return added;
   }

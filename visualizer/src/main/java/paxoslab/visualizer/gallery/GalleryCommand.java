@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.Progress;
+import paxoslab.cli.common.SandboxOption;
 import paxoslab.cli.common.UserError;
 import paxoslab.report.Shell;
 import paxoslab.trace.Trace;
@@ -17,6 +18,7 @@ import paxoslab.visualizer.gallery.ScriptedRuns.SavedRun;
 import paxoslab.visualizer.playback.file.Note;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -93,6 +95,8 @@ public final class GalleryCommand implements Callable<Integer> {
   @ArgGroup(exclusive = false, multiplicity = "0..*")
   private List<StopOptions> stopOptions = new ArrayList<>();
 
+  @Mixin private SandboxOption sandbox = new SandboxOption();
+
   /** The options for one stop of the lecture. */
   static final class StopOptions {
     @Option(
@@ -163,7 +167,7 @@ public final class GalleryCommand implements Callable<Integer> {
     List<String> errors = new ArrayList<>();
     scripted.recordAll(run -> printRecorded(run.file(), run.match().trace(), out), errors::add);
     progress.now("recording the what-ifs");
-    int lectures = new WhatIfRecorder(root, errors::add).recordAll();
+    int lectures = new WhatIfRecorder(sandbox.policy(root), errors::add).recordAll();
     progress.clear();
     out.printf("recorded the what-ifs of %d lectures%n", lectures);
     errors.forEach(error -> err.println("lab gallery: " + error));
@@ -233,7 +237,12 @@ public final class GalleryCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     Path added =
         new CourseGallery(root, line -> err.println("lab gallery: " + line))
-            .add(trace, title.strip(), options.text.strip(), options.ask.strip());
+            .add(
+                trace,
+                title.strip(),
+                options.text.strip(),
+                options.ask.strip(),
+                sandbox.policy(root));
     printAdded(added, /* script= */ null, out);
     return 0;
   }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.run.Debuggers;
 import paxoslab.debug.DebugException;
@@ -46,8 +47,9 @@ public final class GalleryRuns {
    * Prepares to rerun a trace with changes, such as a lost message. A lecture runs on its own code
    * unless the user names a solution.
    */
-  public static WhatIf whatIf(Trace trace, @Nullable String solution, Path root)
+  public static WhatIf whatIf(Trace trace, @Nullable String solution, SandboxPolicy sandbox)
       throws NoWhatIfException {
+    Path root = sandbox.root();
     Header header = trace.header();
     LectureCode code = solution == null ? findLectureCode(header, root).orElse(null) : null;
     if (code != null && LiveCluster.isId(header.scenario())) {
@@ -62,18 +64,19 @@ public final class GalleryRuns {
       throw new NoWhatIfException(
           "This lecture is only a recording, so it can't be changed. \"What if\" works in the runs of your own tests.");
     }
-    return WhatIf.of(trace, solution, root);
+    return WhatIf.of(trace, solution, sandbox);
   }
 
   /** Opens a run's debugger. A live run that continues a lecture gets that lecture's code. */
-  public static Debugger debugger(Trace trace, @Nullable String solution, Path root)
+  public static Debugger debugger(Trace trace, @Nullable String solution, SandboxPolicy sandbox)
       throws DebugException {
+    Path root = sandbox.root();
     Header header = trace.header();
     Optional<LectureCode> code =
         LiveCluster.isId(header.scenario()) ? findLectureCode(header, root) : Optional.empty();
     return code.isPresent()
         ? code.get().debugger(LiveSession.cluster(header, root), trace)
-        : Debuggers.open(trace, solution, root);
+        : Debuggers.open(trace, solution, sandbox);
   }
 
   /**

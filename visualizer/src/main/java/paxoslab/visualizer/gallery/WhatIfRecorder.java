@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.LabContents;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
@@ -22,9 +23,10 @@ import paxoslab.visualizer.playback.file.TraceFile;
  *
  * @param onError receives the reason whenever a what-if can't be recorded
  */
-record WhatIfRecorder(Path root, Consumer<String> onError) {
+record WhatIfRecorder(SandboxPolicy sandbox, Consumer<String> onError) {
   /** Returns the number of lectures whose what-ifs were recorded. */
   int recordAll() throws IOException {
+    Path root = sandbox.root();
     List<Path> lectures = new ArrayList<>(GalleryFolders.of(null, root).runFiles());
     LabContents.all(root).forEach(lab -> lectures.addAll(lab.galleryTraces(root)));
     int count = 0;
@@ -48,18 +50,18 @@ record WhatIfRecorder(Path root, Consumer<String> onError) {
     if (NamedMessage.eventIdsByNote(lecture).isEmpty()) {
       return false;
     }
-    Labs.tryLoadForDisplay(lecture.trace().header(), root);
+    Labs.tryLoadForDisplay(lecture.trace().header(), sandbox.root());
     Timeline original = open(source);
     WhatIf tree;
     try {
-      tree = GalleryRuns.whatIf(original.trace(), null, root);
+      tree = GalleryRuns.whatIf(original.trace(), null, sandbox);
     } catch (NoWhatIfException e) {
       // An added run has no code any more, so it keeps its recordings.
       RecordedWhatIfs earlier = RecordedWhatIfs.of(original);
       if (!earlier.problems().isEmpty()) {
         onError.accept(
-            "%s: its what-ifs can't be recorded, because no code here reproduces the run; run the test again, name the message in the new trace's notes, and add that with --add"
-                .formatted(source));
+            "%s: its what-ifs can't be recorded, because no code here reproduces the run; run the test again, name the message in the new trace's notes, and add that with --add. %s"
+                .formatted(source, e.getMessage()));
         return false;
       }
       tree = earlier.tree().orElseThrow();

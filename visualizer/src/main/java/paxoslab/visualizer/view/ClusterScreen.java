@@ -8,6 +8,7 @@ import javafx.application.Platform;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.LabContents;
 import paxoslab.cli.run.Debuggers;
 import paxoslab.config.ProjectRoot;
@@ -58,6 +59,8 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
    * named.
    */
   @Nullable String solutionName;
+
+  SandboxPolicy sandbox = SandboxPolicy.of(ProjectRoot.ofProcess());
 
   /** The cluster view that was shown last; null before the first one. */
   private @Nullable ClusterView view;
@@ -220,12 +223,12 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   public Debugger debugger(Trace run, ClusterPlayer player) throws DebugException {
     LiveSession session = player.session().orElse(null);
     if (session == null) {
-      return GalleryRuns.debugger(run, solutionName, root);
+      return GalleryRuns.debugger(run, solutionName, sandbox);
     }
     LectureCode lectureCode = session.lecture();
-    // The code of a live run is trusted, because it is already running in this process.
+
     return lectureCode == null
-        ? Debuggers.open(run, run.header().solution(), root)
+        ? Debuggers.open(run, run.header().solution(), sandbox)
         : lectureCode.debugger(session.cluster(), run);
   }
 

@@ -13,6 +13,7 @@ import javafx.scene.input.KeyCombination;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.util.Duration;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.UserError;
 import paxoslab.config.ProjectRoot;
@@ -101,6 +102,11 @@ public final class LabWindow extends Application {
     }
   }
 
+  private static SandboxPolicy sandbox(Map<String, String> parameters) {
+    return new SandboxPolicy(
+        ProjectRoot.ofProcess(), Boolean.parseBoolean(parameters.get("no-sandbox")));
+  }
+
   /** Opens what the parameters name, or else the start screen. */
   static void open(LabPane pane, Map<String, String> parameters) {
     boolean live = Boolean.parseBoolean(parameters.get("live"));
@@ -109,6 +115,7 @@ public final class LabWindow extends Application {
     Integer peers =
         parameters.containsKey("peers") ? Integer.valueOf(parameters.get("peers")) : null;
     pane.cluster.solutionName = solution;
+    pane.cluster.sandbox = sandbox(parameters);
     if (parameters.containsKey("trace")) {
       int at = Integer.parseInt(parameters.getOrDefault("at", "-1"));
       if (live) {
@@ -149,9 +156,9 @@ public final class LabWindow extends Application {
     }
     Settings settings = new Settings(OutputFolder.locate(root));
     WhatIfController.WhatIfFactory whatIf =
-        trace -> GalleryRuns.whatIf(trace, parameters.get("solution"), root);
+        trace -> GalleryRuns.whatIf(trace, parameters.get("solution"), sandbox(parameters));
     DebuggerPane.Opener debuggers =
-        trace -> GalleryRuns.debugger(trace, parameters.get("solution"), root);
+        trace -> GalleryRuns.debugger(trace, parameters.get("solution"), sandbox(parameters));
     LabPane pane = new LabPane(course, root.resolve("docs/gallery"), settings, whatIf, debuggers);
     pane.canBranch =
         run -> WhatIf.isPossible(run.timeline(), run.code(), parameters.get("solution"), root);

@@ -154,7 +154,7 @@ final class LiveRuns implements ClusterWindow.Runs {
   private LiveSession restoreSession(Trace run, @Nullable String solution) {
     return GalleryRuns.findLectureCode(run.header(), root)
         .map(code -> LiveSession.resumeLecture(run, code, root))
-        .orElseGet(() -> LiveSession.resume(run, solution, root));
+        .orElseGet(() -> LiveSession.resume(run, solution, screen.sandbox));
   }
 
   private static long lastTime(Trace trace) {

@@ -80,6 +80,9 @@ final class SlideClusters {
   private Runnable reenact(OpenRun lecture, int index) {
     Trace trace = lecture.timeline().trace();
     try {
+      if (screen.solutionName != null) {
+        screen.sandbox.requireTrusted(screen.solutionName, /* base= */ null, "a live run");
+      }
       LectureCode code = GalleryRuns.findLectureCode(trace.header(), root).orElse(null);
       Reenactment reenactment =
           Reenactment.of(lecture.timeline(), index, code, screen.solutionName, root);

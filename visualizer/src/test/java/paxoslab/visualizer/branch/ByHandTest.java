@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.child.Placement;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
 import paxoslab.solution.Solution;
@@ -147,7 +148,10 @@ class ByHandTest {
     run = live.branchFrom(run, LiveStep.cut(0, 1));
     assertThat(waiting(run)).containsExactly("prepare 3 from p0 to p2");
     Trace trace = run.trace();
-    assertThat(TraceDiff.first(trace, Scenario.of(trace.header(), REFERENCE).run(trace))).isEmpty();
+    assertThat(
+            TraceDiff.first(
+                trace, Scenario.of(trace.header(), REFERENCE, Placement.THIS_JVM).run(trace)))
+        .isEmpty();
   }
 
   @Test
@@ -229,7 +233,7 @@ class ByHandTest {
     TraceWriter.write(file, run.trace());
     Trace read = TraceReader.read(file).trace();
     assertThat(TraceDiff.first(run.trace(), read)).isEmpty();
-    Trace replayed = Scenario.of(read.header(), REFERENCE).run(read);
+    Trace replayed = Scenario.of(read.header(), REFERENCE, Placement.THIS_JVM).run(read);
     assertThat(TraceDiff.first(read, replayed)).isEmpty();
     WhatIf back = WhatIf.of(read, REFERENCE);
     Branch reopened = back.original();

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.config.ProjectRoot;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.gallery.GalleryRuns;
@@ -27,7 +28,8 @@ class WhatIfInstanceTest {
   @ValueSource(strings = {"B08", "B11"})
   void questionAndAnswerStayOnTheInstanceOfTheMessage(String test) throws Exception {
     WhatIf whatIf =
-        GalleryRuns.whatIf(Runs.of(test, Runs.reference()), null, ProjectRoot.ofProcess());
+        GalleryRuns.whatIf(
+            Runs.of(test, Runs.reference()), null, SandboxPolicy.of(ProjectRoot.ofProcess()));
     Branch original = whatIf.original();
     Timeline run = original.timeline();
     List<WhatIfChange> changes =

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.gallery.GalleryRuns;
@@ -30,7 +31,8 @@ class WhatIfOutcomeTest {
 
   private static WhatIfOutcome of(Path file, String change, Function<Branch, Timeline> noted)
       throws Exception {
-    WhatIf whatIf = GalleryRuns.whatIf(TraceReader.read(file).trace(), null, ROOT);
+    WhatIf whatIf =
+        GalleryRuns.whatIf(TraceReader.read(file).trace(), null, SandboxPolicy.of(ROOT));
     Branch original = whatIf.original();
     return IntStream.range(0, original.timeline().size())
         .boxed()

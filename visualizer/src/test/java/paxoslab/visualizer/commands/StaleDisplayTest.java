@@ -44,7 +44,7 @@ class StaleDisplayTest {
     WholeFile.write(
         folder.resolve("ada/PaxosPeer.java"), peer.replace("Fate.CHOSEN", "Fate.PENDING"));
 
-    lab("grade", "ada", "--only", "A01", "--jobs", "1", "--out", "results");
+    lab("grade", "--no-sandbox", "ada", "--only", "A01", "--jobs", "1", "--out", "results");
 
     assertThat(folder.resolve("results")).isDirectoryRecursivelyContaining("glob:**.svg");
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -37,8 +38,14 @@ class CourseGalleryTest {
   @Test
   void addedRunsHaveTheirTitleNotesAndPage() throws IOException {
     CourseGallery own = own();
-    own.add(GALLERY.resolve("01-one-proposer.jsonl"), "Ours: für alle", "Watch p0.", "Why?");
-    Path second = own.add(GALLERY.resolve("03-why-promises.jsonl"), "Again", "", "");
+    own.add(
+        GALLERY.resolve("01-one-proposer.jsonl"),
+        "Ours: für alle",
+        "Watch p0.",
+        "Why?",
+        SandboxPolicy.of(root));
+    Path second =
+        own.add(GALLERY.resolve("03-why-promises.jsonl"), "Again", "", "", SandboxPolicy.of(root));
 
     Path first = second.resolveSibling("01-ours-fur-alle.jsonl");
     Trace trace = TraceReader.read(first).trace();
@@ -55,7 +62,7 @@ class CourseGalleryTest {
   @Test
   void anAddedRunKeepsItsServerGroups() throws IOException {
     Path trace = ProjectRoot.ofProcess().resolve("labs/shards/gallery/append-twice.jsonl");
-    Path added = own().add(trace, "Twice", "", "");
+    Path added = own().add(trace, "Twice", "", "", SandboxPolicy.of(root));
     assertThat(TraceReader.read(added).trace().header().groups())
         .isNotEmpty()
         .isEqualTo(TraceReader.read(trace).trace().header().groups());
@@ -71,16 +78,16 @@ class CourseGalleryTest {
     Notes.of(trace).put(first, asked);
     CourseGallery own = own();
 
-    Notes added = Notes.of(own.add(trace, "One", "One proposes.", "Why?"));
+    Notes added = Notes.of(own.add(trace, "One", "One proposes.", "Why?", SandboxPolicy.of(root)));
     assertThat(added.all().get(first)).isEqualTo(asked);
     assertThat(added.all().get(last))
         .isEqualTo(new Note("", "One proposes. Why?", List.of(), 0, ""));
-    assertThatThrownBy(() -> own.add(trace, "One", "", ""))
+    assertThatThrownBy(() -> own.add(trace, "One", "", "", SandboxPolicy.of(root)))
         .hasMessageContaining(
             "to replace it, first delete the files " + CourseGallery.FOLDER + "/01-one.*");
 
     Notes.of(trace).put(last, asked);
-    assertThatThrownBy(() -> own.add(trace, "Two", "", "Why?"))
+    assertThatThrownBy(() -> own.add(trace, "Two", "", "Why?", SandboxPolicy.of(root)))
         .hasMessageContaining("at event " + last + ", where the run's notes have one");
     assertThat(root.resolve(CourseGallery.FOLDER).resolve("02-two.jsonl")).doesNotExist();
   }
@@ -89,11 +96,11 @@ class CourseGalleryTest {
   void aRunKeepsItsNumberWhenAnotherIsDeleted() throws IOException {
     CourseGallery own = own();
     Path trace = GALLERY.resolve("01-one-proposer.jsonl");
-    Path first = own.add(trace, "One", "", "");
-    own.add(trace, "Two", "", "");
+    Path first = own.add(trace, "One", "", "", SandboxPolicy.of(root));
+    own.add(trace, "Two", "", "", SandboxPolicy.of(root));
     Files.delete(first);
 
-    Path third = own.add(trace, "Three", "", "");
+    Path third = own.add(trace, "Three", "", "", SandboxPolicy.of(root));
     assertThat(third).hasFileName("03-three.jsonl");
     assertThat(Files.readString(third.resolveSibling("README.md")))
         .contains("\n## 2. Two\n", "\n## 3. Three\n")
@@ -107,13 +114,19 @@ class CourseGalleryTest {
     Path page = root.resolve("run.html");
     new RunExporter(new Timeline(run), SnapshotOptions.DEFAULT)
         .write(RunSources.NONE, ExportKind.HTML, page, percent -> {});
-    Path added = own().add(page, "A page", "", "");
+    Path added = own().add(page, "A page", "", "", SandboxPolicy.of(root));
     assertThat(TraceReader.read(added).trace().events()).isEqualTo(run.events());
     assertThat(warnings).isEmpty();
 
     List<String> lines = new ArrayList<>(Files.readAllLines(trace));
     lines.add(lines.size() - 2, "{");
-    own().add(Files.write(root.resolve("broken.jsonl"), lines), "As far as it goes", "", "");
+    own()
+        .add(
+            Files.write(root.resolve("broken.jsonl"), lines),
+            "As far as it goes",
+            "",
+            "",
+            SandboxPolicy.of(root));
     assertThat(warnings).singleElement().asString().endsWith("shown is what comes before");
   }
 }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -31,7 +32,7 @@ class GalleryRunsTest {
 
   @Test
   void withoutTheVoteOfP1AnotherValueIsChosen() throws Exception {
-    WhatIf whatIf = GalleryRuns.whatIf(run("02-adoption"), null, ROOT);
+    WhatIf whatIf = GalleryRuns.whatIf(run("02-adoption"), null, SandboxPolicy.of(ROOT));
     Branch original = whatIf.original();
     int asked = original.timeline().indexOf(24);
     WhatIfChange lost =
@@ -45,7 +46,7 @@ class GalleryRunsTest {
   @ParameterizedTest
   @ValueSource(strings = {"03-why-promises", "04-why-the-highest", "10-why-a-majority"})
   void aRunThatASearchFoundIsBranchedToo(String name) throws Exception {
-    WhatIf whatIf = GalleryRuns.whatIf(run(name), null, ROOT);
+    WhatIf whatIf = GalleryRuns.whatIf(run(name), null, SandboxPolicy.of(ROOT));
     Branch original = whatIf.original();
     int asked = original.timeline().size() - 1;
     while (Runs.changes(original, asked).isEmpty()) {
@@ -60,7 +61,8 @@ class GalleryRunsTest {
   @Test
   void branchingALabsLectureUsesTheSeededBugOfItsScript() throws Exception {
     Trace shown = TraceReader.read(ROOT.resolve("labs/counter/gallery/late-copy.jsonl")).trace();
-    assertThat(GalleryRuns.whatIf(shown, null, ROOT).original().trace().failure()).isPresent();
+    assertThat(GalleryRuns.whatIf(shown, null, SandboxPolicy.of(ROOT)).original().trace().failure())
+        .isPresent();
   }
 
   @Test
@@ -76,14 +78,14 @@ class GalleryRunsTest {
     String run = Files.readString(ROOT.resolve("labs/backup/gallery/split-brain.jsonl"));
     Path other = Files.writeString(folder.resolve("run.jsonl"), run.replace("Split brain", "Mine"));
     Trace shown = TraceReader.read(other).trace();
-    assertThatThrownBy(() -> GalleryRuns.whatIf(shown, null, ROOT))
+    assertThatThrownBy(() -> GalleryRuns.whatIf(shown, null, SandboxPolicy.of(ROOT)))
         .hasMessageStartingWith("This lecture is only a recording");
   }
 
   /** Nobody learns of both values there, so no peer contradicts another. */
   @Test
   void twoChosenValuesBreakARuleInABranchToo() throws Exception {
-    WhatIf whatIf = GalleryRuns.whatIf(run("04-why-the-highest"), null, ROOT);
+    WhatIf whatIf = GalleryRuns.whatIf(run("04-why-the-highest"), null, SandboxPolicy.of(ROOT));
     Branch original = whatIf.original();
     WhatIfChange lost =
         Runs.changes(original, original.timeline().indexOf(78)).stream()
@@ -100,7 +102,7 @@ class GalleryRunsTest {
   void aDuplicatesCaptionGivesItsReply() throws Exception {
     Trace shown =
         TraceReader.read(ROOT.resolve("labs/counter/gallery/01-one-client.jsonl")).trace();
-    WhatIf whatIf = GalleryRuns.whatIf(shown, null, ROOT);
+    WhatIf whatIf = GalleryRuns.whatIf(shown, null, SandboxPolicy.of(ROOT));
     Branch original = whatIf.original();
     WhatIfChange twice =
         Runs.changes(original, 7).stream()

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.LabContents;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.Trace;
@@ -51,7 +52,7 @@ class WhatIfRecorderTest {
   }
 
   private void record(Path file) throws IOException {
-    new WhatIfRecorder(ROOT, failed::add).record(file, file);
+    new WhatIfRecorder(SandboxPolicy.of(ROOT), failed::add).record(file, file);
   }
 
   /** In the split vote, every peer has voted before any message arrives. */

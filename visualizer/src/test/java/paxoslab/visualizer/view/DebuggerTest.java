@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.api.PrepareReply;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.DebugNotice;
 import paxoslab.diagnose.Hints;
@@ -305,7 +306,12 @@ class DebuggerTest {
         };
     Toolkit.onScreen(
         () -> {
-          pane = Toolkit.window(directory, directory, run -> WhatIf.of(run, null, directory), slow);
+          pane =
+              Toolkit.window(
+                  directory,
+                  directory,
+                  run -> WhatIf.of(run, null, SandboxPolicy.of(directory)),
+                  slow);
           Toolkit.show(pane, PAXOS);
           pane.player.goTo(2);
           assertThat(asked).isNotDone();

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
@@ -460,7 +461,9 @@ class LectureControllerTest {
           Path root = ProjectRoot.ofProcess();
           LabPane pane =
               Toolkit.window(
-                  directory, Toolkit.GALLERY, run -> GalleryRuns.whatIf(run, null, root));
+                  directory,
+                  Toolkit.GALLERY,
+                  run -> GalleryRuns.whatIf(run, null, SandboxPolicy.of(root)));
           pane.open(Toolkit.GALLERY.resolve("02-adoption.jsonl"));
           press(pane, KeyCode.W, "w");
           opened.complete(pane);

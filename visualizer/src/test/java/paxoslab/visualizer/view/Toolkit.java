@@ -1,5 +1,6 @@
 package paxoslab.visualizer.view;
 
+
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import javafx.scene.input.ScrollEvent;
 import javafx.scene.input.ZoomEvent;
 import javafx.scene.layout.Pane;
 import org.testfx.util.WaitForAsyncUtils;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.run.Debuggers;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.Trace;
@@ -96,7 +98,10 @@ public final class Toolkit {
   /** Creates a 1280 × 720 pane that keeps its files in a directory. Call it on the UI thread. */
   static LabPane window(Path directory, Path gallery, WhatIfController.WhatIfFactory opener) {
     return window(
-        directory, gallery, opener, run -> Debuggers.open(run, null, ProjectRoot.ofProcess()));
+        directory,
+        gallery,
+        opener,
+        run -> Debuggers.open(run, null, SandboxPolicy.of(ProjectRoot.ofProcess())));
   }
 
   static LabPane window(
@@ -132,7 +137,8 @@ public final class Toolkit {
   static void inWindow(Path directory, WindowSteps steps) throws Exception {
     onScreen(
         () -> {
-          WhatIfController.WhatIfFactory opener = run -> WhatIf.of(run, null, directory);
+          WhatIfController.WhatIfFactory opener =
+              run -> WhatIf.of(run, null, SandboxPolicy.of(directory));
           steps.with(window(directory, GALLERY, opener));
         });
   }

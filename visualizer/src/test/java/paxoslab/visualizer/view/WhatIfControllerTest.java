@@ -1,5 +1,6 @@
 package paxoslab.visualizer.view;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.visualizer.view.Toolkit.whatIf;
 
@@ -12,6 +13,7 @@ import javafx.scene.text.Text;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
 import paxoslab.runner.LessonRunner;
@@ -105,7 +107,8 @@ class WhatIfControllerTest {
   /** The gallery's third run has notes, which explain its violation and number the evidence. */
   @Test
   void leavingAWhatIfKeepsTheNotesAndAllowsAnother() throws Exception {
-    LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
+    LabPane pane =
+        pane(trace -> GalleryRuns.whatIf(trace, null, SandboxPolicy.of(ProjectRoot.ofProcess())));
     Path run = Toolkit.GALLERY.resolve("03-why-promises.jsonl");
     Toolkit.onScreen(() -> pane.opener.open(run, 62));
     press(pane, KeyCode.P);
@@ -155,7 +158,8 @@ class WhatIfControllerTest {
 
   @Test
   void digitPressedWhileTheWhatIfLoadsIsAppliedAfterwards() throws Exception {
-    LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
+    LabPane pane =
+        pane(trace -> GalleryRuns.whatIf(trace, null, SandboxPolicy.of(ProjectRoot.ofProcess())));
     Toolkit.onScreen(
         () -> {
           pane.opener.open(Toolkit.GALLERY.resolve("01-one-proposer.jsonl"), 17);
@@ -199,7 +203,7 @@ class WhatIfControllerTest {
               .run(counter.lessons().get(0), 1)
               .trace();
     }
-    LabPane pane = pane(trace -> WhatIf.of(trace, null, root));
+    LabPane pane = pane(trace -> WhatIf.of(trace, null, SandboxPolicy.of(root)));
     Toolkit.onScreen(
         () -> {
           Toolkit.show(pane, recorded);
@@ -260,7 +264,7 @@ class WhatIfControllerTest {
 
   @Test
   void runWithoutItsSolutionCannotBranch() throws Exception {
-    LabPane pane = pane(trace -> WhatIf.of(trace, null, directory));
+    LabPane pane = pane(trace -> WhatIf.of(trace, null, SandboxPolicy.of(directory)));
     Toolkit.onScreen(() -> Toolkit.show(pane, Samples.brokenPromise()));
     press(pane, KeyCode.W);
     assertThat(pane.notice.label.getText()).startsWith("No what-if: ").contains("--solution DIR");
@@ -306,7 +310,8 @@ class WhatIfControllerTest {
 
   @Test
   void atACrashOfRaftsLeaderTheQuestionIsAboutAnEntry() throws Exception {
-    LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
+    LabPane pane =
+        pane(trace -> GalleryRuns.whatIf(trace, null, SandboxPolicy.of(ProjectRoot.ofProcess())));
     Path lecture = ProjectRoot.ofProcess().resolve("labs/raft/gallery/03-next-leader.jsonl");
     Toolkit.onScreen(() -> pane.opener.open(lecture, -1));
     press(pane, KeyCode.PAGE_DOWN);
@@ -324,7 +329,8 @@ class WhatIfControllerTest {
 
   @Test
   void undoAtTheRecordedViolationReturnsToAQuestion() throws Exception {
-    LabPane pane = pane(trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess()));
+    LabPane pane =
+        pane(trace -> GalleryRuns.whatIf(trace, null, SandboxPolicy.of(ProjectRoot.ofProcess())));
     Toolkit.onScreen(() -> pane.opener.open(Toolkit.GALLERY.resolve("03-why-promises.jsonl"), 62));
     press(pane, KeyCode.W);
     press(pane, KeyCode.END);

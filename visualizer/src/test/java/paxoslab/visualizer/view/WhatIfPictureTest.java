@@ -22,6 +22,7 @@ import javafx.scene.text.Text;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.config.ProjectRoot;
 import paxoslab.visualizer.branch.RunSummary;
 import paxoslab.visualizer.branch.WhatIfEvents;
@@ -56,7 +57,7 @@ class WhatIfPictureTest {
 
   private LabPane after(String lecture, List<KeyCode> way, KeyCode... keys) throws Exception {
     WhatIfController.WhatIfFactory opener =
-        trace -> GalleryRuns.whatIf(trace, null, ProjectRoot.ofProcess());
+        trace -> GalleryRuns.whatIf(trace, null, SandboxPolicy.of(ProjectRoot.ofProcess()));
     LabPane pane = onScreen(() -> Toolkit.window(directory, directory, opener));
     Toolkit.onScreen(
         () -> pane.opener.open(ProjectRoot.ofProcess().resolve(lecture + ".jsonl"), 0));

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.sample.Samples;
@@ -47,7 +48,8 @@ class WindowSmokeTest {
     stage = FxToolkit.registerStage(Stage::new);
     FxToolkit.setupFixture(
         () -> {
-          WhatIfController.WhatIfFactory opener = run -> WhatIf.of(run, null, directory);
+          WhatIfController.WhatIfFactory opener =
+              run -> WhatIf.of(run, null, SandboxPolicy.of(directory));
           pane = Toolkit.window(directory, Toolkit.GALLERY, opener);
           stage.setScene(Toolkit.ownScene(pane));
           stage.show();

@@ -3,6 +3,7 @@ package paxoslab.visualizer.cluster.live;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import paxoslab.child.Placement;
 import paxoslab.debug.Debuggee;
 import paxoslab.debug.Debugger;
 import paxoslab.diagnose.Hints;
@@ -67,6 +68,7 @@ public record LectureCode(
         (code, pool, hosts, listener) ->
             new LessonRunner(code, pool, hosts).replay(cluster.test(tolerated), run, listener);
     return new Debugger(
-        new Debuggee(run, sources, changed, false, Hints.FULL, sandbox -> solution, replay));
+        new Debuggee(
+            run, sources, changed, Placement.THIS_JVM, Hints.FULL, () -> solution, replay));
   }
 }

@@ -5,9 +5,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.StubCheck;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.explore.LiveScript;
 import paxoslab.explore.LiveStep;
 import paxoslab.runner.LessonMethod;
@@ -58,13 +58,6 @@ public record LiveSession(
   private static final String SKELETON = "skeleton";
 
   private static final String REFERENCE = "reference";
-
-  /**
-   * The solutions that a saved trace may select. It may come from anybody, so it must not run other
-   * code.
-   */
-  private static final Set<String> TRUSTED_SOLUTIONS =
-      Set.of(SKELETON, REFERENCE, SolutionFinder.DURABLE);
 
   public LiveSession {
     choices = Map.copyOf(choices);
@@ -117,18 +110,12 @@ public record LiveSession(
    * @param solution replaces the one that the trace names
    * @throws SolutionException if the solution can't be used
    */
-  public static LiveSession resume(Trace saved, @Nullable String solution, Path root) {
+  public static LiveSession resume(Trace saved, @Nullable String solution, SandboxPolicy sandbox) {
+    Path root = sandbox.root();
     Header header = saved.header();
     SolutionName name =
         SolutionName.parse(solution != null ? solution : String.valueOf(header.solution()));
-    boolean trusted =
-        TRUSTED_SOLUTIONS.contains(name.servers())
-            && (name.base() == null || TRUSTED_SOLUTIONS.contains(name.base()));
-    if (solution == null && !trusted) {
-      throw new SolutionException(
-          "this run is of %s; if you trust that code, name it with --solution"
-              .formatted(header.solution()));
-    }
+    sandbox.requireTrusted(name.servers(), name.base(), "a live run");
     LiveCluster cluster = cluster(header, root);
     Solution compiled = cluster.assignment().solution(name.servers(), name.base(), root);
     return new LiveSession(

@@ -2,7 +2,6 @@ package paxoslab.visualizer.view.debugger;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +17,6 @@ import paxoslab.visualizer.playback.Timeline;
  * @param routine true if nothing is wrong, so that one line is enough for the text
  */
 record DebuggerStatus(String text, boolean routine) {
-  private static final Set<DebugNotice.Kind> ROUTINE_NOTICES =
-      Set.of(DebugNotice.Kind.WEAK_SANDBOX, DebugNotice.Kind.REFERENCE);
 
   /**
    * Computes the status at a position. {@code node} is null while a recording that the pane needs
@@ -42,7 +39,7 @@ record DebuggerStatus(String text, boolean routine) {
     if (step != null) {
       notices.addAll(step.notices());
     }
-    notices.removeIf(notice -> notice.kind() == DebugNotice.Kind.SANDBOX);
+
     String text =
         Stream.concat(
                 Stream.of(session.problem().orElse(state)), notices.stream().map(DebugNotice::text))
@@ -50,6 +47,6 @@ record DebuggerStatus(String text, boolean routine) {
     return new DebuggerStatus(
         text.strip(),
         session.problem().isEmpty()
-            && notices.stream().map(DebugNotice::kind).allMatch(ROUTINE_NOTICES::contains));
+            && notices.stream().allMatch(notice -> notice.kind() == DebugNotice.Kind.REFERENCE));
   }
 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.run.Debuggers;
 import paxoslab.debug.NodeFields.Field;
 import paxoslab.visualizer.cluster.ClusterDrawing;
@@ -29,7 +30,8 @@ import paxoslab.visualizer.image.ImagePainter;
 @Tag("slow")
 class CardsTest {
   private static RunFields fields(Classroom room, Path root) {
-    FieldReader reader = new FieldReader(room.player, run -> Debuggers.open(run, null, root));
+    FieldReader reader =
+        new FieldReader(room.player, run -> Debuggers.open(run, null, SandboxPolicy.of(root)));
     reader.fields();
     room.compute();
     return reader.fields();

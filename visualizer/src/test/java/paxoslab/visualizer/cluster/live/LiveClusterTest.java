@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.diagnose.Hints;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
@@ -94,9 +95,12 @@ class LiveClusterTest {
     List<TraceEvent> watched =
         room.timeline().trace().events().subList(0, room.player.now().index() + 1);
     assertThat(read.events()).hasSizeGreaterThanOrEqualTo(watched.size());
-    assertThat(WhatIf.of(read, null, ROOT).original().trace().events())
+    assertThat(WhatIf.of(read, null, SandboxPolicy.of(ROOT)).original().trace().events())
         .hasSameSizeAs(read.events());
-    assertThat(LiveSession.resume(read, null, ROOT).run(room.player.micros()).events())
+    assertThat(
+            LiveSession.resume(read, null, SandboxPolicy.of(ROOT))
+                .run(room.player.micros())
+                .events())
         .startsWith(watched.toArray(TraceEvent[]::new));
   }
 
@@ -269,9 +273,11 @@ class LiveClusterTest {
     assertThat(PreparedRun.hints(trace.header(), directory)).isEqualTo(Hints.NONE);
 
     // The trace names a solution that isn't the project's own.
-    assertThatThrownBy(() -> LiveSession.resume(trace, null, ROOT))
-        .hasMessageContaining("--solution");
-    assertThat(LiveSession.resume(trace, "reference", ROOT).run(3_000_000).failure()).isEmpty();
+    assertThatThrownBy(() -> LiveSession.resume(trace, null, SandboxPolicy.of(ROOT)))
+        .hasMessageContaining(SandboxPolicy.OPTION);
+    assertThat(
+            LiveSession.resume(trace, "reference", SandboxPolicy.of(ROOT)).run(3_000_000).failure())
+        .isEmpty();
   }
 
   private static String shown(Classroom room, RunSources code, Hints hints) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.run.Debuggers;
 import paxoslab.store.Assignment;
 import paxoslab.store.LiveCluster;
@@ -110,7 +111,8 @@ class LiveFaultsTest {
         .first()
         .matches(send -> send.to() == 3);
     assertThat(completedBy(room)).containsExactly(5);
-    assertThat(Debuggers.open(room.saved(), null, ROOT).record(5).notices()).isEmpty();
+    assertThat(Debuggers.open(room.saved(), null, SandboxPolicy.of(ROOT)).record(5).notices())
+        .isEmpty();
   }
 
   @Test

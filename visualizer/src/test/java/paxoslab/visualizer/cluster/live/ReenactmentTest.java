@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.LabContents;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
@@ -197,9 +198,12 @@ class ReenactmentTest {
     assertThat(
             LiveSession.resumeLecture(saved, code(saved), ROOT).run(reenactment.micros()).events())
         .isEqualTo(live.events());
-    assertThat(GalleryRuns.whatIf(saved, null, ROOT).original().trace().events())
+    assertThat(GalleryRuns.whatIf(saved, null, SandboxPolicy.of(ROOT)).original().trace().events())
         .isEqualTo(live.events());
-    assertThat(GalleryRuns.debugger(saved, null, ROOT).record(1).fields(saved.events().size() - 1))
+    assertThat(
+            GalleryRuns.debugger(saved, null, SandboxPolicy.of(ROOT))
+                .record(1)
+                .fields(saved.events().size() - 1))
         .isNotEmpty();
   }
 }
