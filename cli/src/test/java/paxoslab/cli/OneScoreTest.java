@@ -222,12 +222,9 @@ class OneScoreTest {
     }
     List<String> others =
         lab.lessons().stream().map(LessonMethod::id).filter(id -> !ids.contains(id)).toList();
-    // A listed test stays even if the one that it was split from is left out.
-    List<Map<String, String>> kept = ids.stream().map(id -> Map.of("id", id)).toList();
     Files.writeString(
         root.resolve("course.json"),
-        ResultsFile.GSON.toJson(
-            Map.of("labs", name, "leaveOut", String.join(" ", others), "lessons", kept)));
+        ResultsFile.GSON.toJson(Map.of("labs", name, "leaveOut", String.join(" ", others))));
   }
 
   /** Runs each group of tests without knowledge of the others. */

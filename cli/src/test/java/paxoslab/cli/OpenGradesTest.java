@@ -21,7 +21,7 @@ import paxoslab.course.RosterTable;
 /** A grade stays open while a date or a person is unclear, and the named remedy closes it. */
 class OpenGradesTest {
   private static final String RULES =
-      "\"zone\": \"UTC\", \"leaveOut\": \"A B0 B10 B11 B12 B13 B14 B15 B16 B17 B19 B2 C D E F G\"";
+      "\"zone\": \"UTC\", \"leaveOut\": \"A B0 B10 B11 B12 B13 B14 B15 B16 B17 B19 B2 B3 C D E F G\"";
   private static final String DUE = "\"due\": \"2024-03-01T12:00:00Z\"";
   private static final String LATE = "\"late\": {\"percentPerDay\": 50}";
   private static final String HEAD =

@@ -19,39 +19,19 @@ import paxoslab.trace.files.WrittenFiles;
  * that the staff added or edited.
  */
 record ExportFiles(ResultFolder results) {
-  /** Earlier releases had no manifests, but kept a hidden copy of each table under this prefix. */
-  private static final String LEGACY_COPY_PREFIX = ".written-";
-
   /** Makes a person's name safe for a file name on every system, and removes underscores. */
   static String safeFileName(String name) {
     return name.replaceAll("[_\\\\/:*?\"<>|\\p{Cntrl}]", " ").strip();
   }
 
-  /** Opens the manifest of an exported file or folder, converting a legacy copy if there is one. */
-  private WrittenFiles manifest(String name) throws IOException {
-    WrittenFiles written = new WrittenFiles(results.root(), name, results.userFiles());
-    Path copy = results.root().resolve(LEGACY_COPY_PREFIX + name);
-    if (Files.isRegularFile(copy)) {
-      written.record(results.root().resolve(name), copy);
-      HeldFiles.delete(copy);
-    }
-    return written;
+  /** Opens the manifest of an exported file or folder. */
+  private WrittenFiles manifest(String name) {
+    return new WrittenFiles(results.root(), name, results.userFiles());
   }
 
   /** True if an earlier command exported this file or folder, and it is still there. */
-  boolean wasExported(String name) throws IOException {
-    Path target = results.root().resolve(name);
-    if (manifest(name).hasManifest()) {
-      return Files.exists(target);
-    }
-    // Earlier releases kept no record of a folder, so recognize it by a file named after a result.
-    for (Path file : Files.isDirectory(target) ? Folders.files(target, 2) : List.<Path>of()) {
-      if (Files.exists(
-          results.resultFile(file.getFileName().toString().replaceFirst("\\.\\w+$", "")))) {
-        return true;
-      }
-    }
-    return false;
+  boolean wasExported(String name) {
+    return manifest(name).hasManifest() && Files.exists(results.root().resolve(name));
   }
 
   /**

@@ -45,9 +45,7 @@ final class GradeText {
         graded.isNonPaxosLab()
             ? "Lab " + graded.part()
             : "Part %s (the store)".formatted(graded.part());
-    // Results from earlier versions don't record the protocol that a lab other than B builds on.
-    String fallback = graded.isNonPaxosLab() ? "consensus protocol" : "Paxos";
-    String protocol = graded.on() != null ? graded.on() : fallback;
+    String protocol = graded.on() != null ? graded.on() : "Paxos";
     String base =
         graded.isOnOtherPeers()
             ? "the reference %s, so bugs in that layer of the submission cost nothing here"

@@ -59,7 +59,7 @@ public record Gradebook(
   /**
    * The formats already exported to a folder. They would go stale unless they are exported again.
    */
-  public static Set<ExportFormat> exportedFormats(ResultFolder results) throws IOException {
+  public static Set<ExportFormat> exportedFormats(ResultFolder results) {
     Set<ExportFormat> written = EnumSet.noneOf(ExportFormat.class);
     for (ExportFormat format : ExportFormat.all()) {
       if (new ExportFiles(results).wasExported(format.target())) {

@@ -236,7 +236,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
               int earned = earned(parts);
               int points = points(parts);
               table.addRow(
-                  GradeHtml.escape(parts.get(0).heading()),
+                  GradeHtml.escape(parts.get(0).topicTitle()),
                   HtmlTable.bar(earned, points),
                   earned + " of " + points);
             });
@@ -251,7 +251,8 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
         .byTopic()
         .forEach(
             (topic, parts) -> {
-              table.addGroupHeading(parts.get(0).heading(), earned(parts) + " / " + points(parts));
+              table.addGroupHeading(
+                  parts.get(0).topicTitle(), earned(parts) + " / " + points(parts));
               parts.forEach(part -> addTestRow(table, result, part));
             });
     String rerunCommand = GradeText.rerunCommand(audience.staff(), "ID", "SEED");

@@ -20,6 +20,7 @@ import paxoslab.course.versions.AttemptDetector;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.UploadPlanner;
 import paxoslab.course.versions.UploadPlanner.Upload;
+import paxoslab.migration.FolderMigration;
 import paxoslab.store.Assignment;
 
 /**
@@ -34,6 +35,7 @@ import paxoslab.store.Assignment;
  * @param isLabNamed true if the submissions are known to be for one lab, because the user named it
  *     with {@code --lab} or because it is graded alone
  * @param skippedParts the parts that are not graded only because nobody listed the labs
+ * @param migration has brought the folder up to date, and records its version
  */
 public record Course(
     ResultFolder results,
@@ -41,7 +43,8 @@ public record Course(
     byte @Nullable [] rubricFile,
     List<CourseLab> labs,
     boolean isLabNamed,
-    List<Assignment> skippedParts) {
+    List<Assignment> skippedParts,
+    FolderMigration migration) {
 
   /** True if each lab has a subfolder, and the top folder has the total. */
   public boolean hasTotal() {

@@ -175,9 +175,11 @@ public final class GradingPipeline implements Closeable {
     for (CourseLab lab : activeLabs()) {
       if (course.hasTotal()) {
         locks.add(lab.results().lock());
+        course.migration().saveVersion(lab.results());
       }
       contents.facts.reserveResultNames(lab.key(), lab.results().names());
     }
+    course.migration().saveVersion(course.results());
     handedIn.commit(listener::note);
     contents.facts.save(course.results());
     course.savedInputs().saveFormats(export.formats());

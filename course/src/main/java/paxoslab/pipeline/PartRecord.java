@@ -45,7 +45,7 @@ import paxoslab.trace.files.WholeFile;
  * @param share the names of the submissions that this shard grades
  * @param roster the file name of the roster's copy in {@value #ROSTER_FOLDER}; empty if the shard
  *     had no roster
- * @param origins by submission name; null in the records of earlier releases
+ * @param origins by submission name
  */
 public record PartRecord(
     int version,
@@ -58,7 +58,7 @@ public record PartRecord(
     List<DownloadEntry> students,
     Set<String> share,
     String roster,
-    @Nullable Map<String, SubmissionOrigin> origins) {
+    Map<String, SubmissionOrigin> origins) {
   private static final String FILE = ".part.json";
   private static final String ROSTER_FOLDER = ".part-roster";
   private static final int VERSION = 1;
@@ -159,12 +159,9 @@ public record PartRecord(
     HeldFiles.delete(folder.root().resolve(FILE));
   }
 
-  /**
-   * Reads a folder's record; empty if it is damaged or absent. Shards of earlier releases wrote
-   * none.
-   */
+  /** Reads a folder's record; empty if it is damaged or absent. */
   public static Optional<PartRecord> read(ResultFolder folder) throws IOException {
-    Path file = folder.root().resolve(FILE);
+    Path file = folder.fileToRead(FILE);
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
     }
@@ -184,7 +181,7 @@ public record PartRecord(
   }
 
   private boolean hasAllFields() {
-    return Stream.of(lab, shard, listed, submissions, students, share, roster)
+    return Stream.of(lab, shard, listed, submissions, students, share, roster, origins)
         .allMatch(Objects::nonNull);
   }
 

@@ -123,10 +123,7 @@ final class ResultStore {
     return new LabResults(results, currentNames());
   }
 
-  /**
-   * Finds the result of a version that the facts don't list, as in a shard's folder from an earlier
-   * release.
-   */
+  /** Finds the result of a version that the facts don't list, as in a folder that has lost them. */
   Optional<StoredResult> findByName(SubmissionId version) throws IOException {
     String indexedName = facts.people.submissions().resultName(lab, version.name());
     for (String name : List.of(indexedName, version.name())) {

@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -109,8 +108,7 @@ record ShardedDownload(List<Part> parts) {
     Part newest = newest();
     Path effectiveRoster = roster == null ? roster() : roster;
     List<InspectedSubmission> submissions = new ArrayList<>();
-    Map<String, SubmissionOrigin> origins =
-        new HashMap<>(Objects.requireNonNullElse(newest.record.origins(), Map.of()));
+    Map<String, SubmissionOrigin> origins = new HashMap<>(newest.record.origins());
     for (InspectedSubmission listed : newest.record.submissions()) {
       Optional<Path> repaired = stageArchive(pipeline.handedIn, listed);
       if (repaired.isPresent()) {

@@ -19,9 +19,8 @@ import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.InspectedSubmission;
 
 /**
- * The folders in a merge that have no {@link PartRecord}: ordinary results folders, and the shards
- * of earlier releases. They don't list all submissions of the class, so the merge can't detect
- * missing results.
+ * The folders in a merge that have no {@link PartRecord}, such as ordinary results folders. They
+ * don't list all submissions of the class, so the merge can't detect missing results.
  */
 record UnrecordedParts(List<FolderContents> parts) {
   private record LabAndName(String lab, String submissionName) {}

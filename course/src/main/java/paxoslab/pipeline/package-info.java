@@ -4,7 +4,7 @@
  *
  * <p>Imports {@code config}, {@code course}, {@code course.download}, {@code course.grading},
  * {@code course.people}, {@code course.results}, {@code course.rubric}, {@code course.scores},
- * {@code course.versions}, {@code gradebook}, {@code intake}, {@code lab}, {@code os}, {@code
- * runner}, {@code solution}, {@code store}, {@code trace.files}.
+ * {@code course.versions}, {@code gradebook}, {@code intake}, {@code lab}, {@code migration},
+ * {@code os}, {@code runner}, {@code solution}, {@code store}, {@code trace.files}.
  */
 package paxoslab.pipeline;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EndToEnd
 abstract class CourseScenario {
   /** Leaves A01 and B01 to B09 of part A, which have 70 points. */
-  static final String MOST_OF_A = "A02 A03 A04 A05 A06 A07 A08 A09 A1 B1 B2 C D E F G";
+  static final String MOST_OF_A = "A02 A03 A04 A05 A06 A07 A08 A09 A1 B1 B2 B3 C D E F G";
 
   /** Gradescope unpacks an uploaded zip. */
   static final String UPLOAD_CORRECT_ZIP = "unzip -q ../submissions/zoe.zip -d submission";

@@ -24,7 +24,7 @@ class DesignCourseIT extends CourseScenario {
         """
         "labs": [
           {"lab": "A", "leaveOut": "%s", "due": "2026-09-01T23:59:00+02:00"},
-          {"lab": "design", "leaveOut": "I02 I04 I05 I06 I07 I08 I10 I11 I12",
+          {"lab": "design", "leaveOut": "I02 I04 I05 I06 I07 I08 I10 I11 I12 I14 I21",
            "lessons": [{"id": "I13", "seeds": 1}]}]
         """
             .formatted(MOST_OF_A));

@@ -19,7 +19,7 @@ class RaftCourseIT extends CourseScenario {
     writeCourse(
         instructor,
         """
-        "labs": [{"lab": "raft", "leaveOut": "T05 T06 T07 T08 T09 T1 T2"}]
+        "labs": [{"lab": "raft", "leaveOut": "T05 T06 T07 T08 T09 T1 T2 T3"}]
         """);
   }
 

@@ -21,7 +21,7 @@ class StoreCourseIT extends CourseScenario {
     writeCourse(
         instructor,
         """
-        "labs": [{"lab": "kv", "leaveOut": "J03 J04 J05 J06 J07 J08 J09 J1"}], "raft": "reference"
+        "labs": [{"lab": "kv", "leaveOut": "J03 J04 J05 J06 J07 J08 J09 J1 J2"}], "raft": "reference"
         """);
   }
 

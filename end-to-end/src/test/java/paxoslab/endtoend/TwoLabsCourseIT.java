@@ -37,7 +37,7 @@ class TwoLabsCourseIT extends CourseScenario {
         "labs": [
           {"lab": "A", "leaveOut": "%s", "due": "2026-09-01T23:59:00+02:00"},
           {"lab": "multipaxos",
-           "leaveOut": "H03 H04 H05 H06 H07 H08 H09 H10 H12 H13 H14 H15 H16 H17 H18 H19 H2"}]
+           "leaveOut": "H03 H04 H05 H06 H07 H08 H09 H10 H12 H13 H14 H15 H16 H17 H18 H19 H2 H30 H31"}]
         """
             .formatted(MOST_OF_A));
   }

@@ -23,13 +23,13 @@ import paxoslab.diagnose.Hints;
 import paxoslab.rules.RuleEntry;
 
 /**
- * Reads a hand-written JSON file, such as {@code rubric.json}, field by field. The caller passes a
+ * Reads a hand-written JSON file, such as {@code course.json}, field by field. The caller passes a
  * function that builds its result from the top-level {@link Fields}. An invalid field doesn't stop
  * that function. Errors are collected and thrown together at the end, each with its line and
  * column, so that the user can fix them all at once.
  *
  * <pre>{@code
- * String due = JsonFile.read("rubric.json", text, top -> top.allowOnly(Set.of("due")).text("due"));
+ * String due = JsonFile.read("course.json", text, top -> top.allowOnly(Set.of("due")).text("due"));
  * }</pre>
  */
 public final class JsonFile {

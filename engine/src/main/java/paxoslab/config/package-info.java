@@ -5,7 +5,7 @@
  * <p>Imports {@code diagnose}, {@code rules}.
  *
  * <pre>{@code
- * String due = JsonFile.read("rubric.json", json, top -> top.allowOnly(Set.of("due")).text("due"));
+ * String due = JsonFile.read("course.json", json, top -> top.allowOnly(Set.of("due")).text("due"));
  * }</pre>
  */
 package paxoslab.config;

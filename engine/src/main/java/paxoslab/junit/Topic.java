@@ -20,4 +20,10 @@ public @interface Topic {
 
   /** Its place among the topics: earlier stages come first. */
   int stage();
+
+  /**
+   * The ids of rules that only warn in this class's tests, unless a test names them in its {@link
+   * Lesson#laws}. So one bug doesn't fail every test. A course's {@code laws} replace both lists.
+   */
+  String[] noted() default {};
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.Numbers;
@@ -16,6 +17,7 @@ import paxoslab.cli.common.UserError;
 import paxoslab.course.grading.Shard;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.gradebook.ExportFormat;
+import paxoslab.migration.FolderMigration;
 import paxoslab.pipeline.Course;
 import paxoslab.pipeline.GradeExport;
 import paxoslab.pipeline.GradingPipeline;
@@ -157,6 +159,13 @@ public final class GradeCommand extends LabCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    CourseFile.rejectSuiteRubrics(surroundings().root());
+    try (FolderMigration migration = new FolderMigration(surroundings().root())) {
+      return grade(migration);
+    }
+  }
+
+  private int grade(FolderMigration migration) throws IOException, InterruptedException {
     boolean hasSubmissions = !merge && !(paths.isEmpty() && downloads.isEmpty());
     boolean picksSubmissions = shard != null || !regrade.isEmpty();
     if (merge && (paths.isEmpty() || !downloads.isEmpty() || picksSubmissions)) {
@@ -168,19 +177,21 @@ public final class GradeCommand extends LabCommand {
     Shard parsedShard = shard == null ? null : Shard.parse(shard);
     Path rosterFile = roster == null ? null : file(roster);
     ResultFolder results = new ResultFolder(file(out));
-    List<ResultFolder> mergeSources = foldersToMerge(results);
+    migration.migrate(results);
+    List<ResultFolder> mergeSources = foldersToMerge(results, migration);
     // Check this first, because resolving the course sets a default rubric.
     boolean isRubricNamed = options.hasRubric();
     // The secret is no option, because other users of the machine can see a command line.
     String secret = surroundings().environment().get("LAB_SECRET_SEED");
     Course course =
-        new CourseResolver(rootCommand(), options, sandbox, secret, results, mergeSources)
+        new CourseResolver(
+                rootCommand(), options, sandbox, secret, results, mergeSources, migration)
             .resolve(submissionFolders(), hasSubmissions, !earlierStages.isEmpty());
     LoweredGrades lowered = new LoweredGrades(surroundings(), results);
     GradeConsole console =
         new GradeConsole(surroundings(), course, jobs, parsedShard != null, lowered);
     if (compareFolder != null) {
-      console.compareWith(new ResultFolder(file(compareFolder)));
+      console.compareWith(migration.view(new ResultFolder(file(compareFolder))));
     }
 
     try {
@@ -217,9 +228,13 @@ public final class GradeCommand extends LabCommand {
   }
 
   /** The folders to merge. Without {@code --merge}, the paths are always submissions. */
-  private List<ResultFolder> foldersToMerge(ResultFolder results) {
-    List<Path> folders = merge ? resolveAll(paths) : List.of();
-    return folders.stream().map(path -> new ResultFolder(path, results.userFiles())).toList();
+  private List<ResultFolder> foldersToMerge(ResultFolder results, FolderMigration migration)
+      throws IOException {
+    List<ResultFolder> folders = new ArrayList<>();
+    for (Path path : merge ? resolveAll(paths) : List.<Path>of()) {
+      folders.add(migration.viewPart(new ResultFolder(path, results.userFiles()), results));
+    }
+    return folders;
   }
 
   /** The paths that hold students' files, in which a {@code course.json} must not be trusted. */

@@ -90,7 +90,7 @@ final class GradeConsole implements PipelineListener {
     for (CourseLab lab : course.labs()) {
       boolean isBackupOfLab = lab.results().earlier().contains(old);
       if (isBackupOfLab) {
-        oldScoresByLab.put(lab.key(), ScoreComparison.Baseline.read(old.root()));
+        oldScoresByLab.put(lab.key(), ScoreComparison.Baseline.read(old));
         return;
       }
     }
@@ -100,7 +100,7 @@ final class GradeConsole implements PipelineListener {
     // In a whole course, skip the labs that have no old results.
     for (CourseLab lab : course.labs()) {
       if (!course.hasTotal() || !lab.folderIn(old).names().isEmpty()) {
-        oldScoresByLab.put(lab.key(), ScoreComparison.Baseline.read(lab.folderIn(old).root()));
+        oldScoresByLab.put(lab.key(), ScoreComparison.Baseline.read(lab.folderIn(old)));
       }
     }
   }

@@ -100,7 +100,7 @@ record OutdatedGrades(Surroundings surroundings, Course course) {
   private List<String> commandsForSums() throws IOException {
     Path thisStage = course.results().root().toAbsolutePath().normalize();
     List<String> commands = new ArrayList<>();
-    // Earlier releases wrote a sum without remembering its stages.
+    // Only the staff know the stages of a sum if the folder has no list of them.
     if (Files.exists(thisStage.resolve("sum.csv"))
         && course.savedInputs().earlierStages().isEmpty()) {
       commands.add("./lab grade --out " + shellArgument(thisStage) + " --after EARLIER_RESULTS");

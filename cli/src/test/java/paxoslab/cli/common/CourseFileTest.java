@@ -56,6 +56,19 @@ class CourseFileTest {
   }
 
   @Test
+  void rubricOfASuiteIsRejectedWithThePlaceForItsSettings() throws IOException {
+    Path rubric = root.resolve("tests/src/main/resources/paxoslab/store/rubric.json");
+    Files.createDirectories(rubric.getParent());
+    Files.writeString(rubric, "{}");
+    Lab lab = new Lab(root);
+
+    for (String command : List.of("test --list", "grade --out results", "autograder a.zip")) {
+      assertThat(lab.run(command.split(" "))).as(command).isEqualTo(ExitStatus.CANNOT_RUN);
+      assertThat(lab.err()).contains("rubric.json", "course.json", "lessons");
+    }
+  }
+
+  @Test
   void studentsRunTheCoursesTestsWithTheCoursesPoints() throws IOException {
     CourseFile course = CourseFile.ofProject(root);
     List<LessonMethod> taught = course.includedTests(Assignment.of(Part.A));

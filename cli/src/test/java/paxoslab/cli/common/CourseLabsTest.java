@@ -113,13 +113,13 @@ class CourseLabsTest {
   @Test
   void testsThatRestartServersOnPaxosNeedPartD() throws IOException {
     assertThat(shards("\"A\"", "W18")).singleElement().asString().contains("\"W17 W19\"");
-    assertThat(shards("\"A\"", "W17 W18")).isEmpty();
+    assertThat(shards("\"A\"", "W17 W18 W19")).isEmpty();
     assertThat(shards("\"A\", \"D\"", "W18")).isEmpty();
   }
 
   private List<String> shards(String before, String leftOut) throws IOException {
     String json = "{\"labs\": [%s, {\"lab\": \"shards\", \"leaveOut\": \"%s\"}]}";
-    Path file = course(json.formatted(before, "W0 W11 W12 W13 W14 W15 W16 " + leftOut));
+    Path file = course(json.formatted(before, "W0 W11 W12 W13 W14 W15 W16 W21 " + leftOut));
     return RestartRequirement.warnings(CourseFile.read(file, PROJECT), PROJECT);
   }
 }

@@ -54,31 +54,20 @@ class CourseNotesTest {
         "{}",
         "{leaveOut: 'G K01', lessons: [{id: A01, points: 5}], topics: [{topic: D, points: 99}]}",
         "{labs: [A, {lab: B, unsafe: {}, leaveOut: K01}], unsafe: {share: 70}, leaveOut: G}",
-        "{leaveOut: 'B24 G', lessons: [{id: B27}, {id: G01}], laws: {max-law: none}}",
-        "{topics: [{topic: D, lessons: [{id: D01, points: 1}]}]}"
+        "{leaveOut: 'B24 G', lessons: [{id: B27}, {id: G01}], laws: {max-law: none}}"
       })
   void effectiveSettingsGetNone(String course) throws IOException {
     assertThat(warnings(course)).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "leaveOut: D12",
-        "lessons: [{id: D12, points: 7}]",
-        "lessons: [{id: D12, secretPoints: 8}]",
-        "lessons: [{id: D12, visibility: hidden}]",
-        "stages: [{stage: One, lessons: D12}]"
-      })
-  void listAndGradeNameATestThatFollowsAnother(String setting) throws IOException {
-    Files.writeString(root.resolve("course.json"), "{topics: [{topic: E}], " + setting + "}");
+  @Test
+  void gradeWarnsAboutASettingWithoutEffect() throws IOException {
+    Files.writeString(root.resolve("course.json"), "{topics: [{topic: E}]}");
     Lab lab = new Lab(root, new VerdictWorkers());
     HandedIn.correct(root.resolve("in"), "ada");
 
-    assertThat(lab.run("test", "--list")).isZero();
-    assertThat(lab.out()).containsPattern("D14 .*D12");
     assertThat(lab.run("grade", "--in", "in", "--out", "results")).isZero();
-    assertThat(lab.err()).containsPattern("D14 .*D12").containsPattern("warning: .*topic E");
+    assertThat(lab.err()).containsPattern("warning: .*topic E");
   }
 
   @Test

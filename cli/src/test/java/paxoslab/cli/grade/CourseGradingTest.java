@@ -20,7 +20,7 @@ class CourseGradingTest {
       """
       {"assignment": "Systems", "late": {"percentPerDay": 20}, "labs": [
         {"lab": "A", "weight": 60, "due": "2026-10-01T22:00:00Z",
-         "leaveOut": "A02 A03 A04 A05 A06 A07 A08 A09 A1 B01 B02 B03 B04 B06 B07 B08 B09 B1 B2 C D E F G"},
+         "leaveOut": "A02 A03 A04 A05 A06 A07 A08 A09 A1 B01 B02 B03 B04 B06 B07 B08 B09 B1 B2 B3 C D E F G"},
         {"lab": "B", "weight": 40, "due": "2026-11-01T22:00:00Z", "leaveOut": "L M N O S K02 K03 K04 K05"}]}
       """;
 

@@ -106,27 +106,21 @@ class ReleasedResultsTest {
   }
 
   @Test
-  void originKeepsThePointsOfATestThatAResultLacks() throws IOException {
+  void resultKeepsTheDefaultPointsThatItWasGradedWith() throws IOException {
     folder.unpack("cli/src/test/released/213036229/counter.zip");
     VerdictWorkers.copy(
         ProjectRoot.ofProcess().resolve("labs/counter"), root.resolve("labs/counter"));
     List<String> scores = new ArrayList<>();
 
     for (String setting :
-        List.of(
-            "",
-            "leaveOut: Z07",
-            "",
-            "topics: [{topic: Z, points: 60}]",
-            "leaveOut: Z05",
-            "leaveOut: Z10",
-            "")) {
+        List.of("", "leaveOut: Z07", "", "topics: [{topic: Z, points: 60}]", "leaveOut: Z05", "")) {
       folder.write("course.json", "{labs: counter, " + setting + "}");
-      assertThat(folder.grade(0, "--out results")).doesNotContain("another rubric");
-      scores.add(folder.scores("results").split(" ")[1]);
+      boolean isReported = folder.grade(0, "--out results").contains("another rubric");
+      scores.add(folder.scores("results").split(" ")[1] + (isReported ? "?" : ""));
     }
 
-    assertThat(scores).containsExactly("30", "27", "30", "60", "26", "29", "30");
+    // Where Z10 would earn points of its own, the result lacks them until it is graded again.
+    assertThat(scores).containsExactly("30", "27", "30", "58?", "26?", "30");
   }
 
   @Test

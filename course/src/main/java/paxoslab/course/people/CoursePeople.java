@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,26 +56,27 @@ public final class CoursePeople {
   private static final String FILE = ".people.json";
 
   private static final String FORMAT = "paxoslab-people";
-  private static final int VERSION = 2;
+  private static final int VERSION = 3;
 
   /**
-   * The content of the JSON file. The nullable fields are missing in files from earlier releases.
+   * The content of the JSON file.
    *
    * @param lines all mentions
    * @param tables the mentions in each table or download
    * @param listed the class list
    * @param works the submissions
+   * @param mixedUp null if nobody has looked for them yet
    */
   private record Saved(
       String format,
       int version,
       List<PersonMention> lines,
       Map<String, List<Integer>> tables,
-      @Nullable List<Integer> listed,
+      List<Integer> listed,
       List<LabSubmission> works,
       List<Question> answers,
       @Nullable List<MixedUpResults.Entry> mixedUp,
-      @Nullable List<PendingDates.Entry> pending,
+      List<PendingDates.Entry> pending,
       @Nullable JsonElement facts) {}
 
   private final KnownPeople known = new KnownPeople();
@@ -98,8 +98,8 @@ public final class CoursePeople {
   private List<Integer> classList = List.of();
 
   /**
-   * Loads a folder's list and the staff's answers. If there is no list, builds one from the files
-   * that an earlier release wrote there.
+   * Loads a folder's list and the staff's answers. If there is no list, builds one from the
+   * folder's other files.
    *
    * @param labs each lab's results folder by the lab's name, in course order
    * @param sheets the most recent worksheets from the learning platforms
@@ -108,7 +108,7 @@ public final class CoursePeople {
   public static CoursePeople load(
       ResultFolder results, Map<String, ResultFolder> labs, List<Worksheet> sheets)
       throws IOException {
-    Path file = results.root().resolve(FILE);
+    Path file = results.fileToRead(FILE);
     CoursePeople people =
         Files.isRegularFile(file) ? read(file) : PeopleMigration.migrate(results, labs, sheets);
     PeopleFile.read(results.root(), people.known.questions);
@@ -131,12 +131,11 @@ public final class CoursePeople {
     saved.lines.forEach(people.known::add);
     people.known.tables.putAll(saved.tables);
     people.known.questions.addAll(saved.answers);
-    people.classList = Objects.requireNonNullElse(saved.listed, List.of());
+    people.classList = saved.listed;
     people.savedFacts = saved.facts;
     saved.works.forEach(people.submissions::put);
-    people.pendingDates.entries.addAll(Objects.requireNonNullElse(saved.pending, List.of()));
+    people.pendingDates.entries.addAll(saved.pending);
     if (saved.mixedUp == null) {
-      // The file is from a release that could mix up students with similar ids.
       people.mixedUp.findIgnored();
     } else {
       people.mixedUp.entries.addAll(saved.mixedUp);

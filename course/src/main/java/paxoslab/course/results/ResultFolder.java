@@ -48,8 +48,9 @@ import paxoslab.trace.files.WholeFile;
  * @param root the directory, which need not exist yet
  * @param userFiles moves a user's file aside if the grader needs its name. A course's folder and
  *     those of its labs share one
+ * @param overlay for a folder that is only read, a directory with files that replace its own
  */
-public record ResultFolder(Path root, UserFiles userFiles) {
+public record ResultFolder(Path root, UserFiles userFiles, @Nullable Path overlay) {
   /** The file with the staff's manual point changes. */
   public static final String CHANGES = "changes.csv";
 
@@ -65,13 +66,26 @@ public record ResultFolder(Path root, UserFiles userFiles) {
     this(root, new UserFiles(root));
   }
 
+  public ResultFolder(Path root, UserFiles userFiles) {
+    this(root, userFiles, /* overlay= */ null);
+  }
+
+  /** The file to read for one of the folder's hidden records. */
+  public Path fileToRead(String name) {
+    return overlay != null && Files.exists(overlay.resolve(name))
+        ? overlay.resolve(name)
+        : root.resolve(name);
+  }
+
   /** True for the folder of a course, in which each lab has its own results folder. */
   public boolean hasLabs() {
     return Files.isDirectory(root.resolve(LABS));
   }
 
   public ResultFolder lab(String name) {
-    return new ResultFolder(root.resolve(LABS).resolve(name), userFiles);
+    Path lab = Path.of(LABS, name);
+    return new ResultFolder(
+        root.resolve(lab), userFiles, overlay == null ? null : overlay.resolve(lab));
   }
 
   /** True if the directory has been used for results. */
@@ -197,6 +211,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
       }
       // Take the name from the folder, so that a copied folder counts as a separate result.
       json.addProperty("submission", submission);
+      ResultMigration.migrate(json);
       GradeResult result = ResultsFile.GSON.fromJson(json, GradeResult.class);
       // Gson leaves missing fields null.
       boolean isComplete =
@@ -227,7 +242,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
    * same lab, run all of their tests, and use secret seeds if they did.
    *
    * @param existing the results that are here, or will be before the new ones
-   * @param graded the new grading's lab; null for results from a release that didn't record it
+   * @param graded the new grading's lab; null if it is unknown
    * @param inputs the new grading's inputs
    * @param knownTests the ids of all tests that still exist. Others are ignored, because they can't
    *     be run again

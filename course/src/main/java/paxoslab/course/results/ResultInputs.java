@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param lessons the ids of the tests that were run, separated by spaces
  * @param submission a digest of the submission
  * @param base a {@link paxoslab.course.rubric.Base}, or the solution whose consensus protocol the
- *     servers ran on; null for the submission's own, and in results from earlier versions
+ *     servers ran on; null for the submission's own
  */
 public record ResultInputs(
     String lab,

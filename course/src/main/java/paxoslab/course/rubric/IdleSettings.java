@@ -136,7 +136,7 @@ public final class IdleSettings {
   private void checkTest(Fields entry, LabPoints reached, String absence) {
     String id = orDefault(entry.text("id"), "");
     LabPoints test = reached.only(candidate -> candidate.id().equals(id));
-    // An entry with only an id names an own test, or separates a test from its origin.
+    // An entry with only an id makes a test known, such as an own test.
     if (test.tests().isEmpty() || entry.names().size() > 1) {
       requireCounted(entry, "id", "the entry of " + id, test, absence);
     }
@@ -148,13 +148,12 @@ public final class IdleSettings {
   }
 
   private void checkTopic(Fields entry, LabPoints reached, String absence) {
-    entry.items("lessons", "a test").forEach(test -> checkTest(test, reached, absence));
     TopicTotal total = PointsCheck.readTotal(entry);
     String topic = ("topic " + orDefault(entry.text("topic"), "")).strip();
     if (total != null) {
       requireCounted(
           entry, "topic", topic, reached.only(test -> total.covers(test.test())), absence);
-    } else if (!entry.has("lessons")) {
+    } else {
       report(entry, "topic", topic, "the entry has no points; add them");
     }
   }

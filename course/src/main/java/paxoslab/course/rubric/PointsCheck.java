@@ -20,7 +20,7 @@ import paxoslab.runner.LessonMethod;
 record PointsCheck(Fields settings, CourseRubric rubric, LabPoints points) {
   /** The total in an entry of {@code topics}; null if it has none. */
   static @Nullable TopicTotal readTotal(Fields entry) {
-    Integer points = entry.integer("points", 0);
+    Integer points = entry.allowOnly(Set.of("topic", "points")).integer("points", 0);
     String topic = points == null ? null : entry.require("topic").text("topic");
     return points == null || topic == null ? null : new TopicTotal(topic, points);
   }

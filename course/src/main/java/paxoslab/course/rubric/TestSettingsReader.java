@@ -35,16 +35,8 @@ final class TestSettingsReader {
     this.knownIds = knownIds;
   }
 
-  /** The test entries, both at the top level and under topics as in the suite's rubric. */
   static List<Fields> entries(Fields top) {
-    List<Fields> entries = top.items("lessons", "a test");
-    for (Fields topic : top.items("topics", "a topic")) {
-      entries.addAll(
-          topic
-              .allowOnly(Set.of("topic", "stage", "points", "lessons"))
-              .items("lessons", "a test"));
-    }
-    return entries;
+    return top.items("lessons", "a test");
   }
 
   /** The settings of each test that the file lists, by id. */

@@ -14,7 +14,7 @@ import paxoslab.runner.LessonMethod;
  */
 public record TopicTotal(String topic, int points) {
   /** True for a built-in test of this topic. */
-  boolean covers(LessonMethod test) {
+  public boolean covers(LessonMethod test) {
     return !test.isOwn()
         && Stream.of(letterOf(test), test.topic(), test.topicTitle())
             .anyMatch(topic::equalsIgnoreCase);
@@ -25,7 +25,7 @@ public record TopicTotal(String topic, int points) {
   }
 
   /** Divides points by Webster's method. A tie goes to the first of the positive weights. */
-  static Map<String, Integer> apportion(int points, Map<String, Integer> weights) {
+  public static Map<String, Integer> apportion(int points, Map<String, Integer> weights) {
     Map<String, Integer> shares = new HashMap<>();
     if (weights.isEmpty()) {
       return shares;

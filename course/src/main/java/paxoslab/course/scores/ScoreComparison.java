@@ -1,7 +1,6 @@
 package paxoslab.course.scores;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,11 +38,10 @@ public record ScoreComparison(
      *
      * @throws CourseException if it has no results
      */
-    public static Baseline read(Path folder) throws IOException {
-      ResultFolder results = new ResultFolder(folder);
+    public static Baseline read(ResultFolder results) throws IOException {
       List<GradeResult> all = results.readAll();
       if (all.isEmpty()) {
-        throw new CourseException(folder + ": there are no results to compare with");
+        throw new CourseException(results.root() + ": there are no results to compare with");
       }
       return new Baseline(all, ScoreHistory.open(results, /* replaced= */ null).previousScores());
     }

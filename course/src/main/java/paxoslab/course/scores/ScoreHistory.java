@@ -12,7 +12,6 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,10 +58,10 @@ public record ScoreHistory(
   public static ScoreHistory open(ResultFolder results, @Nullable ResultFolder replaced)
       throws IOException {
     Path root = results.root();
-    if (Files.isRegularFile(root.resolve(LAST_SCORES_FILE))) {
+    if (Files.isRegularFile(results.fileToRead(LAST_SCORES_FILE))) {
       List<WrittenScore> last = readLastScores(results);
       if (!last.isEmpty()) {
-        return new ScoreHistory(results, withMaximums(last, root.resolve("grades.csv")), replaced);
+        return new ScoreHistory(results, last, replaced);
       }
     }
     Path history = root.resolve(HISTORY_FILE);
@@ -74,25 +73,8 @@ public record ScoreHistory(
         replaced);
   }
 
-  /** Earlier releases saved the maximums only in the table of grades. */
-  private static List<WrittenScore> withMaximums(List<WrittenScore> scores, Path grades)
-      throws IOException {
-    if (scores.stream().anyMatch(score -> score.points() != null)) {
-      return scores;
-    }
-    Map<String, Integer> maximums = new HashMap<>();
-    for (WrittenScore row : readScores(grades, "name")) {
-      if (row.points() != null) {
-        maximums.put(row.submission(), row.points());
-      }
-    }
-    return scores.stream()
-        .map(score -> score.withPoints(maximums.get(score.submission())))
-        .toList();
-  }
-
   private static List<WrittenScore> readLastScores(ResultFolder results) throws IOException {
-    Path file = results.root().resolve(LAST_SCORES_FILE);
+    Path file = results.fileToRead(LAST_SCORES_FILE);
     try {
       return WrittenScore.read(Files.readString(file));
     } catch (JsonParseException | CharacterCodingException e) {

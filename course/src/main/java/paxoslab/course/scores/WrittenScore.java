@@ -26,8 +26,8 @@ import paxoslab.report.ScoredBug;
  * @param points the maximum; null if it is unknown
  * @param unsafeCost the points that the limit for unsafe solutions takes
  * @param byHand the manual changes, each as its points, a space and the reason
- * @param personNumber the person's number in {@link paxoslab.course.people.CoursePeople}; null in a
- *     file from an earlier version
+ * @param personNumber the person's number in {@link paxoslab.course.people.CoursePeople}; null if
+ *     it is unknown
  * @param inputs the inputs of its grading; null if the score was read from a table, which has no
  *     details
  * @param isGone true once a command has reported that the result is missing

@@ -41,7 +41,6 @@ public final class CourseFacts {
     this.schedule = schedule;
     for (Map.Entry<String, JsonElement> lab :
         people.savedFacts().orElseGet(JsonObject::new).getAsJsonObject().entrySet()) {
-      FactsMigration.migrate(lab.getValue().getAsJsonObject());
       labs.put(lab.getKey(), InstantJson.GSON.fromJson(lab.getValue(), LabFacts.class));
     }
     schedule.labs().forEach(lab -> labs.putIfAbsent(lab, new LabFacts()));

@@ -12,7 +12,7 @@ import paxoslab.course.InstantJson;
 import paxoslab.course.versions.SubmissionTime.Statement;
 
 /** Converts the saved facts from version 1 of {@code .people.json}. It changes no grade. */
-final class FactsMigration {
+public final class FactsMigration {
   /** A time as version 1 saved it. The table is the correction's, if there is one. */
   private record OldTime(
       @Nullable Instant original,
@@ -39,7 +39,7 @@ final class FactsMigration {
   private FactsMigration() {}
 
   /** Converts one lab's facts in place, unless they are up to date. */
-  static void migrate(JsonObject lab) {
+  public static void migrate(JsonObject lab) {
     if (lab.has("rosters")) {
       return;
     }

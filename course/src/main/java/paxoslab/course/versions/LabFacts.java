@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -30,12 +29,6 @@ record LabFacts(
     List<FreeDays> freeDays) {
   /** A student's mention, and their free late days; null for the course's number. */
   record FreeDays(int student, @Nullable Integer days) {}
-
-  LabFacts {
-    // Earlier releases didn't save these.
-    teamDeadlines = Objects.requireNonNullElseGet(teamDeadlines, ArrayList::new);
-    freeDays = Objects.requireNonNullElseGet(freeDays, ArrayList::new);
-  }
 
   LabFacts() {
     this(

@@ -108,7 +108,7 @@ public final class Verdicts {
             null,
             List.of(),
             false,
-            null);
+            lesson.topicTitle());
     return graded(job, submission, sources, List.of(part));
   }
 

@@ -47,7 +47,7 @@ class ScoreComparisonTest {
         null,
         List.of(),
         false,
-        null);
+        "Topic");
   }
 
   private static Grade grade(GradeResult result, LatePolicy late, String submitted) {

@@ -75,7 +75,7 @@ public final class WrittenFiles {
     this.manifest = this.folder.resolve(MANIFEST_FOLDER).resolve(group + ".list");
   }
 
-  /** False if the group has no files, or was written by an older release that kept no manifests. */
+  /** False if nothing is recorded for the group. */
   public boolean hasManifest() {
     return Files.exists(manifest);
   }
@@ -86,6 +86,11 @@ public final class WrittenFiles {
    */
   public void record(Path file, Path originalCopy) throws IOException {
     writeManifest(List.of(createEntry(file, originalCopy)));
+  }
+
+  /** Records that the group was written, but that none of its files is known. */
+  public void recordNone() throws IOException {
+    WholeFile.write(manifest, "");
   }
 
   /**

@@ -1,0 +1,44 @@
+package paxoslab.course.results;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the fields that a {@code result.json} of an earlier release lacks. It runs in memory
+ * whenever a result is read, because the staff may copy one into a folder of any version.
+ */
+final class ResultMigration {
+  private ResultMigration() {}
+
+  static void migrate(JsonObject result) {
+    addToParts(result.get("parts"));
+    if (result.get("leftOutTests") instanceof JsonObject leftOut) {
+      addToParts(leftOut.get("allParts"));
+    }
+    if (result.get("graded") instanceof JsonObject graded
+        && graded.has("paxos")
+        && !new JsonPrimitive("B").equals(graded.get("part"))) {
+      graded.asMap().putIfAbsent("on", new JsonPrimitive("consensus protocol"));
+    }
+  }
+
+  private static void addToParts(@Nullable JsonElement parts) {
+    for (JsonElement element : parts instanceof JsonArray list ? list : new JsonArray()) {
+      JsonObject part = element.getAsJsonObject();
+      if (!part.has("topicTitle")) {
+        part.add("topicTitle", part.get("topic"));
+      }
+      // Only the failure that was reported is known.
+      if (!part.has("hardViolations")
+          && part.get("failure") instanceof JsonObject failure
+          && new JsonPrimitive("hard").equals(failure.get("severity"))) {
+        JsonArray rules = new JsonArray();
+        rules.add(failure.get("rule"));
+        part.add("hardViolations", rules);
+      }
+    }
+  }
+}

@@ -1,0 +1,209 @@
+package paxoslab.migration;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import paxoslab.course.results.GradeResult;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.trace.files.Folders;
+import paxoslab.trace.files.WholeFile;
+
+/**
+ * Converts the results folders that one command loads to the current version, so that the rest of
+ * the grader reads only that version. It changes no grade.
+ *
+ * <p>A conversion may be killed, or run out of disk, at any point. It first saves the {@link
+ * Assumption}s, then replaces each file atomically by a step that can be repeated, and raises the
+ * folder's version last. So the next command finishes it.
+ */
+public final class FolderMigration implements Closeable {
+  /**
+   * A copy of a course file that states what the folder's earlier release had assumed.
+   *
+   * @param additions what the user has to add to the original, each with its field
+   */
+  public record AmendedRubric(Path file, List<String> additions) {}
+
+  private final Path project;
+
+  /** The assumptions of the folder that the command writes to. */
+  private final Set<Assumption> assumed = new LinkedHashSet<>();
+
+  /** Holds the files that last only for this command. */
+  private @Nullable Path scratch;
+
+  /** Prepares the conversions; the project has the labs that the folders were graded for. */
+  public FolderMigration(Path project) {
+    this.project = project;
+  }
+
+  /** Converts the folder that the command writes to, in place. It needn't exist. */
+  public void migrate(ResultFolder results) throws IOException {
+    Conversion planned = plan(results);
+    if (planned.files.isEmpty() && planned.outdated.isEmpty()) {
+      assumed.addAll(planned.assumed);
+      return;
+    }
+    try (Closeable lock = results.lock()) {
+      // Another command may have written to the folder before this one got the lock.
+      Conversion conversion = plan(results);
+      assumed.addAll(planned.assumed);
+      assumed.addAll(conversion.assumed);
+      new FolderVersion(FolderVersion.of(results).version(), List.copyOf(assumed)).save(results);
+      for (Map.Entry<Path, byte[]> file : conversion.files.entrySet()) {
+        WholeFile.writeDurably(file.getKey(), file.getValue());
+      }
+      for (ResultFolder folder : conversion.outdated) {
+        ExportsMigration.migrate(folder);
+        saveVersion(folder);
+      }
+    }
+  }
+
+  /** Returns a folder that the command only reads, with its converted files kept elsewhere. */
+  public ResultFolder view(ResultFolder folder) throws IOException {
+    return view(folder, plan(folder));
+  }
+
+  /**
+   * As {@link #view}, for a folder that is merged. A target without results takes over its
+   * assumptions, so that it gets the same grades.
+   */
+  public ResultFolder viewPart(ResultFolder part, ResultFolder target) throws IOException {
+    Conversion conversion = plan(part);
+    if (resultsIn(withLabs(target)).isEmpty()) {
+      assumed.addAll(conversion.assumed);
+    }
+    return view(part, conversion);
+  }
+
+  private ResultFolder view(ResultFolder folder, Conversion conversion) throws IOException {
+    if (conversion.files.isEmpty()) {
+      return folder;
+    }
+    Path overlay = Files.createTempDirectory(scratch(), "");
+    for (Map.Entry<Path, byte[]> file : conversion.files.entrySet()) {
+      Path copy = overlay.resolve(folder.root().relativize(file.getKey()));
+      WholeFile.write(copy, out -> out.write(file.getValue()));
+    }
+    return new ResultFolder(folder.root(), folder.userFiles(), overlay);
+  }
+
+  /**
+   * Applies the folder's assumptions to a course file of the user's, which is never edited. An
+   * assumption holds while the file has the setting that it comes from, and doesn't list its test.
+   *
+   * @return empty if the file needs no change
+   */
+  public Optional<AmendedRubric> amend(Path rubric) throws IOException {
+    if (assumed.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> labs = assumed.stream().map(Assumption::lab).toList();
+    RubricMigration migration = RubricMigration.of(rubric, labs, project, assumed::contains);
+    if (migration.applied().isEmpty()) {
+      return Optional.empty();
+    }
+    Path copy = scratch().resolve(rubric.getFileName());
+    Files.write(copy, migration.text());
+    return Optional.of(new AmendedRubric(copy, migration.additions()));
+  }
+
+  /** Marks a locked folder as current. Call it before saving anything else there. */
+  public void saveVersion(ResultFolder folder) throws IOException {
+    new FolderVersion(FolderVersion.CURRENT, List.copyOf(assumed)).save(folder);
+  }
+
+  /**
+   * The changes that a folder needs.
+   *
+   * @param outdated those of its labs' folders and itself whose version is old, in this order
+   * @param files the new contents of files
+   */
+  private record Conversion(
+      List<ResultFolder> outdated, Set<Assumption> assumed, Map<Path, byte[]> files) {}
+
+  private Conversion plan(ResultFolder top) throws IOException {
+    Conversion conversion =
+        new Conversion(new ArrayList<>(), new LinkedHashSet<>(), new LinkedHashMap<>());
+    List<ResultFolder> folders = withLabs(top);
+    for (ResultFolder folder : folders) {
+      FolderVersion saved = FolderVersion.of(folder);
+      conversion.assumed.addAll(saved.assumed());
+      // Never write into a folder that a user named by mistake.
+      boolean isUsed =
+          folder.hasGraderFiles()
+              || !folder.readAll().isEmpty()
+              || (folder.equals(top) && !conversion.outdated.isEmpty());
+      if (saved.version() < FolderVersion.CURRENT && isUsed) {
+        conversion.outdated.add(folder);
+        planRubrics(folder, conversion);
+        conversion.files.putAll(RecordsMigration.convertAll(folder));
+      }
+    }
+    // The staff may have taken this file from a backup of any age.
+    conversion.files.putAll(RecordsMigration.convertPeople(top));
+    if (conversion.outdated.contains(top)
+        && !Files.exists(top.root().resolve(".lock"))
+        && savedRubrics(top).isEmpty()) {
+      // The first release saved no rubric, and a copy may have lost it with all hidden files.
+      conversion.assumed.addAll(SplitTests.possibleAssumptions(resultsIn(folders)));
+    }
+    return conversion;
+  }
+
+  private void planRubrics(ResultFolder folder, Conversion conversion) throws IOException {
+    for (Path file : savedRubrics(folder)) {
+      String lab = file.getFileName().toString().replaceAll("^\\.rubric-|\\.json$", "");
+      RubricMigration migration = RubricMigration.of(file, List.of(lab), project, any -> true);
+      if (!migration.applied().isEmpty()) {
+        conversion.assumed.addAll(migration.applied());
+        conversion.files.put(file, migration.text());
+      }
+    }
+  }
+
+  private static List<Path> savedRubrics(ResultFolder folder) throws IOException {
+    return RecordsMigration.list(folder.root(), ".rubric-*.json");
+  }
+
+  private static List<ResultFolder> withLabs(ResultFolder top) throws IOException {
+    List<ResultFolder> folders = new ArrayList<>();
+    for (Path lab : RecordsMigration.list(top.root().resolve(ResultFolder.LABS), "*")) {
+      folders.add(top.lab(lab.getFileName().toString()));
+    }
+    folders.add(top);
+    return folders;
+  }
+
+  private static List<GradeResult> resultsIn(List<ResultFolder> folders) throws IOException {
+    List<GradeResult> results = new ArrayList<>();
+    for (ResultFolder folder : folders) {
+      results.addAll(folder.readAll());
+    }
+    return results;
+  }
+
+  private Path scratch() throws IOException {
+    if (scratch == null) {
+      scratch = Files.createTempDirectory("lab-migration-");
+    }
+    return scratch;
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (scratch != null) {
+      Folders.delete(scratch);
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package paxoslab.migration;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.config.JsonFile;
+import paxoslab.course.rubric.TopicTotal;
+import paxoslab.runner.LessonMethod;
+
+/**
+ * One lab's settings in the JSON of a course file. The file may not be valid until it is migrated,
+ * so a value of the wrong type counts as absent.
+ *
+ * @param usesEntry false to ignore the lab's entry in {@code labs}
+ */
+record LabSettings(JsonObject course, String lab, List<LessonMethod> suite, boolean usesEntry) {
+  /** The settings that the course's own fields have for this lab's tests. */
+  LabSettings ofCourse() {
+    return new LabSettings(course, lab, suite, /* usesEntry= */ false);
+  }
+
+  /** The object whose field applies: the lab's entry if it has the field, or else the course. */
+  JsonObject owner(String field) {
+    return labEntry().filter(entry -> usesEntry && entry.has(field)).orElse(course);
+  }
+
+  private Optional<JsonObject> labEntry() {
+    return objects(course, "labs").stream()
+        .filter(entry -> text(entry, "lab").equalsIgnoreCase(lab))
+        .findFirst();
+  }
+
+  /** Keeps a change of the course's own {@code lessons} from reaching a lab that it isn't for. */
+  void separateLessons() {
+    labEntry()
+        .filter(entry -> !usesEntry && !entry.has("lessons"))
+        .ifPresent(entry -> entry.add("lessons", course.getAsJsonArray("lessons").deepCopy()));
+  }
+
+  List<JsonObject> list(String field) {
+    return objects(owner(field), field);
+  }
+
+  boolean has(String id) {
+    return suite.stream().anyMatch(test -> test.id().equals(id));
+  }
+
+  boolean lists(String id) {
+    return entry(id).isPresent();
+  }
+
+  Optional<JsonObject> entry(String id) {
+    return list("lessons").stream().filter(entry -> text(entry, "id").equals(id)).findFirst();
+  }
+
+  /** Adds an entry to {@code lessons}, which must exist. */
+  JsonObject addEntry(String id) {
+    JsonObject entry = new JsonObject();
+    entry.addProperty("id", id);
+    // A trailing comma is read as a null, which has to stay last.
+    owner("lessons").getAsJsonArray("lessons").asList().add(0, entry);
+    return entry;
+  }
+
+  /** A number in a test's entry. */
+  @Nullable Integer number(String id, String field) {
+    return entry(id).map(entry -> number(entry, field)).orElse(null);
+  }
+
+  private static @Nullable Integer number(JsonObject object, String field) {
+    String text = text(object, field);
+    return text.matches("\\+?\\d{1,9}(\\.0*)?") ? (int) Double.parseDouble(text) : null;
+  }
+
+  /** The points that these tests have together without a course file. */
+  int defaultSum(String... ids) {
+    return tests(ids).mapToInt(LessonMethod::points).sum();
+  }
+
+  private Stream<LessonMethod> tests(String... ids) {
+    return suite.stream().filter(test -> List.of(ids).contains(test.id()));
+  }
+
+  /** The total that the file sets for a test's topic. */
+  Optional<TopicTotal> topicOf(String id) {
+    return list("topics").stream()
+        .flatMap(
+            topic ->
+                Stream.ofNullable(number(topic, "points"))
+                    .map(points -> new TopicTotal(text(topic, "topic"), points)))
+        .filter(topic -> tests(id).anyMatch(topic::covers))
+        .findFirst();
+  }
+
+  /** A test's share of its topic's total; 0 if it has none. */
+  int shareOfTopic(String id) {
+    TopicTotal topic = topicOf(id).orElse(null);
+    if (topic == null) {
+      return 0;
+    }
+    Map<String, Integer> weights = new TreeMap<>();
+    int rest = topic.points();
+    for (LessonMethod test : suite.stream().filter(topic::covers).filter(this::counts).toList()) {
+      Integer fixed = number(test.id(), "points");
+      if (fixed != null) {
+        rest -= fixed;
+      } else if (test.points() > 0) {
+        weights.put(test.id(), test.points());
+      }
+    }
+    return TopicTotal.apportion(Math.max(0, rest), weights).getOrDefault(id, 0);
+  }
+
+  private boolean counts(LessonMethod test) {
+    List<JsonObject> stages = list("stages");
+    return !names(owner("leaveOut"), "leaveOut", test.id())
+        && (stages.isEmpty()
+            || stages.stream().anyMatch(stage -> names(stage, "lessons", test.id())));
+  }
+
+  /** True if a field with ids and prefixes names a test. */
+  static boolean names(JsonObject object, String field, String id) {
+    return JsonFile.splitNames(text(object, field)).stream().anyMatch(id::startsWith);
+  }
+
+  static String text(JsonObject object, String field) {
+    return object.get(field) instanceof JsonPrimitive value
+        ? JsonFile.strip(value.getAsString())
+        : "";
+  }
+
+  static List<JsonObject> objects(JsonObject parent, String field) {
+    return objects(parent.get(field));
+  }
+
+  static List<JsonObject> objects(@Nullable JsonElement element) {
+    return element instanceof JsonArray list
+        ? list.asList().stream()
+            .filter(JsonElement::isJsonObject)
+            .map(JsonElement::getAsJsonObject)
+            .toList()
+        : List.of();
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Brings the results folders of earlier releases up to date. Start at {@link
+ * paxoslab.migration.FolderMigration}.
+ *
+ * <p>Imports {@code config}, {@code course}, {@code course.results}, {@code course.rubric}, {@code
+ * course.versions}, {@code lab}, {@code os}, {@code runner}, {@code store}, {@code trace.files}.
+ */
+package paxoslab.migration;
