@@ -13,7 +13,6 @@ import paxoslab.api.PrepareReply;
 import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
 import paxoslab.api.SeqReply;
-import paxoslab.check.store.StoreChecks;
 import paxoslab.topology.FaultNote;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
@@ -31,9 +30,7 @@ public final class EventText {
   final TraceIndex index;
   private final Function<@Nullable Value, String> values;
 
-  /**
-   * False for the visualizer's captions, which saved scripts select events by, and so can't change.
-   */
+  /** False for the visualizer's captions, which name messages and records as the diagram does. */
   private final boolean inReport;
 
   /** Words for the events of this trace, as reports have them. */
@@ -113,22 +110,17 @@ public final class EventText {
           ? "%s's %s %s".formatted(who, r.op(), answer(r))
           : "%s returns %s = %s".formatted(who, asked(r), answer(r));
     } else if (event instanceof TraceEvent.Timer) {
-      return inReport ? "a timer fires on " + who : who + "'s timer ends";
+      return "a timer fires on " + who;
     } else if (event instanceof TraceEvent.Partition partition) {
-      return inReport
-          ? index.partition(partition.cut())
-          : "the network is cut: " + index.groups(partition.cut());
+      return index.partition(partition.cut());
     } else if (event instanceof TraceEvent.Heal) {
       return "the network is healed";
     } else if (event instanceof TraceEvent.Deaf d) {
       return who + (d.deaf() ? " hears no requests from now on" : " hears requests again");
     } else if (event instanceof TraceEvent.Kill) {
-      return who + (inReport || index.restartsLater(event) ? " crashes" : " is killed");
+      return who + " crashes";
     } else if (event instanceof TraceEvent.Restart r) {
-      if (inReport) {
-        return who + (r.memory() ? " resumes with its state" : " restarts (volatile state lost)");
-      }
-      return who + " restarts " + (r.memory() ? "with" : "without") + " its memory";
+      return who + (r.memory() ? " resumes with its state" : " restarts (volatile state lost)");
     } else if (event instanceof TraceEvent.Disk d) {
       return who + onDisk(d);
     } else if (event instanceof TraceEvent.Log log) {
@@ -142,8 +134,7 @@ public final class EventText {
 
   private String onDisk(TraceEvent.Disk d) {
     return switch (d.op()) {
-      case WRITE ->
-          " writes %s%s = %s".formatted(inReport ? "to its disk: " : "", d.name(), kept(d));
+      case WRITE -> " writes to its disk: %s = %s".formatted(d.name(), kept(d));
       case DELETE -> " deletes %s from its disk".formatted(d.name());
       case SYNC -> " waits for its disk";
       case SYNCED -> "'s disk has synced";
@@ -264,13 +255,10 @@ public final class EventText {
     return switch (d.why()) {
       case LOSS -> "is lost";
       // The receiver may also be deaf.
-      case PARTITION -> inReport ? "is blocked by the network" : "is cut off";
+      case PARTITION -> "is blocked by the network";
       // A caller that has restarted since its call gets no reply either.
-      case DEAD ->
-          inReport
-              ? "is lost to a crash"
-              : "reaches a dead " + (StoreChecks.hasClients(index.header) ? "server" : "peer");
-      case LATE -> inReport ? "arrives after the call ended" : "comes too late";
+      case DEAD -> "is lost to a crash";
+      case LATE -> "arrives after the call ended";
     };
   }
 
@@ -303,8 +291,7 @@ public final class EventText {
   /** The answer to it: {@code CHOSEN "a"}. */
   String answer(Result r) {
     if (r.isStores()) {
-      String withoutValue = inReport ? "returns" : "is complete";
-      return r.value() == null ? withoutValue : "returns " + values.apply(r.value());
+      return r.value() == null ? "returns" : "returns " + values.apply(r.value());
     } else if (!r.op().equals("status")) {
       return String.valueOf(r.number());
     }

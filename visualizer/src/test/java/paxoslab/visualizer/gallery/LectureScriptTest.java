@@ -16,7 +16,7 @@ class LectureScriptTest {
   @Test
   void aStopWithSeveralSelectorsSurvivesWritingAndReading() throws IOException {
     Path file = directory.resolve("script.json");
-    Stop stop = new Stop(List.of("s0 is killed", "s1's timer"), new Note("Now."), List.of());
+    Stop stop = new Stop(List.of("s0 crashes", "s1's timer"), new Note("Now."), List.of());
     LectureScript written = new LectureScript("T03", "", "", List.of(stop));
     written.write(file);
     assertThat(LectureScript.read(file)).isEqualTo(written);

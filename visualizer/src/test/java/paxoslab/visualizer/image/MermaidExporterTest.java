@@ -49,7 +49,7 @@ class MermaidExporterTest {
         .contains(
             "actor n2 as c0",
             "n2->>n0: append(k, \"a\")",
-            "Note over n2: c0's append is complete.",
+            "Note over n2: c0's append returns.",
             "Note over n3: c1's get returns \"\".");
   }
 

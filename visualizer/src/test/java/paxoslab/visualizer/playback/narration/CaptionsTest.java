@@ -27,8 +27,8 @@ class CaptionsTest {
         "8 | p0 gets p1's reply to prepare 3: promised 3.",
         "9 | p0 sends accept 3 \"a\" to p1.",
         "20 | p1 accepts ballot 3 with \"a\" from p0.",
-        "21 | p1's reply to accept 3 \"a\" from p0 to p1 comes too late.",
-        "23 | p0 is killed."
+        "21 | p1's reply to accept 3 \"a\" from p0 to p1 arrives after the call ended.",
+        "23 | p0 crashes."
       })
   void everyEventHasASentence(int index, String sentence) {
     assertThat(new Captions(new Timeline(Samples.brokenPromise())).at(index)).isEqualTo(sentence);

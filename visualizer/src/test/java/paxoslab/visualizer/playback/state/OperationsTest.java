@@ -311,7 +311,7 @@ class OperationsTest {
             "s0 calls start(0, c0's append(k, \"a\")) of its peer.",
             "s0 returns status(0) = CHOSEN c0's append(k, \"a\").",
             "s0 answers append(k, \"a\") op 1 from c0: done.",
-            "c0's append is complete.",
+            "c0's append returns.",
             "c0's get returns \"a\".")
         .allMatch(sentence -> !sentence.isBlank());
   }
