@@ -17,12 +17,12 @@ import org.opentest4j.TestAbortedException;
 import paxoslab.cli.common.RootCommand;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.Terminal;
-import paxoslab.report.LineWrap;
 import paxoslab.report.Report;
 import paxoslab.report.TestFailures;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.solution.Solution;
+import paxoslab.util.LineWrap;
 
 /**
  * Runs {@code ./lab test} on another thread, and presents its tests to JUnit while they run, so

@@ -217,7 +217,7 @@ public final class Main implements Runnable, RootCommand {
     }
   }
 
-  /** Picocli would wrap examples to the left edge; a narrow terminal's writer knows better. */
+  /** Picocli would break the examples' commands, which users copy. */
   private static Map<String, CommandLine.IHelpSectionRenderer> sections(
       CommandLine line, CourseHelp course) {
     Map<String, CommandLine.IHelpSectionRenderer> sections =

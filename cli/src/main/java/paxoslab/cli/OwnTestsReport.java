@@ -23,8 +23,8 @@ import paxoslab.cli.common.FileErrors;
 import paxoslab.config.ProjectRoot;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Service;
-import paxoslab.report.LineWrap;
 import paxoslab.solution.SolutionCompiler;
+import paxoslab.util.LineWrap;
 
 /**
  * Reports the JUnit results that the grade omits: the student's own tests, and errors that kept a

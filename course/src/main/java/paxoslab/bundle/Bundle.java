@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import paxoslab.lab.Labs;
 import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.util.Parallel;
 
 /**
  * The student's tree, made from the staff's, with a check that nothing secret is in it.

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import paxoslab.intake.DecodedText;
+import paxoslab.util.TextDecoder;
 
 /**
  * Decodes files as text, whatever their encoding and line endings. {@link LeakCheck} relies on this
@@ -30,11 +30,7 @@ public final class FileTexts {
   static String decode(byte[] content) {
     // Dropping zeros makes ASCII text readable even in a stretch of UTF-16 or UTF-32 within the
     // file.
-    return DecodedText.decode(content)
-        .text()
-        .replace("\0", "")
-        .replace("\r\n", "\n")
-        .replace('\r', '\n');
+    return TextDecoder.decode(content).replace("\0", "").replace("\r\n", "\n").replace('\r', '\n');
   }
 
   public static String read(Path file) throws IOException {

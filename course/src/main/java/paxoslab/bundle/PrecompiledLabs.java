@@ -13,6 +13,7 @@ import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
 import paxoslab.trace.files.Folders;
 import paxoslab.trace.files.OutputFolder;
+import paxoslab.util.Parallel;
 
 /**
  * Compiles the labs while a distribution is packed, so that the user's first command starts

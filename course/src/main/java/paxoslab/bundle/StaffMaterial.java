@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import paxoslab.util.Parallel;
 
 /** Applies the leak check of a {@link Bundle} to other files that students will see. */
 public final class StaffMaterial {

@@ -24,6 +24,7 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.runner.OwnLessons;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.util.TextDecoder;
 
 /**
  * Collects the files that students get for labs other than Paxos: each lab without its reference
@@ -188,7 +189,7 @@ public final class StudentLabs {
       return withRulesLink(page).getBytes(StandardCharsets.UTF_8);
     }
     return path.endsWith(".java")
-        ? lab.adaptSourceToCourse(Files.readString(file)).getBytes(StandardCharsets.UTF_8)
+        ? lab.adaptSourceToCourse(TextDecoder.read(file)).getBytes(StandardCharsets.UTF_8)
         : Files.readAllBytes(file);
   }
 

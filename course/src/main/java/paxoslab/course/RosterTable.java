@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
-import paxoslab.intake.DecodedText;
+import paxoslab.util.TextDecoder;
 
 /**
  * Reads a CSV table as spreadsheets and learning platforms save it: in any encoding, with commas,
@@ -100,7 +100,7 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
     if (bytes.length > 1 && bytes[0] == 'P' && bytes[1] == 'K') {
       throw new CourseException(file + ": a spreadsheet or a zip; save the table as CSV");
     }
-    String text = DecodedText.decode(bytes).text();
+    String text = TextDecoder.decode(bytes);
     List<Row> rowsFromHeader = List.of();
     long bestScore = 0;
     String problem = "an empty table";

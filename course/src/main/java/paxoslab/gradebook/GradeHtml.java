@@ -6,7 +6,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import paxoslab.trace.Markup;
+import paxoslab.util.Markup;
 
 /**
  * Builds self-contained HTML pages with no scripts or external resources. A content security policy

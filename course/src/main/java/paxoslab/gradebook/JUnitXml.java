@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.scores.Grade;
 import paxoslab.diagnose.Hints;
-import paxoslab.trace.Markup;
+import paxoslab.util.Markup;
 
 /**
  * Formats a grade as JUnit XML for build servers. Each topic is a suite, and each part of a test

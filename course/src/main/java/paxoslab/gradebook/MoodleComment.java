@@ -2,7 +2,7 @@ package paxoslab.gradebook;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import paxoslab.trace.Markup;
+import paxoslab.util.Markup;
 
 /**
  * Merges the grader's comment into a student's feedback in Moodle. Importing a worksheet replaces

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
+import paxoslab.util.LineWrap;
 import paxoslab.wire.Brief;
 
 /** Lays an explanation out in columns. */
@@ -85,7 +87,9 @@ record Block(Explanation told) {
 
   /** Wraps a row, and indents its further lines. */
   private static Stream<String> hanging(String row) {
-    return wrap(row, TEXT - MARGIN.length()).collect(Collectors.joining("\n" + MARGIN)).lines();
+    return LineWrap.wrapColumn(row, TEXT - MARGIN.length())
+        .collect(Collectors.joining("\n" + MARGIN))
+        .lines();
   }
 
   /** A history below its heading, without its middle if it is long; empty if it has no rows. */
@@ -103,7 +107,8 @@ record Block(Explanation told) {
     }
     StringBuilder out = new StringBuilder();
     for (String row : shown) {
-      List<String> lines = wrap(Brief.fitWords(row, 2 * TEXT), StoryTable.WIDTH - 2).toList();
+      List<String> lines =
+          LineWrap.wrapColumn(Brief.fitWords(row, 2 * TEXT), StoryTable.WIDTH - 2).toList();
       out.append(StoryTable.INDENT)
           .append(String.join("\n  " + StoryTable.INDENT, lines))
           .append('\n');
@@ -133,7 +138,7 @@ record Block(Explanation told) {
                     line ->
                         line.length() <= StoryTable.WIDTH
                             ? Stream.of(line)
-                            : wrap(line, StoryTable.WIDTH))
+                            : LineWrap.wrapColumn(line, StoryTable.WIDTH))
                 .map(row -> StoryTable.INDENT + row + "\n")
                 .collect(Collectors.joining());
   }
@@ -157,7 +162,7 @@ record Block(Explanation told) {
     String right = "%8s     %s".formatted(h.points(), h.run());
     int room = WIDTH - right.length() - 2;
     String left = Brief.fit(h.lesson() + MARGIN + h.title(), room);
-    return pad(left, Math.min(room, MOST_TITLE)) + MARGIN + right + "\n";
+    return StringUtils.rightPad(left, Math.min(room, MOST_TITLE)) + MARGIN + right + "\n";
   }
 
   static String paragraph(String label, String text) {
@@ -165,7 +170,7 @@ record Block(Explanation told) {
   }
 
   private static String margin(String label) {
-    return MARGIN + pad(label, LABEL) + MARGIN;
+    return MARGIN + StringUtils.rightPad(label, LABEL) + MARGIN;
   }
 
   /** The label stands before the first line. */
@@ -178,25 +183,6 @@ record Block(Explanation told) {
   }
 
   private static Stream<String> wrap(String text) {
-    return wrap(text, TEXT);
-  }
-
-  static Stream<String> wrap(String text, int width) {
-    List<String> lines = new ArrayList<>();
-    for (String line : text.lines().toList()) {
-      String rest = line.strip();
-      while (rest.length() > width) {
-        int cut = rest.lastIndexOf(' ', width);
-        int end = cut <= 0 ? width : cut;
-        lines.add(rest.substring(0, end));
-        rest = rest.substring(end).stripLeading();
-      }
-      lines.add(rest);
-    }
-    return lines.stream();
-  }
-
-  static String pad(String text, int width) {
-    return text + " ".repeat(Math.max(0, width - text.length()));
+    return LineWrap.wrapColumn(text, TEXT);
   }
 }

@@ -3,6 +3,7 @@ package paxoslab.diagnose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.apache.commons.lang3.StringUtils;
 import paxoslab.trace.Facts.Budget;
 import paxoslab.wire.Place;
 
@@ -51,7 +52,7 @@ record BudgetTable(Budget budget) {
   }
 
   private static String alignRight(String cell, int width) {
-    return " ".repeat(Math.max(0, width - cell.length())) + cell + "  ";
+    return StringUtils.leftPad(cell, width) + "  ";
   }
 
   private static String number(long number) {

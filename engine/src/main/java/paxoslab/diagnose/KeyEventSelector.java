@@ -15,6 +15,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
+import paxoslab.util.Phrases;
 
 /**
  * Selects the events that a failure report lists when the whole run is too long to print. It starts
@@ -140,7 +141,7 @@ final class KeyEventSelector {
           "%d more network change%s".formatted(omittedChanges, omittedChanges == 1 ? "" : "s"));
     }
     return "Key events"
-        + (omitted.isEmpty() ? "" : " (without " + Names.joinWithAnd(omitted) + ")");
+        + (omitted.isEmpty() ? "" : " (without " + Phrases.joinWithAnd(omitted) + ")");
   }
 
   /**

@@ -25,6 +25,7 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
@@ -247,7 +248,7 @@ final class OperationHistory {
               decisions.stream().mapToInt(Result::id).min().orElseThrow(),
               "chosen in instance"
                   + (decisions.size() == 1 ? " " : "s ")
-                  + Names.joinWithAnd(instances)));
+                  + Phrases.joinWithAnd(instances)));
     }
     if (!operation.isComplete()) {
       return rows;
@@ -266,7 +267,7 @@ final class OperationHistory {
           calls.size() > MAX_LISTED
               ? "%d operations, the last being %s"
                   .formatted(calls.size(), calls.get(calls.size() - 1))
-              : Names.joinWithAnd(calls);
+              : Phrases.joinWithAnd(calls);
       rows.add(
           new Row(
               later.get(0).call().id(),

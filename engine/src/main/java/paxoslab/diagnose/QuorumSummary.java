@@ -22,6 +22,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 
@@ -200,7 +201,9 @@ record QuorumSummary(EventText eventText, int majority) {
   }
 
   private String names(Set<Integer> peers) {
-    return peers.isEmpty() ? "nobody" : Names.joinWithAnd(peers.stream().map(this::name).toList());
+    return peers.isEmpty()
+        ? "nobody"
+        : Phrases.joinWithAnd(peers.stream().map(this::name).toList());
   }
 
   private String name(int peer) {

@@ -18,6 +18,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Drop;
+import paxoslab.util.Phrases;
 
 /**
  * Summarizes the faults that a test injected into a run: crashes, partitions, pauses, and lost or
@@ -65,7 +66,7 @@ public final class RunFaults {
         trace.events().stream().filter(event -> FaultNote.of(event) instanceof SlowSync).count();
     faults.addAll(countUnlessZero(slowSyncs, "slow sync"));
     faults.addAll(describeMessageFaults(trace.events()));
-    return Names.joinWithAnd(faults);
+    return Phrases.joinWithAnd(faults);
   }
 
   /**

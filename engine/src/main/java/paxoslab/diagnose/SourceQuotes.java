@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
+import paxoslab.util.LineWrap;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Place;
 
@@ -25,7 +25,6 @@ final class SourceQuotes {
   private static final int MAX_LINES = 3;
   private static final int MAX_ACTION_LENGTH = 52;
   private static final int MAX_CODE_LENGTH = 3 * Block.WIDTH;
-  private static final int MIN_ROW_WIDTH = 20;
   private static final String EMPTY_GUTTER = StoryTable.INDENT + "     | ";
   private static final String ARROW = "  ← ";
 
@@ -168,14 +167,6 @@ final class SourceQuotes {
 
   /** Puts a text behind a gutter, and indents its further rows. */
   private static String wrap(String gutter, String text) {
-    String continuation = EMPTY_GUTTER + "  ";
-    int width = Math.max(MIN_ROW_WIDTH, Block.WIDTH - gutter.length());
-    String firstRow = Block.wrap(text, width).findFirst().orElse("");
-    String rest = text.strip().substring(firstRow.length());
-    return gutter
-        + firstRow
-        + Block.wrap(rest, Block.WIDTH - continuation.length())
-            .map(row -> "\n" + continuation + row)
-            .collect(Collectors.joining());
+    return LineWrap.behind(gutter, EMPTY_GUTTER + "  ", text, Block.WIDTH);
   }
 }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.commons.lang3.StringUtils;
+import paxoslab.util.LineWrap;
 import paxoslab.wire.Brief;
 
 /**
@@ -69,7 +71,7 @@ record StoryTable(List<Step> steps, String pointer) {
               + GAP.length()
               + Math.min(MAX_OUTCOME_WIDTH, widest(Step::outcome));
       if (!tryAppend(rows, end, remark) && !tryAppend(rows, 0, remark)) {
-        rows.add(" ".repeat(Math.max(0, WIDTH - remark.length())) + remark);
+        rows.add(StringUtils.leftPad(remark, WIDTH));
       }
     }
     if (step.proves() && !step.line().isEmpty()) {
@@ -86,12 +88,12 @@ record StoryTable(List<Step> steps, String pointer) {
     String id = String.valueOf(step.id());
     return star
         + " ".repeat(widest(other -> String.valueOf(other.id())) - id.length())
-        + String.join(GAP, id, Block.pad(step.who(), widest(Step::who)), "");
+        + String.join(GAP, id, StringUtils.rightPad(step.who(), widest(Step::who)), "");
   }
 
   /** Appends text to the last row, at or after a column. Returns false if it doesn't fit. */
   private static boolean tryAppend(List<String> rows, int column, String text) {
-    String longer = Block.pad(rows.get(rows.size() - 1).stripTrailing(), column) + text;
+    String longer = StringUtils.rightPad(rows.get(rows.size() - 1).stripTrailing(), column) + text;
     if (longer.length() <= WIDTH) {
       rows.set(rows.size() - 1, longer);
     }
@@ -103,7 +105,7 @@ record StoryTable(List<Step> steps, String pointer) {
    * with the newest item.
    */
   private static List<String> wrap(String text, int width, int maxLines) {
-    List<String> lines = Block.wrap(text, width).toList();
+    List<String> lines = LineWrap.wrapColumn(text, width).toList();
     if (lines.size() <= maxLines) {
       return lines.isEmpty() ? List.of("") : lines;
     }

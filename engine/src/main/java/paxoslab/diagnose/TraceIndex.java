@@ -10,6 +10,7 @@ import paxoslab.trace.NetworkCut;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.util.Phrases;
 
 /** The account of a run with the names of those who take part. */
 public final class TraceIndex extends RunIndex {
@@ -82,7 +83,7 @@ public final class TraceIndex extends RunIndex {
         free.add(name(node));
       }
     }
-    String except = free.isEmpty() ? "" : ", except for " + Names.joinWithAnd(free);
+    String except = free.isEmpty() ? "" : ", except for " + Phrases.joinWithAnd(free);
     NetworkCut all =
         cut instanceof NetworkCut.Sides sides ? sides.withIsolatedServers(servers) : cut;
     return "the network is partitioned: " + groups(all) + except;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     one
  * @param text its text, with a package declaration added if it had none
  * @param unavailableImport its first import from a package that neither the lab nor the JDK has
- * @param adjustments notes for the student on what was corrected, such as the encoding or file name
+ * @param adjustments notes for the student on what was corrected, such as the file name
  * @param exclusionReason why it is left out unless the solution needs it; null if it is always
  *     included
  */
@@ -45,20 +45,17 @@ record CandidateSource(
     return JAVA_SUFFIX.matcher(path).find();
   }
 
-  static CandidateSource of(String path, DecodedText decoded, SourceSpec spec) {
+  static CandidateSource of(String path, String content, SourceSpec spec) {
     String packageName = spec.packageName();
-    JavaOutline outline = JavaOutline.parse(decoded.text());
+    JavaOutline outline = JavaOutline.parse(content);
     String submittedName = EntryPath.fileName(path);
     String stem = JAVA_SUFFIX.matcher(submittedName).replaceFirst("");
     String fileName = typeName(stem, outline) + ".java";
     List<String> adjustments = new ArrayList<>();
-    if (!decoded.note().isEmpty()) {
-      adjustments.add(decoded.note());
-    }
     if (!fileName.equals(submittedName)) {
       adjustments.add("counts as " + Printable.escape(fileName));
     }
-    String text = decoded.text();
+    String text = content;
     if (!outline.declaresPackage()) {
       // The declaration joins the first line, so that line numbers don't change.
       text = "package " + packageName + "; " + text;

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import paxoslab.util.TextDecoder;
 
 /**
  * Collects the entries of one submission, whether it is a directory, a zip or a tar, and enforces
@@ -152,7 +153,7 @@ final class SubmissionCollector {
       skip(path, "a module declaration; " + packageName + " is in no module");
       return;
     }
-    CandidateSource candidate = CandidateSource.of(path, DecodedText.decode(content), spec);
+    CandidateSource candidate = CandidateSource.of(path, TextDecoder.decode(content), spec);
     JavaOutline outline = candidate.outline();
     if (outline.declaresPackage() && !outline.packageName.equals(packageName)) {
       skip(path, "in package " + Printable.escape(outline.packageName) + ", not " + packageName);

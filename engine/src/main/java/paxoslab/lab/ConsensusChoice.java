@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import paxoslab.config.JsonFile;
 import paxoslab.config.JsonFile.Fields;
-import paxoslab.intake.DecodedText;
+import paxoslab.util.TextDecoder;
 
 /**
  * The consensus protocols that a course offers as the <i>base</i> of one lab, that is, to replicate
@@ -123,8 +123,7 @@ record ConsensusChoice(List<String> offered) {
    */
   private static Fields readCourse(Path file) {
     try {
-      String text =
-          Files.isRegularFile(file) ? DecodedText.decode(Files.readAllBytes(file)).text() : "{}";
+      String text = Files.isRegularFile(file) ? TextDecoder.read(file) : "{}";
       return JsonFile.read(FILE, text, fields -> fields);
     } catch (IOException | IllegalArgumentException e) {
       return JsonFile.read(FILE, "{}", fields -> fields);

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
-import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
 import paxoslab.solution.SolutionException;
+import paxoslab.util.TextDecoder;
 
 /**
  * Describes a lab in which students extend their classes from an earlier lab. It has its own tests,
@@ -89,7 +89,7 @@ public record Continuation(Path earlierLab, String begunWith, List<String> newCl
     }
     Properties properties = new Properties();
     try {
-      properties.load(new StringReader(DecodedText.decode(Files.readAllBytes(file)).text()));
+      properties.load(new StringReader(TextDecoder.read(file)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -2,13 +2,12 @@ package paxoslab.lab;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import paxoslab.intake.DecodedText;
+import paxoslab.util.TextDecoder;
 
 /**
  * Finds test ids in source text, which is fast and works even if the sources don't compile. It may
@@ -30,7 +29,7 @@ public final class DeclaredIds {
     Set<String> ids = new HashSet<>();
     for (Path source : HarnessCompiler.sources(folder)) {
       try {
-        ID.matcher(DecodedText.decode(Files.readAllBytes(source)).text())
+        ID.matcher(TextDecoder.read(source))
             .results()
             .forEach(id -> ids.add(id.group(1).toUpperCase(Locale.ROOT)));
       } catch (IOException e) {

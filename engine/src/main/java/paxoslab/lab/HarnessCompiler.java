@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +22,7 @@ import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
+import javax.tools.ForwardingJavaFileObject;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
@@ -34,6 +36,7 @@ import paxoslab.solution.Javac;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
 import paxoslab.trace.files.Folders;
+import paxoslab.util.TextDecoder;
 
 /**
  * Compiles labs and user-written tests at run time, so that they need no Maven build. This code is
@@ -123,7 +126,8 @@ public final class HarnessCompiler {
             new InMemoryFileManager(needsOnlyEngine ? Javac.borrowFileManager(compiler) : files)) {
       // Without a source path, javac would compile the sources that our jars hold for editors.
       files.setLocationFromPaths(StandardLocation.SOURCE_PATH, sourcePath);
-      var units = files.getJavaFileObjectsFromPaths(sources);
+      List<JavaFileObject> units = new ArrayList<>();
+      files.getJavaFileObjectsFromPaths(sources).forEach(file -> units.add(new SavedSource(file)));
       // The nulls select javac's default writer, and no classes for annotation processing.
       if (!compiler.getTask(null, output, diagnostics, options, null, units).call()) {
         throw compileFailure(displayName, folder, diagnostics);
@@ -272,6 +276,18 @@ public final class HarnessCompiler {
     /** Lets a subclass instrument a class file before it is loaded. */
     protected byte[] rewrite(byte[] compiled) {
       return compiled;
+    }
+  }
+
+  /** A source in any encoding; javac itself would read only one. */
+  private static final class SavedSource extends ForwardingJavaFileObject<JavaFileObject> {
+    SavedSource(JavaFileObject file) {
+      super(file);
+    }
+
+    @Override
+    public CharSequence getCharContent(boolean ignoreEncodingErrors) throws IOException {
+      return TextDecoder.read(Path.of(toUri()));
     }
   }
 

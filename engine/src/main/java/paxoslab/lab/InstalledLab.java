@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.check.restart.UndoneWriteHint;
 import paxoslab.history.Model;
 import paxoslab.history.ServiceChecks;
-import paxoslab.intake.DecodedText;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.SafetyRules;
@@ -35,6 +34,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Header.Node;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.util.TextDecoder;
 import paxoslab.wire.Decoder;
 
 /**
@@ -105,8 +105,7 @@ public record InstalledLab(
       return name;
     }
     try {
-      return DecodedText.decode(Files.readAllBytes(handout))
-          .text()
+      return TextDecoder.read(handout)
           .lines()
           .filter(line -> line.startsWith("# "))
           .map(line -> line.substring(2).strip())

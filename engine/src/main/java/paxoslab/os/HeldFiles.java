@@ -26,7 +26,7 @@ public final class HeldFiles {
   }
 
   /** A file that was still held after the last retry. */
-  public static final class StillHeldException extends FileSystemException {
+  private static final class StillHeldException extends FileSystemException {
     private static final long serialVersionUID = 1;
 
     StillHeldException(Path file, FileSystemException cause) {

@@ -16,6 +16,7 @@ import paxoslab.rules.Severity;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
+import paxoslab.util.LineWrap;
 
 /** Code that is legal but slow or fragile: one entry a rule, whatever the number of runs. */
 record AdviceList(Palette palette, Hints hints) {

@@ -10,6 +10,7 @@ import paxoslab.diagnose.LineLabel;
 import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.runner.LessonMethod;
 import paxoslab.trace.RunIndex;
+import paxoslab.util.LineWrap;
 import paxoslab.wire.Brief;
 
 /**

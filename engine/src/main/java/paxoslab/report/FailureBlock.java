@@ -11,7 +11,6 @@ import java.util.Optional;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.Hints;
-import paxoslab.diagnose.Names;
 import paxoslab.diagnose.RunFaults;
 import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonMethod;
@@ -23,6 +22,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
+import paxoslab.util.Phrases;
 
 /** One failure in full: the breach, the rule, the line, the story, and how to replay it. */
 record FailureBlock(RunAgain again, Hints hints, CodeLines code) {
@@ -128,6 +128,6 @@ record FailureBlock(RunAgain again, Hints hints, CodeLines code) {
             key -> key.startsWith(Choices.OMIT + '/') || key.startsWith(Choices.SKIP + '/'))) {
       changes.add("fewer test steps");
     }
-    return changes.isEmpty() ? "" : ", with " + Names.joinWithAnd(changes);
+    return changes.isEmpty() ? "" : ", with " + Phrases.joinWithAnd(changes);
   }
 }

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.util.TextDecoder;
 import paxoslab.wire.Place;
 
 /**
@@ -128,9 +129,9 @@ record GradedFile(RunAgain paths, CodeLines code) {
 
   private static String readOrEmpty(Path file) {
     try {
-      return Files.readString(file);
+      return TextDecoder.read(file);
     } catch (IOException e) {
-      return ""; // Skip a file that is gone or has another encoding.
+      return ""; // Skip a file that is gone.
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import paxoslab.runner.LessonResult;
 import paxoslab.trace.files.WholeFile;
+import paxoslab.util.LineWrap;
 
 /**
  * Stores the points that each test earned in its latest run, and explains a drop. A student who

@@ -15,6 +15,7 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
+import paxoslab.util.LineWrap;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Place;
 

@@ -2,6 +2,7 @@ package paxoslab.report;
 
 import paxoslab.diagnose.Hints;
 import paxoslab.trace.Finding;
+import paxoslab.util.LineWrap;
 import paxoslab.wire.Brief;
 
 /**

@@ -2,7 +2,6 @@ package paxoslab.report;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.regex.Pattern;
 import paxoslab.lab.HarnessCompiler;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
+import paxoslab.util.TextDecoder;
 
 /** Finds the source of a test in a student's tree or in a checkout. */
 public final class TestSource {
@@ -50,8 +50,7 @@ public final class TestSource {
 
   private static String read(Path file) {
     try {
-      // This charset accepts any bytes.
-      return Files.readString(file, StandardCharsets.ISO_8859_1);
+      return TextDecoder.read(file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

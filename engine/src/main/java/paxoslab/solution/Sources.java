@@ -2,19 +2,18 @@ package paxoslab.solution;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import paxoslab.intake.DecodedText;
 import paxoslab.intake.Digest;
 import paxoslab.intake.Intake;
 import paxoslab.intake.LeftOut;
 import paxoslab.intake.SourceSpec;
 import paxoslab.trace.files.Folders;
+import paxoslab.util.TextDecoder;
 
 /**
  * The sources of a solution.
@@ -113,8 +112,7 @@ public record Sources(
     try {
       for (Path file : Folders.files(folder, 1)) {
         if (file.toString().endsWith(".java")) {
-          texts.put(
-              file.getFileName().toString(), DecodedText.decode(Files.readAllBytes(file)).text());
+          texts.put(file.getFileName().toString(), TextDecoder.read(file));
         }
       }
     } catch (IOException e) {

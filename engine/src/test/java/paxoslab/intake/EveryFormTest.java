@@ -210,22 +210,15 @@ class EveryFormTest {
   @ParameterizedTest
   @EnumSource
   void sourcesInOtherEncodingsAreAccepted(Form form) throws IOException {
-    String umlaut = PEER + "// gr\u00fc\u00dfe";
+    String umlaut = PEER + "// Z\u00e4hler";
     put("PaxosPeer.java", "\uFEFF" + umlaut);
     files.put("Old.java", umlaut.replace("PaxosPeer", "Old").getBytes(Charset.forName("cp1252")));
     files.put("Wide.java", umlaut.replace("PaxosPeer", "Wide").getBytes(StandardCharsets.UTF_16));
 
     Intake.Accepted ada = accepted(form.pack(dir, files));
 
-    assertThat(ada.sources())
-        .extracting(SourceFile::text)
-        .allMatch(t -> t.endsWith("gr\u00fc\u00dfe"));
-    assertThat(ada.leftOut()).allMatch(LeftOut::counts);
-    assertThat(leftOut(form.pack(dir, files)))
-        .containsExactly(
-            "Old.java: not UTF-8 in line 3, so read as Windows-1252; save it as UTF-8",
-            "PaxosPeer.java: begins with a byte-order mark, which was skipped",
-            "Wide.java: read as UTF-16; save it as UTF-8");
+    assertThat(ada.sources()).extracting(SourceFile::text).allMatch(t -> t.endsWith("Z\u00e4hler"));
+    assertThat(ada.leftOut()).isEmpty();
   }
 
   @ParameterizedTest

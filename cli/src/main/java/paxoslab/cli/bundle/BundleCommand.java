@@ -29,6 +29,7 @@ import paxoslab.os.HeldFiles;
 import paxoslab.solution.SolutionException;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
+import paxoslab.util.LineWrap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -129,7 +130,7 @@ public final class BundleCommand extends ZipCommand {
     BundledCourse.ofProject(root()).summary().forEach(out()::println);
     out().println("folder    " + bundle.folder());
     out().println("sha256    " + ZipFile.sha256(zip));
-    printWrapped("left out  " + describeLeftOut(bundle));
+    out().println("left out  " + LineWrap.hangingIndent(10, describeLeftOut(bundle)));
 
     out()
         .printf(

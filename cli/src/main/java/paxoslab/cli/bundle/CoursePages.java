@@ -9,12 +9,12 @@ import paxoslab.cli.common.CourseExamples;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.LabPrerequisites;
-import paxoslab.diagnose.Names;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
+import paxoslab.util.Phrases;
 
 /**
  * Generates the students' README and handout for a course that isn't just the Paxos assignment.
@@ -224,7 +224,7 @@ record CoursePages(String title, BundledCourse course) {
             Labs.FOLDER,
             lab.name(),
             continuesEarlierLab ? "extend" : "write",
-            Names.joinWithAnd(classes),
+            Phrases.joinWithAnd(classes),
             studentPackage,
             lab.name(),
             lab.name());

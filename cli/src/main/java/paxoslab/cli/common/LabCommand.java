@@ -5,9 +5,9 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import paxoslab.report.Palette;
 import paxoslab.report.RunAgain;
+import paxoslab.util.LineWrap;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
@@ -19,9 +19,6 @@ public abstract class LabCommand implements Callable<Integer> {
   /** The help of the option {@code --hints}. */
   protected static final String HINTS_HELP =
       "How much a failure report reveals: none (only what went wrong), rule (also the violated rule and your line), steps (like rule, but each \"./lab why\" reveals more) or full (also the run and a question). Default: the course's setting, or full.";
-
-  /** The width of reports in a pipe, which fits a typical terminal. */
-  private static final int REPORT_COLUMNS = 80;
 
   @Spec protected CommandSpec spec;
 
@@ -77,7 +74,7 @@ public abstract class LabCommand implements Callable<Integer> {
     return new Build(root(), surroundings().environment(), System.err).fetchJavaFx();
   }
 
-  /** Prints a whole report, which a narrow terminal fits to its width. */
+  /** Prints a whole report. */
   protected final void print(String report) {
     out().print(report);
     out().flush();
@@ -85,11 +82,7 @@ public abstract class LabCommand implements Callable<Integer> {
 
   /** Prints a whole report, and first wraps its long lines. */
   protected final void printWrapped(String report) {
-    print(
-        report
-            .lines()
-            .map(line -> NarrowWriter.fit(line, REPORT_COLUMNS))
-            .collect(Collectors.joining("\n", "", "\n")));
+    print(String.join("\n", LineWrap.wrap(report, LineWrap.WIDTH)) + "\n");
   }
 
   /** Prints a notice about this command, separately from its results. */

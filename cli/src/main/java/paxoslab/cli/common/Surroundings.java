@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +14,7 @@ import paxoslab.os.RegionalSettings;
 import paxoslab.report.Palette;
 import paxoslab.report.RunAgain;
 import paxoslab.trace.files.OutputFolder;
+import paxoslab.util.LineWrap;
 
 /** The environment in which a command runs; {@code directory} is the user's. */
 public record Surroundings(
@@ -38,12 +38,10 @@ public record Surroundings(
     Path root = ProjectRoot.ofProcess();
     Path directory = Path.of("").toAbsolutePath();
     Terminal terminal = Terminal.ofProcess(root, directory);
-    Writer out = terminal.writer(new FileOutputStream(FileDescriptor.out));
     return new Surroundings(
         root,
         directory,
-        new PrintWriter(
-            columns() < Integer.MAX_VALUE ? new NarrowWriter(out, columns()) : out, true),
+        new PrintWriter(terminal.writer(new FileOutputStream(FileDescriptor.out)), true),
         new PrintWriter(terminal.writer(new FileOutputStream(FileDescriptor.err)), true),
         Boolean.getBoolean("lab.terminal.out"),
         Boolean.getBoolean("lab.terminal.err"),
@@ -77,7 +75,12 @@ public record Surroundings(
    */
   public void tell(String line) {
     int width = columns() < Integer.MAX_VALUE ? columns() : USUAL_COLUMNS;
-    err.println(errTerminal ? NarrowWriter.wrapNotice(line, width) : line);
+    // Later lines may be code, so they stay as they are.
+    String[] lines = line.split("\n", 2);
+    if (errTerminal) {
+      lines[0] = String.join("\n  ", LineWrap.wrap(lines[0], width - 2));
+    }
+    err.println(String.join("\n", lines));
   }
 
   /** Colours for {@code out}: on a terminal that has them, unless NO_COLOR is set. */

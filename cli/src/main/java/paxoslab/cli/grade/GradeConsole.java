@@ -140,10 +140,6 @@ final class GradeConsole implements PipelineListener {
         && submitters.stream().anyMatch(DownloadEntry::isFromMoodle)) {
       warn(name + " isn't filled in; if it is Moodle's worksheet, give it as it was exported");
     }
-    String encodingNote = RosterFile.encodingNote(file);
-    if (!encodingNote.isEmpty()) {
-      warn(name + ": " + encodingNote + " if names are wrong");
-    }
   }
 
   @Override

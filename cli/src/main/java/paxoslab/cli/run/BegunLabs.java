@@ -1,7 +1,6 @@
 package paxoslab.cli.run;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,9 +10,10 @@ import paxoslab.bundle.StubCheck;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.course.versions.AttemptDetector;
 import paxoslab.lab.Labs;
-import paxoslab.report.LineWrap;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
+import paxoslab.util.LineWrap;
+import paxoslab.util.TextDecoder;
 
 /**
  * Reminds a student of the labs that they have begun but that this report didn't test, so that they
@@ -67,9 +67,7 @@ final class BegunLabs {
     }
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-        // Any bytes can be read in this charset, and a stub is ASCII.
-        if (Files.isRegularFile(file)
-            && !StubCheck.isStub(Files.readString(file, StandardCharsets.ISO_8859_1))) {
+        if (Files.isRegularFile(file) && !StubCheck.isStub(TextDecoder.read(file))) {
           return true;
         }
       }

@@ -3,6 +3,7 @@ package paxoslab.cli.run;
 import java.util.List;
 import java.util.stream.Collectors;
 import paxoslab.debug.DebugNotice;
+import paxoslab.util.LineWrap;
 
 /** Wraps and abbreviates the debugger's text output for a terminal of 80 columns. */
 final class DebuggerLayout {
@@ -10,9 +11,6 @@ final class DebuggerLayout {
 
   /** The length to which lists of changes or executions are abbreviated. */
   static final int MAX_LIST_ROWS = 40;
-
-  /** The room for text on a wrapped line, however long the line's prefix is. */
-  private static final int MIN_TEXT_WIDTH = 20;
 
   /** Whether long output is shortened. The option {@code --all} selects {@link #FULL}. */
   enum Detail {
@@ -45,19 +43,6 @@ final class DebuggerLayout {
 
   /** Wraps a text, between words if possible. The result ends with a line feed. */
   static String wrap(String firstPrefix, String continuationPrefix, String text) {
-    StringBuilder out = new StringBuilder();
-    String prefix = firstPrefix;
-    String rest = text;
-    while (prefix.length() + rest.length() > MAX_WIDTH) {
-      int room = Math.max(MIN_TEXT_WIDTH, MAX_WIDTH - prefix.length());
-      int space = rest.lastIndexOf(' ', room);
-      int end = Math.min(rest.length(), space > 0 ? space : room);
-      out.append(prefix).append(rest, 0, end).append('\n');
-      rest = rest.substring(end).stripLeading();
-      prefix = continuationPrefix;
-    }
-    return rest.isEmpty() && !out.isEmpty()
-        ? out.toString()
-        : out + (prefix + rest).stripTrailing() + "\n";
+    return LineWrap.behind(firstPrefix, continuationPrefix, text, MAX_WIDTH).stripTrailing() + "\n";
   }
 }

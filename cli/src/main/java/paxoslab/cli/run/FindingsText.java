@@ -18,6 +18,7 @@ import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.util.LineWrap;
 import paxoslab.wire.Messages;
 
 /**
@@ -57,7 +58,8 @@ record FindingsText(Trace trace, List<Finding> findings, boolean truncated) {
       for (int id : finding.evidence()) {
         index
             .event(id)
-            .ifPresent(e -> out.append("    %6d  %s\n".formatted(id, eventText.sentence(e))));
+            .map(event -> LineWrap.hangingIndent(12, eventText.sentence(event)))
+            .ifPresent(sentence -> out.append("    %6d  %s\n".formatted(id, sentence)));
       }
     }
     return out.append(findings.isEmpty() ? "" : "\n").append(summary()).append('\n').toString();

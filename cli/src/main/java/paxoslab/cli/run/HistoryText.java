@@ -9,6 +9,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import java.util.List;
 import java.util.Locale;
+import org.apache.commons.lang3.StringUtils;
 import paxoslab.cli.common.Json;
 import paxoslab.history.History;
 import paxoslab.history.HistoryVerdict;
@@ -70,7 +71,7 @@ record HistoryText(History history, HistoryVerdict verdict) {
         conflicting.stream().mapToInt(operation -> interval(operation).length()).max().orElse(0);
     for (Operation operation : conflicting) {
       boolean hasWrongResult = operation.equals(failure.wrongOperation());
-      String time = interval(operation) + " ".repeat(width - interval(operation).length());
+      String time = StringUtils.rightPad(interval(operation), width);
       out.append(hasWrongResult ? "* " : "  ")
           .append(time)
           .append("  ")

@@ -7,7 +7,7 @@ import com.sun.source.util.TreePath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import javax.lang.model.element.Modifier;
-import paxoslab.intake.DecodedText;
+import paxoslab.util.TextDecoder;
 
 /**
  * Reduces a source to its Javadoc and the signatures of its public methods. Students get this for a
@@ -23,7 +23,7 @@ public final class SourceOutline {
   private SourceOutline() {}
 
   public static byte[] of(byte[] source) throws IOException {
-    String text = DecodedText.decode(source).text().replace("\r\n", "\n");
+    String text = TextDecoder.decode(source).replace("\r\n", "\n");
     ParsedSource parsed = ParsedSource.of(text);
     StringBuilder outline = new StringBuilder(NOTICE);
     outline.append("package ").append(parsed.unit().getPackageName()).append(";\n");

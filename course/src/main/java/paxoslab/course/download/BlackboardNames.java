@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.download.DownloadFormat.ParsedEntry;
-import paxoslab.intake.DecodedText;
+import paxoslab.util.TextDecoder;
 
 /**
  * Extracts the students from a Blackboard download. Its files are named {@code
@@ -35,8 +35,7 @@ record BlackboardNames(Map<String, DownloadEntry> students) {
       String assignmentAndLogin = part.student().name();
       unresolved.add(assignmentAndLogin);
       if (part.fileName() == null && !download.isDirectory(name)) {
-        Matcher person =
-            PERSON.matcher(DecodedText.decode(download.file(name).bytes(MAX_BYTES)).text());
+        Matcher person = PERSON.matcher(TextDecoder.decode(download.file(name).bytes(MAX_BYTES)));
         if (person.find() && assignmentAndLogin.endsWith("_" + person.group(2))) {
           String login = person.group(2);
           students.put(

@@ -24,9 +24,9 @@ import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.download.DownloadFormat.ParsedEntry;
-import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
 import paxoslab.report.ScoredBug;
+import paxoslab.util.TextDecoder;
 
 /**
  * Splits a learning platform's download, the zip or directory with a whole class's files, into one
@@ -300,8 +300,7 @@ final class DownloadSplitter {
 
   private void readGradescopeMetadata(Download download) throws IOException {
     byte[] file = download.file(GradescopeMetadata.FILE).bytes(Integer.MAX_VALUE);
-    Map<String, List<DownloadEntry>> metadata =
-        GradescopeMetadata.parse(DecodedText.decode(file).text());
+    Map<String, List<DownloadEntry>> metadata = GradescopeMetadata.parse(TextDecoder.decode(file));
     students.replaceAll((name, found) -> metadata.getOrDefault(name, found));
     metadata.keySet().stream()
         .filter(name -> !entriesBySubmission.containsKey(name))

@@ -2,8 +2,8 @@ package paxoslab.course.download;
 
 import java.io.IOException;
 import java.util.regex.Pattern;
-import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
+import paxoslab.util.TextDecoder;
 
 /** Detects code or a repository URL in the text that a student typed online. */
 final class PastedCode {
@@ -20,7 +20,7 @@ final class PastedCode {
   private PastedCode() {}
 
   static boolean isIn(Download.Content content) throws IOException {
-    String text = DecodedText.decode(content.bytes(Intake.MAX_BYTES_READ)).text();
+    String text = TextDecoder.decode(content.bytes(Intake.MAX_BYTES_READ));
     String plain =
         text.replaceAll("</?[A-Za-z][^>]*>", " ").replaceAll("&nbsp;|&#160;|\u00a0", " ");
     return CODE.matcher(plain).find() || LINK.matcher(text).find();

@@ -17,7 +17,7 @@ import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterTable;
 import paxoslab.course.RosterTable.Row;
-import paxoslab.intake.DecodedText;
+import paxoslab.util.TextDecoder;
 
 /**
  * Reads names, groups and times from a Sakai download. Each submission has small files with its
@@ -150,6 +150,6 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
   private static String readText(Map<String, Download.Content> files, String name)
       throws IOException {
     Download.Content file = files.get(name);
-    return file == null ? "" : DecodedText.decode(file.bytes(MAX_BYTES)).text().strip();
+    return file == null ? "" : TextDecoder.decode(file.bytes(MAX_BYTES)).strip();
   }
 }

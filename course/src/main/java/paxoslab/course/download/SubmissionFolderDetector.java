@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import paxoslab.course.CourseException;
-import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
+import paxoslab.util.TextDecoder;
 
 /**
  * Decides whether a folder with top-level source files is one submission or a folder of
@@ -81,7 +81,7 @@ final class SubmissionFolderDetector {
       if (isNamedAfter(fileName, mainClass) || Intake.isArchive(fileName)) {
         return true;
       } else if (file.getKey().isEmpty() && Intake.isSource(fileName)) {
-        String source = DecodedText.decode(file.getValue().bytes(Intake.MAX_BYTES_READ)).text();
+        String source = TextDecoder.decode(file.getValue().bytes(Intake.MAX_BYTES_READ));
         return Pattern.compile("\\bclass\\s+" + Pattern.quote(mainClass) + "\\b")
             .matcher(source)
             .find();

@@ -31,7 +31,7 @@ import paxoslab.course.RosterRow;
 import paxoslab.course.RosterTable;
 import paxoslab.course.RosterTable.Row;
 import paxoslab.course.Student;
-import paxoslab.intake.DecodedText;
+import paxoslab.util.TextDecoder;
 
 /**
  * The parsed content of the file given with {@code --roster}. {@link #read} accepts three kinds of
@@ -137,11 +137,6 @@ public record RosterFile(
         Set.of(),
         source,
         RosterColumn.SUBMITTED.indexIn(sheet.table().header()) >= 0);
-  }
-
-  /** A note on the file's guessed encoding if that may have garbled names; otherwise empty. */
-  public static String encodingNote(Path file) throws IOException {
-    return DecodedText.decode(Files.readAllBytes(file)).encodingWarning();
   }
 
   /** Parses a table whose headers are those of {@link RosterColumn}. */
@@ -298,7 +293,7 @@ public record RosterFile(
               .formatted(file, submissions.size()));
     }
     try {
-      JsonObject metadata = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
+      JsonObject metadata = JsonParser.parseString(TextDecoder.read(file)).getAsJsonObject();
       String submission = submissions.iterator().next();
       Instant submitted =
           parseTime(

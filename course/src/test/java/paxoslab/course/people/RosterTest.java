@@ -227,16 +227,6 @@ public class RosterTest {
     assertThat(roster.students()).noneMatch(student -> student.doubt().isEmpty());
   }
 
-  @Test
-  void guessedEncodingProducesANote() throws IOException {
-    Path file = folder.resolve("r.csv");
-    Files.write(file, "name\nZo\u00eb\n".getBytes(StandardCharsets.ISO_8859_1));
-    assertThat(RosterFile.encodingNote(file))
-        .startsWith("not UTF-8 in line 2, so read as Windows-1252");
-    Files.writeString(file, "\uFEFFname\nZo\u00eb\n");
-    assertThat(RosterFile.encodingNote(file)).isEmpty();
-  }
-
   /** Punctuation is ignored only if no login matches exactly. */
   @Test
   void loginsThatDifferInPunctuationAreTwoStudents() throws IOException {

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.PrepareArgs;
 import paxoslab.diagnose.Diagnosis;
-import paxoslab.diagnose.Names;
 import paxoslab.rules.Cause;
 import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.RunIndex;
@@ -22,6 +21,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Messages;
 
 /**
@@ -116,7 +116,7 @@ public final class DuelDetector {
     String text =
         ("%s keep preempting each other (a livelock). %s%,d of their ballots were rejected because of another proposer's higher one")
             .formatted(
-                Names.joinWithAnd(losers),
+                Phrases.joinWithAnd(losers),
                 sinceMicros == 0 ? "" : "Since " + VirtualTime.format(sinceMicros) + ", ",
                 ballots.size());
     Stream<TraceEvent> evidence = Stream.of(lastPreemptingPrepare, lastRejection);

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import paxoslab.api.ChooseArgs;
 import paxoslab.api.Fate;
 import paxoslab.api.PrepareArgs;
-import paxoslab.diagnose.Names;
 import paxoslab.diagnose.paxos.BallotAttempt.Exchange;
 import paxoslab.topology.ActiveFaults;
 import paxoslab.topology.FaultHistory;
@@ -23,6 +22,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Messages;
 
 /**
@@ -214,7 +214,7 @@ public final class InstanceLog {
 
   /** Returns a list such as {@code p0, p1 and p4}. */
   String names(Collection<Integer> peerIndices) {
-    return Names.joinWithAnd(peerIndices.stream().map(this::name).toList());
+    return Phrases.joinWithAnd(peerIndices.stream().map(this::name).toList());
   }
 
   boolean isPast(long micros) {

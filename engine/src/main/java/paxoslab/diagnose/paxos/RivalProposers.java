@@ -12,13 +12,13 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Diagnosis;
-import paxoslab.diagnose.Names;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding.Step;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Messages;
 
 /**
@@ -145,7 +145,7 @@ final class RivalProposers {
                 name,
                 concurrent.size(),
                 latest.start.seq(),
-                lines.isEmpty() ? "" : " at " + Names.joinWithAnd(lines));
+                lines.isEmpty() ? "" : " at " + Phrases.joinWithAnd(lines));
     String start = "start(%d) is called at %s".formatted(latest.start.seq(), name);
     String overlap =
         "The requests that follow from at least %d such calls overlap in time"

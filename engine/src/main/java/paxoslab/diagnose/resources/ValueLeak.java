@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Diagnosis;
-import paxoslab.diagnose.Names;
 import paxoslab.diagnose.paxos.DonePropagation;
 import paxoslab.host.Effect;
 import paxoslab.host.WaitingTask;
@@ -17,6 +16,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
@@ -220,7 +220,7 @@ public final class ValueLeak {
     List<String> lines =
         tasks.stream().map(WaitingTask::at).filter(Objects::nonNull).distinct().toList();
     if (!lines.isEmpty()) {
-      account.say("Tasks of %s wait at %s", node.name, Names.joinWithAnd(lines));
+      account.say("Tasks of %s wait at %s", node.name, Phrases.joinWithAnd(lines));
     }
     return null;
   }

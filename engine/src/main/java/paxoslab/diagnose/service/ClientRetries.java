@@ -8,7 +8,6 @@ import paxoslab.api.KvResult;
 import paxoslab.diagnose.CallOutcome;
 import paxoslab.diagnose.CallOutcome.Kind;
 import paxoslab.diagnose.Diagnosis;
-import paxoslab.diagnose.Names;
 import paxoslab.diagnose.StoreText;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
@@ -19,6 +18,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.Phrases;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.Messages;
 
@@ -164,7 +164,7 @@ final class ClientRetries {
   }
 
   private String names(List<Integer> servers) {
-    return Names.joinWithAnd(servers.stream().map(nodes::name).toList());
+    return Phrases.joinWithAnd(servers.stream().map(nodes::name).toList());
   }
 
   private static boolean isOk(Reply reply) {

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import paxoslab.diagnose.CallOutcome;
 import paxoslab.diagnose.CallOutcome.Kind;
 import paxoslab.diagnose.Diagnosis;
-import paxoslab.diagnose.Names;
 import paxoslab.diagnose.StalledTask;
 import paxoslab.diagnose.WaitText;
 import paxoslab.host.TaskSnapshot;
@@ -23,6 +22,7 @@ import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.Phrases;
 import paxoslab.wire.LineNote;
 import paxoslab.wire.Messages;
 
@@ -158,7 +158,7 @@ public final class WaitChain {
     if (!others.isEmpty()) {
       sentences.add(
           "So %s %s, and the bug may show at any of them"
-              .formatted(others.size() == 1 ? "does" : "do", Names.joinWithAnd(others)));
+              .formatted(others.size() == 1 ? "does" : "do", Phrases.joinWithAnd(others)));
     }
   }
 

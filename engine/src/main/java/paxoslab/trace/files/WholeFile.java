@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -108,28 +107,8 @@ public final class WholeFile {
     }
   }
 
-  /**
-   * Moves the temporary file {@code partial} to {@code target}, atomically if the system allows it.
-   */
+  /** Moves a temporary file to a target in the same file system, atomically. */
   public static void replace(Path target, Path partial) throws IOException {
-    try {
-      HeldFiles.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
-    } catch (AtomicMoveNotSupportedException e) {
-      HeldFiles.move(partial, target, StandardCopyOption.REPLACE_EXISTING);
-    } catch (HeldFiles.StillHeldException e) {
-      if (!Files.isRegularFile(target) || !Files.isWritable(target)) {
-        throw e;
-      }
-      // Windows can't replace a file that a virus scanner has open, but can usually rename it.
-      Path old = target.resolveSibling("." + target.getFileName() + "." + UUID.randomUUID());
-      HeldFiles.move(target, old);
-      try {
-        HeldFiles.move(partial, target);
-      } catch (IOException notReplaced) {
-        HeldFiles.move(old, target);
-        throw notReplaced;
-      }
-      HeldFiles.delete(old);
-    }
+    HeldFiles.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
   }
 }

@@ -6,12 +6,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import paxoslab.diagnose.Names;
 import paxoslab.explore.LiveStep;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.ReplyCounts;
@@ -54,7 +54,7 @@ public record ManualRunCaptions(String heading, String detail) {
       return chosen + ", and all peers" + verb;
     }
     return chosen
-        + (peers.isEmpty() ? ", but no peer" : ", and " + Names.joinWithAnd(peers))
+        + (peers.isEmpty() ? ", but no peer" : ", and " + Phrases.joinWithAnd(peers))
         + verb;
   }
 

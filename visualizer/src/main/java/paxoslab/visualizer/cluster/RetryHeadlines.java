@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
-import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -49,7 +49,7 @@ final class RetryHeadlines {
         .formatted(
             run.laneName(lane),
             label(accept.v()),
-            Names.joinWithAnd(ownValues.stream().map(this::label).toList()));
+            Phrases.joinWithAnd(ownValues.stream().map(this::label).toList()));
   }
 
   private String label(@Nullable Object value) {

@@ -3,7 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import paxoslab.diagnose.Names;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.layout.GroupRows;
 import paxoslab.visualizer.drawing.layout.Viewport;
 import paxoslab.visualizer.drawing.layout.VoteBox;
@@ -33,7 +33,7 @@ record DiagramDescription(Plan plan) {
     List<String> sentences = new ArrayList<>();
     sentences.add(
         "A diagram over time of "
-            + Names.joinWithAnd(view.lanes().stream().map(view::name).toList()));
+            + Phrases.joinWithAnd(view.lanes().stream().map(view::name).toList()));
     GroupRows groups = view.rows();
     sentences.addAll(groups == null ? describeServers() : describeShards(groups.shardHistory()));
     Cut.after(plan.present(), run).forEach(cut -> sentences.add(cut.words(run, any -> true)));

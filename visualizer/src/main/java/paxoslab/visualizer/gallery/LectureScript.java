@@ -2,7 +2,6 @@ package paxoslab.visualizer.gallery;
 
 import com.google.gson.JsonArray;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -12,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.UserError;
 import paxoslab.config.JsonFile;
 import paxoslab.config.JsonFile.Fields;
-import paxoslab.intake.DecodedText;
 import paxoslab.report.ResultsFile;
 import paxoslab.trace.files.WholeFile;
+import paxoslab.util.TextDecoder;
 import paxoslab.visualizer.playback.file.Note;
 
 /**
@@ -55,7 +54,7 @@ record LectureScript(String testId, String seededBug, String title, List<Stop> s
    * @throws UserError with one line per error, giving its position and the remedy
    */
   static LectureScript read(Path file) throws IOException {
-    String text = DecodedText.decode(Files.readAllBytes(file)).text();
+    String text = TextDecoder.read(file);
     try {
       return JsonFile.read(file.toString(), text, LectureScript::parse);
     } catch (IllegalArgumentException e) {

@@ -3,7 +3,7 @@ package paxoslab.visualizer.image;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import paxoslab.trace.Finding;
-import paxoslab.trace.Markup;
+import paxoslab.util.Markup;
 import paxoslab.visualizer.branch.RunSummary;
 import paxoslab.visualizer.cluster.ClickableMessage;
 import paxoslab.visualizer.drawing.canvas.Box;

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import paxoslab.diagnose.Names;
 import paxoslab.topology.InjectedFault.CutLinks;
 import paxoslab.trace.NetworkCut;
+import paxoslab.util.Phrases;
 
 /**
  * A partition and how long it lasts.
@@ -76,7 +76,7 @@ public record Cut(int start, int end, CutLinks fault) {
     List<String> names = named(timeline, drawn).stream().map(timeline::laneName).toList();
     return names.isEmpty()
         ? "network is cut: " + timeline.run().groups(withLonePeers(timeline))
-        : Names.joinWithAnd(names)
+        : Phrases.joinWithAnd(names)
             + (names.size() == 1 ? " is" : " are")
             + " cut off"
             + timeline.cached(this, () -> except(timeline));

@@ -6,13 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
-import paxoslab.bundle.Parallel;
 import paxoslab.bundle.ProjectFiles;
 import paxoslab.cli.common.Json;
 import paxoslab.cli.common.LabContents;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
+import paxoslab.util.Parallel;
 
 /**
  * The course of a release without {@code course.json}: every lab that git tracks, with its default

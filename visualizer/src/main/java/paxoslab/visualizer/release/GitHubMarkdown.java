@@ -3,32 +3,22 @@ package paxoslab.visualizer.release;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import org.commonmark.Extension;
 import org.commonmark.ext.autolink.AutolinkExtension;
-import org.commonmark.ext.footnotes.FootnoteDefinition;
-import org.commonmark.ext.footnotes.FootnoteReference;
 import org.commonmark.ext.footnotes.FootnotesExtension;
 import org.commonmark.ext.gfm.strikethrough.StrikethroughExtension;
-import org.commonmark.ext.gfm.tables.TableRow;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
 import org.commonmark.ext.task.list.items.TaskListItemsExtension;
 import org.commonmark.node.BlockQuote;
 import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
-import org.commonmark.node.SourceSpan;
 import org.commonmark.node.StrongEmphasis;
 import org.commonmark.node.Text;
-import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 
-/**
- * Parses and renders GitHub's dialect of Markdown. Unlike GitHub, it keeps uncited footnotes, and
- * table cells beyond the last column.
- */
+/** Parses and renders GitHub's dialect of Markdown. */
 final class GitHubMarkdown {
   private static final List<Extension> EXTENSIONS =
       List.of(
@@ -38,8 +28,7 @@ final class GitHubMarkdown {
           StrikethroughExtension.create(),
           TablesExtension.create(),
           TaskListItemsExtension.create());
-  private static final Parser PARSER =
-      Parser.builder().extensions(EXTENSIONS).includeSourceSpans(IncludeSourceSpans.BLOCKS).build();
+  private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
   private static final HtmlRenderer RENDERER =
       HtmlRenderer.builder()
           .extensions(EXTENSIONS)
@@ -54,20 +43,8 @@ final class GitHubMarkdown {
 
   static Node parse(String source) {
     Node document = PARSER.parse(source);
-    List<Node> nodes = descendants(document);
-    Set<String> cited = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    for (Node node : nodes) {
-      if (node instanceof FootnoteReference reference) {
-        cited.add(reference.getLabel());
-      }
-    }
-    for (Node node : nodes) {
-      if (node instanceof FootnoteDefinition footnote && !cited.remove(footnote.getLabel())) {
-        // The renderer skips a footnote that is never cited, or defined a second time.
-        unwrap(footnote);
-      } else if (node instanceof TableRow row) {
-        keepSurplusCells(row, source);
-      } else if (node instanceof BlockQuote && node.getFirstChild() instanceof Paragraph first) {
+    for (Node node : descendants(document)) {
+      if (node instanceof BlockQuote && node.getFirstChild() instanceof Paragraph first) {
         titleAlert(first);
       }
     }
@@ -88,23 +65,6 @@ final class GitHubMarkdown {
       attributes.put("tabindex", "0");
     } else if (tag.equals("input")) {
       attributes.put("aria-label", "Done");
-    }
-  }
-
-  private static void keepSurplusCells(TableRow row, String source) {
-    int columns = 0;
-    for (Node cell = row.getFirstChild(); cell != null; cell = cell.getNext()) {
-      columns++;
-    }
-    for (SourceSpan span : row.getSourceSpans()) {
-      String line = source.substring(span.getInputIndex(), span.getInputIndex() + span.getLength());
-      String inner = line.strip().replaceAll("^\\||\\|$", "");
-      String[] cells = inner.split("(?<!\\\\)\\|", columns + 1);
-      String surplus =
-          cells.length > columns ? cells[columns].replaceAll(InlineHtml.COMMENT, "") : "";
-      if (!surplus.isBlank()) {
-        row.getLastChild().appendChild(new Text(" | " + surplus.strip()));
-      }
     }
   }
 

@@ -2,7 +2,7 @@ package paxoslab.visualizer.release;
 
 import java.net.URI;
 import java.net.URISyntaxException;
-import org.commonmark.renderer.html.HtmlWriter;
+import paxoslab.util.Markup;
 
 /** The markup that all pages of the site share. */
 final class SiteHtml {
@@ -46,8 +46,6 @@ final class SiteHtml {
   }
 
   static String escape(String text) {
-    StringBuilder html = new StringBuilder();
-    new HtmlWriter(html).text(text);
-    return html.toString();
+    return Markup.escape(text);
   }
 }

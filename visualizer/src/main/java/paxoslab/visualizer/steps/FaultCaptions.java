@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import paxoslab.diagnose.Names;
 import paxoslab.topology.FaultNote;
 import paxoslab.topology.InjectedFault;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
@@ -115,7 +115,7 @@ record FaultCaptions(Timeline run) {
     }
     String names =
         files.size() <= MAX_NAMED_FILES
-            ? Names.joinWithAnd(List.copyOf(files))
+            ? Phrases.joinWithAnd(List.copyOf(files))
             : files.size() + " files";
     int unsynced = ReconstructedDisks.of(run).unsyncedCount(index);
     String writes =
@@ -148,7 +148,7 @@ record FaultCaptions(Timeline run) {
     if (lanes.isEmpty()) {
       return "";
     }
-    return Names.joinWithAnd(lanes.stream().map(run::laneName).toList())
+    return Phrases.joinWithAnd(lanes.stream().map(run::laneName).toList())
         + " "
         + (lanes.size() == 1 ? singular : plural);
   }

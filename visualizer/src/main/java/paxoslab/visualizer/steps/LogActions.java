@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -104,7 +104,7 @@ final class LogActions {
     String proposals =
         starts.size() > MAX_LISTED_PROPOSALS
             ? StepCaptions.listNames(lanes, run) + " propose"
-            : Names.joinWithAnd(
+            : Phrases.joinWithAnd(
                 starts.stream()
                     .map(start -> run.laneName(run.lane(start)) + " proposes " + label(start))
                     .toList());

@@ -13,7 +13,7 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
-import paxoslab.diagnose.Names;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
@@ -174,7 +174,7 @@ final class PhaseCaptions {
     String change =
         label(value)
             + " instead of "
-            + Names.joinWithAnd(ownValues.stream().map(this::label).toList());
+            + Phrases.joinWithAnd(ownValues.stream().map(this::label).toList());
     return proposers
         .source(accept)
         .map(

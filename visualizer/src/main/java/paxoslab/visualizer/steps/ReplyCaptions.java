@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import paxoslab.diagnose.Names;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Phase;
@@ -203,6 +203,6 @@ record ReplyCaptions(Timeline run) {
         nodes.stream()
             .sorted()
             .map(node -> run.group(node).map(Header.Group::name).orElse(run.laneName(node)));
-    return Names.joinWithAnd(names.distinct().toList());
+    return Phrases.joinWithAnd(names.distinct().toList());
   }
 }

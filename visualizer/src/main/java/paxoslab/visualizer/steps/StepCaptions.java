@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
-import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventMessages;
@@ -432,7 +432,7 @@ record StepCaptions(Timeline run) {
             .toList();
     return "are asked to propose "
         + (values.size() <= MAX_LISTED_VALUES
-            ? Names.joinWithAnd(values)
+            ? Phrases.joinWithAnd(values)
             : values.size() + " values");
   }
 
@@ -479,7 +479,7 @@ record StepCaptions(Timeline run) {
         .formatted(
             verb,
             chosen.size() <= Wording.MAX_NAMES
-                ? Names.joinWithAnd(chosen)
+                ? Phrases.joinWithAnd(chosen)
                 : chosen.size() + " commands");
   }
 
@@ -521,7 +521,7 @@ record StepCaptions(Timeline run) {
   static String listNames(Collection<Integer> lanes, Timeline run) {
     List<String> names = lanes.stream().distinct().sorted().map(run::laneName).toList();
     return names.size() <= Wording.MAX_NAMES
-        ? Names.joinWithAnd(names)
+        ? Phrases.joinWithAnd(names)
         : names.size() + (run.hasClients() ? " servers" : " peers");
   }
 

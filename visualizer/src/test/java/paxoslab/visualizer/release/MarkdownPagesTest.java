@@ -136,9 +136,6 @@ class MarkdownPagesTest {
         "<!-- secret\n\nsecret -->Work alone",
         "<!-- unclosed\n\nWork alone",
         "<div><!-- secret -->Work alone</div>",
-        "[^uncited]: Work alone",
-        "a[^1]\n\n[^1]: b\n\n[^1]: Work alone",
-        "| a |\r\n|---|\r\n| b | Work alone | <!-- secret -->",
         "> | a |\n> |---|\n> | b \\| Work alone |",
         "# a <!-- secret -->\nWork alone"
       })

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.check.ballots.MajorityTracker;
-import paxoslab.diagnose.Names;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -179,7 +179,8 @@ public final class Votes {
   public Optional<String> choosers(int index) {
     return Optional.ofNullable(choicesByEvent.get(index))
         .map(
-            majority -> Names.joinWithAnd(majority.members().stream().map(run::laneName).toList()));
+            majority ->
+                Phrases.joinWithAnd(majority.members().stream().map(run::laneName).toList()));
   }
 
   /** The peers that are known at an event to have accepted a proposal. */

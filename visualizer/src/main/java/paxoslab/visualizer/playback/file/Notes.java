@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile;
 import paxoslab.config.JsonFile.Fields;
-import paxoslab.intake.DecodedText;
 import paxoslab.os.HeldFiles;
 import paxoslab.report.ResultsFile;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.files.WholeFile;
+import paxoslab.util.TextDecoder;
 import paxoslab.visualizer.playback.file.EventAnchors.Anchor;
 
 /**
@@ -67,9 +67,6 @@ public final class Notes {
 
   /** True if {@link #file} ships with Paxos Lab. */
   private boolean isShipped;
-
-  /** A warning if the file's encoding isn't recognized; otherwise null. */
-  private @Nullable String encodingWarning;
 
   /** The shipped notes that this file adds to; null if there are none. */
   private @Nullable Notes shipped;
@@ -141,14 +138,10 @@ public final class Notes {
     if (!Files.exists(file)) {
       return notes;
     }
-    DecodedText text = DecodedText.decode(Files.readAllBytes(file));
-    notes.encodingWarning =
-        text.encodingWarning().isEmpty() ? null : file + ": " + text.encodingWarning();
     try {
-      return JsonFile.read(file.toString(), text.text(), notes::parse);
+      return JsonFile.read(file.toString(), TextDecoder.read(file), notes::parse);
     } catch (IllegalArgumentException e) {
-      String encoding = notes.encodingWarning == null ? "" : "\n" + notes.encodingWarning;
-      throw new IOException(e.getMessage() + encoding, e);
+      throw new IOException(e.getMessage(), e);
     }
   }
 
@@ -199,9 +192,6 @@ public final class Notes {
    */
   public List<String> warnings(Trace run) {
     List<String> warnings = new ArrayList<>(shipped == null ? List.of() : shipped.warnings(run));
-    if (encodingWarning != null) {
-      warnings.add(encodingWarning);
-    }
     Set<Integer> missingIds = new TreeSet<>(lineByEventId.keySet());
     run.events().forEach(event -> missingIds.remove(event.id()));
     int lastId = run.events().stream().mapToInt(TraceEvent::id).max().orElse(TraceEvent.NONE);

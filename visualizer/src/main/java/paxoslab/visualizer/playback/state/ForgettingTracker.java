@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.api.SeqArgs;
-import paxoslab.diagnose.Names;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
@@ -184,7 +184,7 @@ public final class ForgettingTracker {
         done(index, lane) >= lowestKept || awaitedPeers.size() < timeline.peerLanes().size() - 1;
     boolean isWaiting = !awaitedPeers.isEmpty() && knowsAny;
     String waitText =
-        isWaiting ? "no %s from %s".formatted(missing, Names.joinWithAnd(awaitedPeers)) : "";
+        isWaiting ? "no %s from %s".formatted(missing, Phrases.joinWithAnd(awaitedPeers)) : "";
     if (isAboutForgetting(index) || min(index, lane) == MIN_UNKNOWN) {
       return waitText; // The columns show min, or it is unknown.
     }

@@ -140,19 +140,14 @@ class NotesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
   void notesAreReadInCommonEditorEncodings(String charset) throws IOException {
     Path file = write(WRITTEN, Charset.forName(charset));
     Notes notes = Notes.of(trace());
     assertThat(notes.all().get(3)).isEqualTo(new Note("für alle"));
     assertThat(notes.all().get(7))
         .isEqualTo(new Note("", "Who?", List.of("p0", "p1"), 2, "", List.of(3)));
-    assertThat(notes.warnings(Samples.brokenPromise()))
-        .isEqualTo(
-            charset.startsWith("UTF")
-                ? List.of()
-                : List.of(
-                    file + ": not UTF-8 in line 3, so read as Windows-1252; save it as UTF-8"));
+    assertThat(notes.warnings(Samples.brokenPromise())).isEmpty();
   }
 
   @Test

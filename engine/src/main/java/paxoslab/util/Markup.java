@@ -1,4 +1,4 @@
-package paxoslab.trace;
+package paxoslab.util;
 
 /** Escapes text for HTML, SVG and XML. Callers replace the characters that their format forbids. */
 public final class Markup {

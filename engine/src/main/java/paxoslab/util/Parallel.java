@@ -1,4 +1,4 @@
-package paxoslab.bundle;
+package paxoslab.util;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,0 +1,37 @@
+package paxoslab.util;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.Charset;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TextDecoderTest {
+  private static final String ROSTER = "name,id\nJosé Müller,1\nZoë Lind,2\n";
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+  void byteOrderMarkNamesTheEncodingAndIsDropped(String encoding) {
+    assertThat(TextDecoder.decode(("\uFEFF" + ROSTER).getBytes(Charset.forName(encoding))))
+        .isEqualTo(ROSTER);
+  }
+
+  @Test
+  void tableFromExcelOnWindowsKeepsItsNames() {
+    assertThat(TextDecoder.decode(ROSTER.getBytes(Charset.forName("windows-1252"))))
+        .isEqualTo(ROSTER);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "name\nBjörn\n", "char mark = '§';", "// ~{<:Ky2;S{#,NpJ)l6HK!#~}"})
+  void validUtf8IsNeverTakenForAnotherEncoding(String text) {
+    assertThat(TextDecoder.decode(text.getBytes(UTF_8))).isEqualTo(text);
+  }
+
+  @Test
+  void binaryDataThatResemblesAnUnsupportedEncodingIsNoError() {
+    assertThat(TextDecoder.decode(new byte[] {-2, -1, 0, 0, 'a'})).endsWith("a");
+  }
+}
