@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
+import org.apache.commons.lang3.SystemUtils;
 import paxoslab.bench.ChildBench;
 import paxoslab.bench.DebuggerBench;
 import paxoslab.bench.Figure;
@@ -99,7 +100,7 @@ final class BenchCommand extends LabCommand {
             "--only %s matches no measurement; there are: %s"
                 .formatted(only, String.join(", ", benches.keySet())));
       }
-      if (!System.getProperty("os.name", "").equals("Linux")) {
+      if (!SystemUtils.IS_OS_LINUX) {
         printNotice(
             "the CPU time and memory of child processes may count as 0, because this isn't Linux");
       }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.UpdateLeftovers;
 import paxoslab.child.ChildStartException;
@@ -388,6 +389,6 @@ public final class Main implements Runnable, RootCommand {
 
   private static String sentence(@Nullable String message) {
     String line = message == null ? "" : message.lines().findFirst().orElse("");
-    return line.isEmpty() ? line : Character.toLowerCase(line.charAt(0)) + line.substring(1);
+    return StringUtils.uncapitalize(line);
   }
 }

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
 import paxoslab.solution.SolutionFinder;
 
 /**
@@ -101,7 +102,7 @@ record BundleManifest(SortedMap<String, String> checksums, Optional<Instant> cre
   }
 
   String checksum() {
-    return ZipFile.sha256(new BundleManifest(checksums, Optional.empty()).text())
+    return DigestUtils.sha256Hex(new BundleManifest(checksums, Optional.empty()).text())
         .substring(0, SHORT_CHECKSUM_LENGTH);
   }
 
@@ -135,6 +136,6 @@ record BundleManifest(SortedMap<String, String> checksums, Optional<Instant> cre
   /** Ignores line endings, which Git and editors on Windows change. */
   private static String contentChecksum(byte[] content) {
     String text = new String(content, StandardCharsets.ISO_8859_1).replace("\r", "");
-    return ZipFile.sha256(text.getBytes(StandardCharsets.ISO_8859_1));
+    return DigestUtils.sha256Hex(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 }

@@ -7,7 +7,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -18,7 +17,6 @@ import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
-import paxoslab.intake.Digest;
 import paxoslab.trace.files.WholeFile;
 
 /**
@@ -114,9 +112,5 @@ public final class ZipFile {
     if (!replace && Files.exists(file)) {
       throw new FileAlreadyExistsException(file.toString());
     }
-  }
-
-  public static String sha256(byte[] content) {
-    return HexFormat.of().formatHex(Digest.sha256().digest(content));
   }
 }

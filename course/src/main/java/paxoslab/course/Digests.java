@@ -20,8 +20,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 import paxoslab.graded.GradedSuite;
-import paxoslab.intake.Digest;
 import paxoslab.intake.Intake;
 import paxoslab.junit.Lesson;
 import paxoslab.solution.CompileCache;
@@ -110,14 +110,15 @@ public final class Digests {
           && !file.getFileName().toString().startsWith(".")
           && Files.isRegularFile(file)) {
         digests.put(
-            name.toString().replace('\\', '/'), hex(Digest.sha256(), Files.readAllBytes(file)));
+            name.toString().replace('\\', '/'),
+            hex(DigestUtils.getSha256Digest(), Files.readAllBytes(file)));
       }
     }
     return digests;
   }
 
   public static String ofText(String text) {
-    return hex(Digest.sha256(), text.getBytes(StandardCharsets.UTF_8));
+    return hex(DigestUtils.getSha256Digest(), text.getBytes(StandardCharsets.UTF_8));
   }
 
   /**
@@ -133,7 +134,7 @@ public final class Digests {
   /** A digest of file names and contents. Skips hidden folders and doesn't follow links. */
   static String ofTree(Path path, Predicate<Path> isIncluded) {
     try {
-      MessageDigest digest = Digest.sha256();
+      MessageDigest digest = DigestUtils.getSha256Digest();
       List<Path> files =
           Folders.files(path).stream()
               .filter(file -> isIncluded.test(path.relativize(file)))

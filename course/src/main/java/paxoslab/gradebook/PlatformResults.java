@@ -23,7 +23,7 @@ import paxoslab.course.scores.Grade;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.ResultsFile;
 import paxoslab.report.SafetyVerdict;
-import paxoslab.report.ScoredBug;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Place;
 
 /**
@@ -185,7 +185,7 @@ record PlatformResults(CourseRubric rubric, Audience students) {
     if (grade.daysLate() == 0) {
       return "";
     }
-    String days = ScoredBug.formatCount(grade.daysLate(), "day") + " late";
+    String days = Phrases.count(grade.daysLate(), "day") + " late";
     int earned = grade.safety().earned();
     return earned == 0
         ? days + ".\n"

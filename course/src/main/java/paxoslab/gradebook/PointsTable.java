@@ -1,7 +1,5 @@
 package paxoslab.gradebook;
 
-import static paxoslab.report.ScoredBug.formatCount;
-
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +13,7 @@ import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.PointChange;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.SafetyVerdict;
+import paxoslab.util.Phrases;
 
 /**
  * Renders the table on a grade page that shows how the score adds up: the points of all tests,
@@ -53,7 +52,7 @@ final class PointsTable {
     if (!notRun.isEmpty()) {
       long testsNotRun = notRun.stream().map(PartResult::lesson).distinct().count();
       int points = notRun.stream().mapToInt(PartResult::points).sum();
-      addRow("", formatCount(testsNotRun, "test") + " not run", minus(points));
+      addRow("", Phrases.count(testsNotRun, "test") + " not run", minus(points));
     }
     SafetyVerdict safety = members.get(0).safety();
     if (safety.cost() > 0) {
@@ -94,7 +93,7 @@ final class PointsTable {
 
   private void addBugRow(int number, GradedBug bug) {
     String location = bug.line(hints);
-    String failedTests = formatCount(bug.lessonIds().size(), "test");
+    String failedTests = Phrases.count(bug.lessonIds().size(), "test");
     String linkText = bug.isUnwritten() ? "See the tests" : "See how it happened";
     addRow(
         "cause",
@@ -120,7 +119,7 @@ final class PointsTable {
         "",
         "%s late<small>Due %s; handed in %s.</small><small>%s</small>"
             .formatted(
-                formatCount(grade.daysLate(), "day"),
+                Phrases.count(grade.daysLate(), "day"),
                 formatTime(grade.due()),
                 formatTime(grade.student().submitted()),
                 explainPenalty(grade, cost)),
@@ -135,16 +134,16 @@ final class PointsTable {
     LatePolicy late = rubric.late();
     int days = grade.daysLate();
     if (days > late.maxDays()) {
-      return "More than %s late earns nothing.".formatted(formatCount(late.maxDays(), "day"));
+      return "More than %s late earns nothing.".formatted(Phrases.count(late.maxDays(), "day"));
     }
     int freeDays = Math.min(days, late.freeDaysOf(grade.student()));
-    String penalizedDays = formatCount(days - freeDays, "day");
+    String penalizedDays = Phrases.count(days - freeDays, "day");
     String calculation =
         freeDays == 0
             ? penalizedDays
             : "%s − %s = %s"
                 .formatted(
-                    formatCount(days, "day"), formatCount(freeDays, "free day"), penalizedDays);
+                    Phrases.count(days, "day"), Phrases.count(freeDays, "free day"), penalizedDays);
     String percent = late.percentLost(days - freeDays).toPlainString();
     return "%s, at %s%% a day: %s%% of %d is %s."
         .formatted(

@@ -17,7 +17,7 @@ import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.scores.Grade;
-import paxoslab.report.ScoredBug;
+import paxoslab.util.Phrases;
 
 /**
  * Renders the staff's overview page for one lab: the distribution of scores, the hardest tests, the
@@ -64,7 +64,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
     long unsafe = grades.stream().filter(grade -> grade.safety().isUnsafe()).count();
     return "<p>%s%s · %d passed everything%s</p>\n"
         .formatted(
-            ScoredBug.formatCount(grades.size(), "submission"),
+            Phrases.count(grades.size(), "submission"),
             median,
             passedAll,
             unsafe == 0 ? "" : " · " + unsafe + " unsafe");

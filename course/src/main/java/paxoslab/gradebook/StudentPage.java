@@ -16,9 +16,9 @@ import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.SeedKind;
 import paxoslab.course.rubric.Visibility;
 import paxoslab.course.scores.Grade;
-import paxoslab.report.ScoredBug;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
+import paxoslab.util.Phrases;
 
 /**
  * Renders one submission's grade page, either as its authors may see it or in full for the staff.
@@ -126,7 +126,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
           case GRADED -> grade.result().headline();
         };
     headline = (headline + " " + grade.safety().describe()).strip();
-    String late = ScoredBug.formatCount(grade.daysLate(), "day");
+    String late = Phrases.count(grade.daysLate(), "day");
     boolean hasSamePenalty =
         members.stream().map(Grade::pointsAfterPenalty).distinct().count() == 1;
     return grade.hasLatePenalty() && hasSamePenalty
@@ -240,7 +240,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
                   HtmlTable.bar(earned, points),
                   earned + " of " + points);
             });
-    String testCount = ScoredBug.formatCount(result.testCount(), "test");
+    String testCount = Phrases.count(result.testCount(), "test");
     return "<h2>What works: %d of %s</h2>\n".formatted(result.testsPassed(), testCount)
         + table.html();
   }

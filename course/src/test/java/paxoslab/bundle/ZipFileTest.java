@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -44,7 +45,7 @@ class ZipFileTest {
 
   @Test
   void theSameFilesGiveTheSameBytes() {
-    assertThat(ZipFile.sha256(ZipFile.pack(files, Set.of("a/run"))))
+    assertThat(DigestUtils.sha256Hex(ZipFile.pack(files, Set.of("a/run"))))
         .isEqualTo("26dba08896c647718a18520850c3288a3d86bf016c9b5f807790a89957437749");
   }
 

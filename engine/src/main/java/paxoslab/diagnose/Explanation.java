@@ -20,6 +20,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.util.Phrases;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Place;
@@ -95,8 +96,7 @@ public final class Explanation {
     String from =
         events < original ? String.format(Locale.ROOT, "shortened from %,d", original) : "";
     String both = from + (from.isEmpty() || remark.isEmpty() ? "" : "; ") + remark;
-    return String.format(Locale.ROOT, "%,d event%s", events, events == 1 ? "" : "s")
-        + (both.isEmpty() ? "" : " (" + both + ")");
+    return Phrases.count(events, "event") + (both.isEmpty() ? "" : " (" + both + ")");
   }
 
   /** Adds how long the run is, and how it was found. */

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
+import paxoslab.util.TextDecoder;
 
 /**
  * A known fault: edits that break a correct solution, and the rule that must notice.
@@ -63,9 +64,9 @@ public record FaultFile(
   public static FaultFile read(Path path) {
     String name = path.getFileName().toString().replaceFirst("\\.fault$", "");
     try {
-      return new FaultFileParser(path, name).parse(Files.readAllLines(path));
+      return new FaultFileParser(path, name).parse(TextDecoder.read(path).lines().toList());
     } catch (IOException e) {
-      throw new FaultFileException(path + ": can't be read as UTF-8 text: " + e.getMessage());
+      throw new FaultFileException(path + ": can't be read: " + e.getMessage());
     }
   }
 

@@ -25,6 +25,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
 import paxoslab.trace.Finding;
+import paxoslab.util.TextDecoder;
 
 /**
  * Puts a known fault into a correct solution, and sees whether a suite notices.
@@ -68,7 +69,7 @@ public final class FaultTrial {
     Map<String, String> sources = new TreeMap<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.java")) {
       for (Path file : files) {
-        sources.put(file.getFileName().toString(), Files.readString(file));
+        sources.put(file.getFileName().toString(), TextDecoder.read(file));
       }
     }
     return new FaultTrial(student(sources), lessons);

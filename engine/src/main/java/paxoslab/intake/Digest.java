@@ -37,7 +37,8 @@ public final class Digest {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  public static MessageDigest sha256() {
+  /** Not Commons Codec, because the child JVM that compiles a solution lacks it. */
+  private static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

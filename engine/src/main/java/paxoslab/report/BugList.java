@@ -11,6 +11,7 @@ import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.runner.LessonMethod;
 import paxoslab.trace.RunIndex;
 import paxoslab.util.LineWrap;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
 
 /**
@@ -110,7 +111,7 @@ record BugList(
       appendEntry(out, i + 1, bugs.get(i), Brief.fitWords(tests, TESTS_WIDTH));
     }
     if (bugs.size() > maxBugs) {
-      String more = ScoredBug.formatCount(bugs.size() - maxBugs, "more problem");
+      String more = Phrases.count(bugs.size() - maxBugs, "more problem");
       out.append("\n%s: %s\n".formatted(more, commands.why()));
     }
     return out.toString();
@@ -143,7 +144,7 @@ record BugList(
 
   /** Formats a bug and its cost in one line. */
   private String oneLineEntry(int number, Mistake bug) {
-    String cost = ScoredBug.formatCount(bug.lost(), "point");
+    String cost = Phrases.count(bug.lost(), "point");
     int width = TEXT_WIDTH - cost.length() - MIN_GAP;
     String text = testPrefix(bug) + shortDescription(bug, width - testPrefix(bug).length());
     return margin(String.valueOf(number))
@@ -199,13 +200,13 @@ record BugList(
     if (count == 0) {
       subject = "Code that is not written yet";
     } else if (count < rest.size()) {
-      subject = ScoredBug.formatCount(count, "more problem") + ", and code that is not written yet";
+      subject = Phrases.count(count, "more problem") + ", and code that is not written yet";
     } else {
-      subject = ScoredBug.formatCount(count, "more problem");
+      subject = Phrases.count(count, "more problem");
     }
 
     int lost = rest.stream().mapToInt(Mistake::lost).sum();
-    return "%s, %s: %s\n".formatted(subject, ScoredBug.formatCount(lost, "point"), commands.why());
+    return "%s, %s: %s\n".formatted(subject, Phrases.count(lost, "point"), commands.why());
   }
 
   /**

@@ -101,7 +101,7 @@ record FailureBlock(RunAgain again, Hints hints, CodeLines code) {
         ? Explanation.length(mistake.told(), events, seeds) + shortening(mistake.told())
         : "%s (the original run%s)%s"
             .formatted(
-                ScoredBug.formatCount(events, "event"),
+                Phrases.count(events, "event"),
                 seeds.isEmpty() ? "" : "; " + seeds,
                 truncation(mistake));
   }
@@ -120,7 +120,7 @@ record FailureBlock(RunAgain again, Hints hints, CodeLines code) {
     int forced = DroppableMessages.countForcedDrops(shortened.events(), shortened.choices());
     List<String> changes = new ArrayList<>();
     if (forced > 0) {
-      changes.add(ScoredBug.formatCount(forced, "extra drop"));
+      changes.add(Phrases.count(forced, "extra drop"));
     }
     if (shortened.choices().stream()
         .map(Choice::key)

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import paxoslab.runner.LessonResult;
 import paxoslab.trace.files.WholeFile;
 import paxoslab.util.LineWrap;
+import paxoslab.util.Phrases;
 
 /**
  * Stores the points that each test earned in its latest run, and explains a drop. A student who
@@ -92,7 +93,7 @@ public record LastPoints(Path file) {
     String text =
         ("%s fewer than last time: %s. Look at your last change first: it broke something, or your"
                 + " code now gets as far as an older bug (handout §8.1).")
-            .formatted(ScoredBug.formatCount(pointsLost, "point"), String.join(", ", reasons));
+            .formatted(Phrases.count(pointsLost, "point"), String.join(", ", reasons));
     return String.join("\n", LineWrap.wrap(text, Report.WIDTH)) + "\n";
   }
 }

@@ -16,6 +16,7 @@ import paxoslab.runner.LessonResult;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.util.LineWrap;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Place;
 
@@ -163,8 +164,7 @@ public record Report(
     String noticed =
         advice == 0
             ? ""
-            : "%s (no points lost): %s\n"
-                .formatted(ScoredBug.formatCount(advice, "warning"), again.why());
+            : "%s (no points lost): %s\n".formatted(Phrases.count(advice, "warning"), again.why());
     String above = (table(grading, false) + costs).stripLeading() + "\n";
     return above + lastScreen(grading, (remark + "\n").stripLeading(), total + noticed + solution);
   }

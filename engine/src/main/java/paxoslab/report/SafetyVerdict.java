@@ -1,6 +1,7 @@
 package paxoslab.report;
 
 import java.util.List;
+import paxoslab.util.Phrases;
 
 /**
  * Whether a solution is safe, and what it earns under a course's limit for unsafe solutions.
@@ -42,9 +43,7 @@ public record SafetyVerdict(List<String> violatedRules, int share, int earnedByT
         "Unsafe: a run violates %s%s."
             .formatted(
                 violatedRules.get(0),
-                others == 0
-                    ? ""
-                    : " (and " + ScoredBug.formatCount(others, "more safety rule") + ")");
+                others == 0 ? "" : " (and " + Phrases.count(others, "more safety rule") + ")");
     if (share == NO_LIMIT) {
       return violation;
     }

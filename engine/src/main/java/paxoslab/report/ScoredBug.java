@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
@@ -18,6 +17,7 @@ import paxoslab.diagnose.Hints;
 import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.trace.Finding;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Place;
 
 /**
@@ -95,7 +95,7 @@ public interface ScoredBug {
 
   /** Such as {@code 95 points, 16 tests}. */
   default String cost() {
-    return formatCount(lost(), "point") + ", " + formatCount(lessonIds().size(), "test");
+    return Phrases.count(lost(), "point") + ", " + Phrases.count(lessonIds().size(), "test");
   }
 
   private boolean fails(String test) {
@@ -176,7 +176,7 @@ public interface ScoredBug {
       sentences.add(
           "%s in %s %s for code that is not written yet."
               .formatted(
-                  formatCount(lost, "point"),
+                  Phrases.count(lost, "point"),
                   formatTestCount(unwritten),
                   lost == 1 ? "waits" : "wait"));
     }
@@ -190,7 +190,7 @@ public interface ScoredBug {
   /** A test counts once, even if different bugs fail its visible and its secret part. */
   private static String formatTestCount(List<? extends ScoredBug> bugs) {
     long tests = bugs.stream().flatMap(bug -> bug.lessonIds().stream()).distinct().count();
-    return formatCount(tests, "test");
+    return Phrases.count(tests, "test");
   }
 
   /** The first tests by id, such as {@code A01 B05 and 3 more}. */
@@ -198,11 +198,6 @@ public interface ScoredBug {
     String first = testIds.stream().limit(MAX_NAMED_TESTS).collect(Collectors.joining(" "));
     int more = testIds.size() - MAX_NAMED_TESTS;
     return more > 1 ? first + " and " + more + " more" : String.join(" ", testIds);
-  }
-
-  /** Such as {@code 1 point} or {@code 1,204 points}. */
-  static String formatCount(long count, String noun) {
-    return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
 
   /** Such as {@code 3 of 5 seeds fail}. */

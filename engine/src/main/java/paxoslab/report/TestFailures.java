@@ -13,6 +13,7 @@ import paxoslab.runner.LessonResult;
 import paxoslab.solution.Solution;
 import paxoslab.solution.bytecode.Refusal;
 import paxoslab.solution.bytecode.StackFrames;
+import paxoslab.util.Phrases;
 
 /** Turns the failed tests of one JUnit run into the exceptions that JUnit reports. */
 public final class TestFailures {
@@ -63,7 +64,7 @@ public final class TestFailures {
     Throwable combined =
         failure(
             "%s: not run, because the solution has forbidden code in %s"
-                .formatted(test.displayName(), ScoredBug.formatCount(refusals.size(), "place")),
+                .formatted(test.displayName(), Phrases.count(refusals.size(), "place")),
             stack.testFrames(test.method()));
     for (Refusal refusal : refusals) {
       combined.addSuppressed(failure(refusal.toString(), frames(List.of(refusal.at()), solution)));

@@ -257,7 +257,7 @@ class NewLabTest {
   }
 
   @Test
-  void handoutMayHaveAnyEncodingButASourceOnlyUtf8() throws IOException {
+  void handoutAndSourcesMayHaveAnyEncoding() throws IOException {
     InstalledLab lock = lab();
     Charset latin = StandardCharsets.ISO_8859_1;
     String title = "Z\u00e4hler";
@@ -266,14 +266,14 @@ class NewLabTest {
     assertThat(Labs.find("queue", root).title()).isEqualTo(title);
 
     Path notes = lock.folder().resolve("Notes.java");
-    Files.write(notes, ("class Notes {} // " + title).getBytes(latin));
+    Files.write(notes, ("class Notes { String title = \"" + title + "\"; }").getBytes(latin));
     assertThat(NewLab.write("line", root, root)).isNotEmpty();
-    assertThatThrownBy(() -> LabLoader.load(lock.folder(), root))
-        .hasMessage(notes + " is not UTF-8; save it as UTF-8");
-    // A user's own tests have always been allowed such comments.
-    assertThat(
-            HarnessCompiler.compileAgainst(List.of(), "lessons/src", lock.folder(), List.of(notes)))
-        .containsOnlyKeys("Notes");
+    assertThat(LabLoader.readSources(lock.folder(), List.of(notes)).get("Notes.java"))
+        .contains(title);
+    byte[] compiled =
+        HarnessCompiler.compileAgainst(List.of(), "lessons/src", lock.folder(), List.of(notes))
+            .get("Notes");
+    assertThat(new String(compiled, StandardCharsets.UTF_8)).contains(title);
   }
 
   @Test

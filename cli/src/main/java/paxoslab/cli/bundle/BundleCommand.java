@@ -10,6 +10,7 @@ import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import paxoslab.bundle.Bundle;
 import paxoslab.bundle.ExcludedLabFiles;
 import paxoslab.bundle.Problem;
@@ -129,7 +130,7 @@ public final class BundleCommand extends ZipCommand {
     out().printf("%s: %d files, %s%n", out, bundle.files().size(), size(zip.length));
     BundledCourse.ofProject(root()).summary().forEach(out()::println);
     out().println("folder    " + bundle.folder());
-    out().println("sha256    " + ZipFile.sha256(zip));
+    out().println("sha256    " + DigestUtils.sha256Hex(zip));
     out().println("left out  " + LineWrap.hangingIndent(10, describeLeftOut(bundle)));
 
     out()

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.SubmissionArchive;
 import paxoslab.bundle.ZipFile;
@@ -156,7 +157,7 @@ public final class SubmitCommand extends ZipCommand {
     if (other != null || (!submission.storeUntouched() && TaughtLabs.isVisible(Part.B, root()))) {
       GradedBase.of(onBase, course, root()).ifPresent(base -> out().println(base.describe(onBase)));
     }
-    out().println("sha256 " + ZipFile.sha256(submission.zip()));
+    out().println("sha256 " + DigestUtils.sha256Hex(submission.zip()));
     out().println("Hand in this file: " + rerunCommands(solution).name(file));
     return ExitStatus.PASSED;
   }

@@ -1,17 +1,11 @@
 package paxoslab.cli.common;
 
-import paxoslab.report.ScoredBug;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Numbers in words, and numbers on the command line, with short error messages. */
 public final class Numbers {
   private Numbers() {}
-
-  /** Such as {@code 1 peer} or {@code 2,000 peers}. */
-  public static String counted(long n, String what) {
-    return ScoredBug.formatCount(n, what);
-  }
 
   /** A seed: a whole number, 0 or more. */
   public static final class Seed implements ITypeConverter<Long> {

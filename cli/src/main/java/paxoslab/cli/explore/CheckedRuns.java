@@ -2,8 +2,8 @@ package paxoslab.cli.explore;
 
 import java.util.Locale;
 import paxoslab.cli.common.ExitStatus;
-import paxoslab.cli.common.Numbers;
 import paxoslab.explore.Coverage;
+import paxoslab.util.Phrases;
 
 /**
  * Counts the runs of a random search that found no violation, to say how reliable that verdict is.
@@ -26,7 +26,7 @@ record CheckedRuns(long runs, long unchecked) {
         Locale.ROOT,
         "incomplete: %,d of %s had too many events or concurrent operations to be checked to the end\n",
         unchecked,
-        Numbers.counted(runs, "run"));
+        Phrases.count(runs, "run"));
   }
 
   /**

@@ -1,7 +1,6 @@
 package paxoslab.cli.explore;
 
 import static java.util.Objects.requireNonNull;
-import static paxoslab.cli.common.Numbers.counted;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +24,7 @@ import paxoslab.cli.explore.ExploreResult.ViolatingRun;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.Palette;
 import paxoslab.report.Shell;
+import paxoslab.util.Phrases;
 
 /**
  * Combines the JSON results of the shards of one random search. Each shard ran every N-th seed.
@@ -129,9 +129,9 @@ record ExploreMerge(ExploreResult result, ShardData anyShard) {
         "%s: %s, %s of the acceptors, in %s; %s\n"
             .formatted(
                 ExploreText.describe(result.scope()),
-                counted(result.runs(), "schedule"),
-                counted(requireNonNull(result.acceptorStates()), "state"),
-                counted(anyShard.of() - missing.size(), "shard"),
+                Phrases.count(result.runs(), "schedule"),
+                Phrases.count(requireNonNull(result.acceptorStates()), "state"),
+                Phrases.count(anyShard.of() - missing.size(), "shard"),
                 first == null
                     ? palette.good("no rule was violated")
                     : palette.bad("seed " + first.seed() + " is the first that violated a rule")));

@@ -1,7 +1,6 @@
 package paxoslab.cli.explore;
 
 import static java.util.Objects.requireNonNull;
-import static paxoslab.cli.common.Numbers.counted;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,6 +31,7 @@ import paxoslab.report.RunAgain;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
+import paxoslab.util.Phrases;
 
 /**
  * Presents the outcome of a search for violations in Paxos, as text, as data for JSON, and as an
@@ -81,9 +81,9 @@ record ExploreText(
 
   /** Describes how far a random search has come. */
   static String progress(Coverage coverage) {
-    return counted(coverage.runs(), "schedule")
+    return Phrases.count(coverage.runs(), "schedule")
         + ", "
-        + counted(coverage.acceptorStates(), "state")
+        + Phrases.count(coverage.acceptorStates(), "state")
         + " of the acceptors";
   }
 
@@ -112,7 +112,8 @@ record ExploreText(
       return progress(coverage);
     }
     // The count of completed schedules excludes the failing run.
-    String count = counted(exhaustive.completedSchedules() + (failure == null ? 0 : 1), "schedule");
+    String count =
+        Phrases.count(exhaustive.completedSchedules() + (failure == null ? 0 : 1), "schedule");
     return exhaustive.isComplete() ? "all orders, complete: " + count : count;
   }
 
@@ -192,8 +193,11 @@ record ExploreText(
   /** Returns text such as {@code 3 peers, 2 proposers}. */
   static String describe(Scope scope) {
     boolean limitsBallots = scope.ballots() != 0;
-    String ballots = limitsBallots ? ", " + counted(scope.ballots(), "ballot") + " each" : "";
-    return counted(scope.peers(), "peer") + ", " + counted(scope.proposers(), "proposer") + ballots;
+    String ballots = limitsBallots ? ", " + Phrases.count(scope.ballots(), "ballot") + " each" : "";
+    return Phrases.count(scope.peers(), "peer")
+        + ", "
+        + Phrases.count(scope.proposers(), "proposer")
+        + ballots;
   }
 
   /**

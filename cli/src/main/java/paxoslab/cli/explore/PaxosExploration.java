@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.explore.ExploreText.FailingRun;
@@ -19,6 +18,7 @@ import paxoslab.explore.ShrinkResult;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.HostFactory;
 import paxoslab.solution.Solution;
+import paxoslab.util.Phrases;
 
 /**
  * Runs one search of {@code ./lab explore} on a Paxos solution, and shows its progress. The search
@@ -76,7 +76,7 @@ record PaxosExploration(
     try (Progress progress = new Progress(surroundings)) {
       failing =
           search
-              .run(shouldContinue, count -> progress.now(() -> Numbers.counted(count, "schedule")))
+              .run(shouldContinue, count -> progress.now(() -> Phrases.count(count, "schedule")))
               .orElse(null);
     }
     ScheduleRunner schedules = new ScheduleRunner(solution, pool, hosts, scope);

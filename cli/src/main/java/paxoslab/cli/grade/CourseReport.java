@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.Student;
 import paxoslab.gradebook.CourseTotal;
+import paxoslab.util.Phrases;
 
 /** Prints a course's table of grades and the paths of its exported files. */
 record CourseReport(Surroundings surroundings, CourseTotal total) {
@@ -33,7 +33,7 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
           .out()
           .println(
               "%s without a total, until you have reviewed the open cases"
-                  .formatted(Numbers.counted(onHold, "student")));
+                  .formatted(Phrases.count(onHold, "student")));
     }
     String futureLabs =
         total.labs().stream()

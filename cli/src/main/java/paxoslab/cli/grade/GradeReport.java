@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
-import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.download.HandedInFolder;
 import paxoslab.course.people.Worksheet;
@@ -32,6 +31,7 @@ import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
 import paxoslab.pipeline.LabGrades;
+import paxoslab.util.Phrases;
 
 /**
  * Prints the summary of one lab after its grades were exported: changed scores, a line such as
@@ -121,7 +121,7 @@ record GradeReport(
             .toList();
     List<GradeResult> newResults = newGrades.stream().map(Grade::result).toList();
     if (newGrades.isEmpty() && (inCourse || !allResults.isEmpty())) {
-      note("nothing new; " + Numbers.counted(allResults.size(), "earlier result"));
+      note("nothing new; " + Phrases.count(allResults.size(), "earlier result"));
     } else {
       surroundings.out().println("\n" + summary(newGrades));
       printOtherResults(
@@ -220,7 +220,7 @@ record GradeReport(
             .map(entry -> entry.getValue() + " " + statusLabel(entry.getKey(), entry.getValue()))
             .collect(Collectors.joining(", "));
     String median = Grade.median(grades).map(points -> "; median " + points).orElse("");
-    return "%s: %s%s".formatted(Numbers.counted(grades.size(), "submission"), countsText, median);
+    return "%s: %s%s".formatted(Phrases.count(grades.size(), "submission"), countsText, median);
   }
 
   private static String statusLabel(Status status, long count) {
@@ -234,7 +234,7 @@ record GradeReport(
     if (others.isEmpty()) {
       return;
     }
-    note("the files below also include " + Numbers.counted(others.size(), "earlier result"));
+    note("the files below also include " + Phrases.count(others.size(), "earlier result"));
     if (!graded.isEmpty()) {
       ResultInputs currentInputs = graded.get(0).inputs();
       others.stream()
@@ -252,7 +252,7 @@ record GradeReport(
         .println(
             changes.isEmpty()
                 ? "\nno score changed"
-                : "\n" + Numbers.counted(changes.size(), "score") + " changed:");
+                : "\n" + Phrases.count(changes.size(), "score") + " changed:");
     printChanges(changes);
   }
 
@@ -291,7 +291,7 @@ record GradeReport(
           .out()
           .printf(
               "%n%s rose because of new dates, points or changes by hand:%n",
-              Numbers.counted(raised.size(), "earlier grade"));
+              Phrases.count(raised.size(), "earlier grade"));
       printChanges(raised);
     }
   }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.results.ResultInputs;
@@ -17,6 +16,7 @@ import paxoslab.course.versions.SubmissionId;
 import paxoslab.course.versions.VersionDecision;
 import paxoslab.course.versions.VersionVerdict;
 import paxoslab.pipeline.LabGrades;
+import paxoslab.util.Phrases;
 
 /**
  * Reports what became of resubmissions. A student may submit several versions of a lab, of which
@@ -178,7 +178,7 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
     if (!names.isEmpty()) {
       surroundings
           .out()
-          .println(sentence.formatted(Numbers.counted(names.size(), "submission")) + ":");
+          .println(sentence.formatted(Phrases.count(names.size(), "submission")) + ":");
       surroundings.out().println("  " + PrintableNames.firstFew(names));
     }
     return !names.isEmpty();

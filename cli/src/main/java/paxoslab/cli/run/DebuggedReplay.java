@@ -1,11 +1,11 @@
 package paxoslab.cli.run;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.lang3.SystemUtils;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Surroundings;
@@ -98,7 +98,7 @@ public record DebuggedReplay(
     }
     String sources = solution.equals("skeleton") ? "-sourcepath lab-skeleton/src/main/java " : "";
     String attach =
-        File.separatorChar == '\\' ? "-connect com.sun.jdi.SocketAttach:port=" : "-attach ";
+        SystemUtils.IS_OS_WINDOWS ? "-connect com.sun.jdi.SocketAttach:port=" : "-attach ";
     return """
     %s waits for a debugger at port %d of this machine.
     %s

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
@@ -81,7 +81,7 @@ public final class DemoCommand extends LabCommand {
     FaultTrial trial = FaultTrial.of(FaultsCommand.sources(root), GradedSuite.lessons());
     DemoBug demo = DemoBug.read(FaultsCommand.catalogue(root));
     FaultFile fault = demo.fault();
-    heading("2", "A peer with a bug: " + lowerCase(fault.title()) + ".");
+    heading("2", "A peer with a bug: " + StringUtils.uncapitalize(fault.title()) + ".");
     print(change(fault));
     CodeLines code = new CodeLines(fault.apply(trial.sources()));
     // Outside the output folder, the peer would count as somebody else's code.
@@ -173,9 +173,5 @@ public final class DemoCommand extends LabCommand {
 
   private void heading(String number, String text) {
     print("\n" + palette().strong(number + "  " + text) + "\n");
-  }
-
-  private static String lowerCase(String title) {
-    return title.substring(0, 1).toLowerCase(Locale.ROOT) + title.substring(1);
   }
 }

@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Json;
 import paxoslab.cli.common.LabCommand;
-import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.UserError;
@@ -36,6 +36,8 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.files.Folders;
 import paxoslab.trace.files.WrittenFiles;
+import paxoslab.util.LineWrap;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -56,6 +58,11 @@ import picocli.CommandLine.Option;
       "bug no longer applies to the reference's sources, or there is none."
     })
 public final class FaultsCommand extends LabCommand {
+  /** Where a row's text begins, behind its verdict. */
+  private static final int TEXT_COLUMN = 9;
+
+  private static final int MAX_NAME_WIDTH = 43;
+
   private static final int LONGEST = 130;
 
   @Option(
@@ -258,7 +265,7 @@ public final class FaultsCommand extends LabCommand {
               verdict -> {
                 if (!json) {
                   progress.clear();
-                  printWrapped(row(verdict));
+                  print(row(verdict));
                 }
                 progress.now(next(faults, told.incrementAndGet()));
               });
@@ -275,12 +282,23 @@ public final class FaultsCommand extends LabCommand {
   /** Two lines about a fault: whether it was noticed, and by which rule. */
   private String row(FaultVerdict verdict) {
     String mark = verdict.asDemanded() ? palette().good("noticed") : palette().bad("MISSED ");
-    String name = "%-44s".formatted(verdict.fault().name());
-    String wanted = verdict.asDemanded() ? "" : "\n         " + why(verdict);
+    String seen = seen(verdict);
+    String name = verdict.fault().name();
+    int room = LineWrap.WIDTH - TEXT_COLUMN - seen.length() - 2;
+    String reason = verdict.asDemanded() ? "" : indented(why(verdict)) + "\n";
     String said =
         verdict.finding() == null ? verdict.fault().title() : firstLine(verdict.finding().text());
-    return "%s  %s %s%s\n         %s\n"
-        .formatted(mark, name, seen(verdict), wanted, palette().faint(said));
+    return "%s  %s  %s\n%s%s\n"
+        .formatted(
+            mark,
+            StringUtils.rightPad(name, Math.min(MAX_NAME_WIDTH, room)),
+            seen,
+            reason,
+            palette().faint(indented(said)));
+  }
+
+  private static String indented(String text) {
+    return " ".repeat(TEXT_COLUMN) + LineWrap.hangingIndent(TEXT_COLUMN, text);
   }
 
   private String seen(FaultVerdict verdict) {
@@ -312,7 +330,7 @@ public final class FaultsCommand extends LabCommand {
     String text =
         missed == 0
             ? palette()
-                .good(Numbers.counted(verdicts.size(), "fault") + ", each detected by its rule")
+                .good(Phrases.count(verdicts.size(), "fault") + ", each detected by its rule")
             : palette()
                 .bad(
                     "%d of %d seeded bugs not detected by their rule"

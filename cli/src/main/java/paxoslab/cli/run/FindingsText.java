@@ -8,7 +8,6 @@ import java.util.Set;
 import paxoslab.api.SeqArgs;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Json;
-import paxoslab.cli.common.Numbers;
 import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.report.Palette;
@@ -19,6 +18,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.util.LineWrap;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Messages;
 
 /**
@@ -89,8 +89,8 @@ record FindingsText(Trace trace, List<Finding> findings, boolean truncated) {
     String events = String.format(Locale.ROOT, "%,d events", trace.events().size());
     String work =
         trace.header().lab().isEmpty()
-            ? Numbers.counted(instanceCount(), "instance")
-            : Numbers.counted(operationCount(), "operation");
+            ? Phrases.count(instanceCount(), "instance")
+            : Phrases.count(operationCount(), "operation");
     return verdict + ": " + events + ", " + work;
   }
 

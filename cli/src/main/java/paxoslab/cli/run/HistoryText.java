@@ -1,7 +1,5 @@
 package paxoslab.cli.run;
 
-import static paxoslab.cli.common.Numbers.counted;
-
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -22,6 +20,7 @@ import paxoslab.history.OperationText;
 import paxoslab.report.Palette;
 import paxoslab.trace.ValueEncoder;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Value;
 
 /**
@@ -87,7 +86,7 @@ record HistoryText(History history, HistoryVerdict verdict) {
       return;
     }
     int skipped = Math.max(0, prefix.size() - MAX_PREFIX_SHOWN);
-    out.append(counted(prefix.size(), "operation"));
+    out.append(Phrases.count(prefix.size(), "operation"));
     out.append(" before it ").append(prefix.size() == 1 ? "fits:\n" : "fit, in this order");
     if (prefix.size() > 1) {
       out.append(skipped > 0 ? "; the last of them:\n" : ":\n");
@@ -111,10 +110,10 @@ record HistoryText(History history, HistoryVerdict verdict) {
   }
 
   private String summary() {
-    String operations = counted(history.operations().size(), "operation");
-    String text = outcome() + operations + " of " + counted(clientCount(), "client");
+    String operations = Phrases.count(history.operations().size(), "operation");
+    String text = outcome() + operations + " of " + Phrases.count(clientCount(), "client");
     if (verdict.outcome() == HistoryVerdict.Outcome.LINEARIZABLE && hasKeys()) {
-      text += " on " + counted(verdict.keys().size(), "key");
+      text += " on " + Phrases.count(verdict.keys().size(), "key");
     }
     if (pendingCount() > 0) {
       text += String.format(Locale.ROOT, ", %,d without a result", pendingCount());
@@ -140,7 +139,7 @@ record HistoryText(History history, HistoryVerdict verdict) {
 
   /** Returns text such as "2 of 5 keys", or no text if the history has no keys. */
   private String shareOfKeys(int number, int keys) {
-    return hasKeys() ? number + " of " + counted(keys, "key") : "";
+    return hasKeys() ? number + " of " + Phrases.count(keys, "key") : "";
   }
 
   private long pendingCount() {

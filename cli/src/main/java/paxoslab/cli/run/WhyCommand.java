@@ -29,6 +29,7 @@ import paxoslab.store.Part;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
+import paxoslab.util.Phrases;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -214,7 +215,6 @@ public final class WhyCommand extends LabCommand {
   private static String describePassedTests(WhyFile.Extent extent) {
     return "the last grading ran %s, which passed: %s"
         .formatted(
-            ScoredBug.formatCount(extent.ran().size(), "test"),
-            ScoredBug.formatTestIds(extent.ran()));
+            Phrases.count(extent.ran().size(), "test"), ScoredBug.formatTestIds(extent.ran()));
   }
 }

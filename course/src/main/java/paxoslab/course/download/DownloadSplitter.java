@@ -25,7 +25,7 @@ import paxoslab.course.CourseZone;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.download.DownloadFormat.ParsedEntry;
 import paxoslab.intake.Intake;
-import paxoslab.report.ScoredBug;
+import paxoslab.util.Phrases;
 import paxoslab.util.TextDecoder;
 
 /**
@@ -338,14 +338,14 @@ final class DownloadSplitter {
    */
   String summary() {
     int total = entriesBySubmission.size() + withoutFile.size();
-    String summary = format.title + ": " + ScoredBug.formatCount(total, "submission");
+    String summary = format.title + ": " + Phrases.count(total, "submission");
     if (!withoutFile.isEmpty()) {
       String names = String.join(", ", withoutFile.stream().limit(MAX_NAMES_IN_SUMMARY).toList());
       String ellipsis = withoutFile.size() > MAX_NAMES_IN_SUMMARY ? ", …" : "";
       summary += ", %d without a file (%s%s)".formatted(withoutFile.size(), names, ellipsis);
     }
     if (earlierAttempts > 0) {
-      summary += "; " + ScoredBug.formatCount(earlierAttempts, "earlier attempt") + " left out";
+      summary += "; " + Phrases.count(earlierAttempts, "earlier attempt") + " left out";
     }
     return summary;
   }

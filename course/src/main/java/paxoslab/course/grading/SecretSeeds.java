@@ -1,11 +1,11 @@
 package paxoslab.course.grading;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.LongStream;
-import paxoslab.child.Hmac;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
 
 /**
  * Derives each test's seeds deterministically from a secret. Knowing some seeds reveals neither the
@@ -21,16 +21,16 @@ public final class SecretSeeds {
   /** Lower seeds are reserved for the ones that students run by default. */
   private static final long MIN_SEED = 1_000_000L;
 
-  private final Hmac hmac;
+  private final HmacUtils hmac;
 
   public SecretSeeds(String secret) {
-    hmac = new Hmac(secret.getBytes(StandardCharsets.UTF_8));
+    hmac = new HmacUtils(HmacAlgorithms.HMAC_SHA_256, secret);
   }
 
   /** The first {@code count} seeds of a test, each from 1,000,000 to 2^53 - 1. */
   public List<Long> seedsFor(String lesson, int count) {
     return LongStream.rangeClosed(1, count)
-        .map(i -> ByteBuffer.wrap(hmac.hash("seed/" + lesson + "/" + i)).getLong())
+        .map(i -> ByteBuffer.wrap(hmac.hmac("seed/" + lesson + "/" + i)).getLong())
         .map(number -> MIN_SEED + Long.remainderUnsigned(number, SEED_COUNT))
         .boxed()
         .toList();
@@ -38,6 +38,6 @@ public final class SecretSeeds {
 
   /** A string that shows whether two secrets are equal without revealing them. */
   String fingerprint() {
-    return HexFormat.of().formatHex(hmac.hash("fingerprint"), 0, 8);
+    return HexFormat.of().formatHex(hmac.hmac("fingerprint"), 0, 8);
   }
 }

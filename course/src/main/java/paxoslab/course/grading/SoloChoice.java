@@ -1,12 +1,12 @@
 package paxoslab.course.grading;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
-import paxoslab.child.Hmac;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
 import paxoslab.child.SoloPlan;
 
 /**
@@ -27,7 +27,7 @@ final class SoloChoice implements SoloPlan {
    * @param runs every run with its number of peers; single-peer runs are skipped
    */
   SoloChoice(String secret, int maxPeers, Map<Run, Integer> runs) {
-    Hmac hmac = new Hmac(secret.getBytes(StandardCharsets.UTF_8));
+    HmacUtils hmac = new HmacUtils(HmacAlgorithms.HMAC_SHA_256, secret);
     runs.entrySet().stream()
         .filter(run -> run.getValue() > 1)
         .map(run -> draw(hmac, run.getKey(), run.getValue()))
@@ -36,8 +36,8 @@ final class SoloChoice implements SoloPlan {
         .forEach(candidate -> peers.put(candidate.run, candidate.peer));
   }
 
-  private static Candidate draw(Hmac hmac, Run run, int peers) {
-    ByteBuffer numbers = ByteBuffer.wrap(hmac.hash("solo/" + run.lesson + "/" + run.seed));
+  private static Candidate draw(HmacUtils hmac, Run run, int peers) {
+    ByteBuffer numbers = ByteBuffer.wrap(hmac.hmac("solo/" + run.lesson + "/" + run.seed));
     long rank = numbers.getLong();
     return new Candidate(rank, run, (int) Long.remainderUnsigned(numbers.getLong(), peers));
   }

@@ -18,8 +18,8 @@ import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.LatePolicy;
 import paxoslab.report.SafetyVerdict;
-import paxoslab.report.ScoredBug;
 import paxoslab.trace.Sentence;
+import paxoslab.util.Phrases;
 
 /**
  * One student's grade: a result after the limit for unsafe solutions, late penalties and manual
@@ -188,7 +188,7 @@ public record Grade(
   /** The comment without "needs a look", for a list whose heading already says so. */
   public String remark() {
     String reason = result.shortReason();
-    String lateness = daysLate == 0 ? "" : "; " + ScoredBug.formatCount(daysLate, "day") + " late";
+    String lateness = daysLate == 0 ? "" : "; " + Phrases.count(daysLate, "day") + " late";
     String limit =
         safety.cost() == 0 ? "" : "; unsafe, so limited to %d %%".formatted(safety.share());
     String suffix =

@@ -14,7 +14,7 @@ import paxoslab.course.people.PersonName;
 import paxoslab.course.results.ResultInputs;
 import paxoslab.course.scores.ScoreChange.Cause;
 import paxoslab.report.ResultsFile;
-import paxoslab.report.ScoredBug;
+import paxoslab.util.Phrases;
 
 /**
  * A score as last exported, with everything that affects it, so that the next run can explain a
@@ -219,7 +219,7 @@ record WrittenScore(
       reasons.add(explainRegrade(oldInputs));
     }
     if (daysLate != before.daysLate) {
-      reasons.add(ScoredBug.formatCount(daysLate, "day") + " late, before: " + before.daysLate);
+      reasons.add(Phrases.count(daysLate, "day") + " late, before: " + before.daysLate);
     }
     List<String> added = new ArrayList<>(byHand);
     before.byHand.forEach(added::remove);

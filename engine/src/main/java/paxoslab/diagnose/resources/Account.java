@@ -47,11 +47,6 @@ final class Account {
     return String.format(Locale.ROOT, template, values);
   }
 
-  /** Such as {@code 1 task} or {@code 1,200 tasks}. */
-  static String count(long number, String noun) {
-    return format("%,d %s%s", number, noun, number == 1 ? "" : "s");
-  }
-
   /** The name of a Paxos request's handler, or else that of the request's type. */
   static String typeOf(Send send) {
     String name = Messages.name(send.msg());

@@ -14,6 +14,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
@@ -49,7 +50,7 @@ public record DiskLeak(Header header, List<TraceEvent> events) {
     account.say("The record %s has %,d of them", name, size.applyAsLong(example));
     if (alike.size() > 1) {
       account.say(
-          "The disk has %s from the same line", Account.count(alike.size() - 1, "more record"));
+          "The disk has %s from the same line", Phrases.count(alike.size() - 1, "more record"));
     }
     account.show(
         example, node.name + " writes " + name, "wrote " + name + ", which stays", example.at());

@@ -18,6 +18,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Messages;
 
 /** Blames a store for its peers' calls if it makes more proposals than it needs. */
@@ -61,7 +62,7 @@ final class ExtraProposals {
     for (List<Call> ofLine :
         Spending.largestFirst(proposals, call -> String.valueOf(call.at()), call -> 1)) {
       Call example = ofLine.get(ofLine.size() - 1);
-      String share = "made " + Account.count(ofLine.size(), "proposal");
+      String share = "made " + Phrases.count(ofLine.size(), "proposal");
       examples.add(example);
       steps.add(
           new Step(
@@ -75,9 +76,9 @@ final class ExtraProposals {
     String text =
         "The servers made %s in %s for %s"
             .formatted(
-                Account.count(proposals.size(), "proposal"),
-                Account.count(instances, "instance"),
-                Account.count(operations, "operation"));
+                Phrases.count(proposals.size(), "proposal"),
+                Phrases.count(instances, "instance"),
+                Phrases.count(operations, "operation"));
     return Optional.of(
         Diagnosis.of(
                 Cause.NEEDLESS_PROPOSAL,
@@ -110,7 +111,7 @@ final class ExtraProposals {
     String headline =
         header.nodes().get(copy.from()).name() + " sends operations to several servers in parallel";
     String text =
-        "%s. The servers made %s".formatted(headline, Account.count(proposals, "proposal"));
+        "%s. The servers made %s".formatted(headline, Phrases.count(proposals, "proposal"));
     return Diagnosis.of(Cause.ASKED_IN_PARALLEL, text, copy.from(), copy.at(), Stream.of(copy))
         .withSteps(
             new Step(

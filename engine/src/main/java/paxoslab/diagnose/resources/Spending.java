@@ -26,6 +26,7 @@ import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Messages;
 
 /** Explains an exceeded budget: its messages or syncs by type and line, beside the limit. */
@@ -285,7 +286,7 @@ public final class Spending {
 
   private String describePeriod(Budget budget) {
     if (budget.units() > 0) {
-      return " for " + Account.count(budget.units(), budget.unit());
+      return " for " + Phrases.count(budget.units(), budget.unit());
     } else if (period.isEmpty()) {
       return "";
     }

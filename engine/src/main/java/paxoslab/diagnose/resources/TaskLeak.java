@@ -22,6 +22,7 @@ import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timeout;
+import paxoslab.util.Phrases;
 
 /**
  * Explains a growing number of tasks by one example: the event that started it, the event after
@@ -122,7 +123,7 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
     }
     String alike =
         "%s like it %s alive"
-            .formatted(Account.count(others, "other " + noun), others == 1 ? "is" : "are");
+            .formatted(Phrases.count(others, "other " + noun), others == 1 ? "is" : "are");
     String company = others == 0 ? "" : "; at the end, " + alike;
     if (send != null) {
       account.show(send, "The " + noun + " " + activity + company, activity, send.at());

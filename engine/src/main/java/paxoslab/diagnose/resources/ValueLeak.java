@@ -72,7 +72,7 @@ public final class ValueLeak {
     }
     String line = holder == null ? showTask(tasks) : holder.line();
     if (held.others() > 0) {
-      account.say("%s holds %s like it", node.name, Account.count(held.others(), "more value"));
+      account.say("%s holds %s like it", node.name, Phrases.count(held.others(), "more value"));
     }
     Finding leak =
         account
@@ -157,7 +157,7 @@ public final class ValueLeak {
           RunIndex.eventsOfType(events, Result.class)
               .filter(result -> result.isStores() && result.id() > end.id())
               .count();
-      account.say("%s completed after that", Account.count(later, "more operation"));
+      account.say("%s completed after that", Phrases.count(later, "more operation"));
     }
     // A value that comes or returns late isn't there yet.
     String remains =

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 import paxoslab.api.Fate;
 import paxoslab.check.store.OperationMatcher;
 import paxoslab.check.store.StoreChecks;
@@ -257,10 +258,7 @@ final class ChosenOperations {
 
   private int extraOccurrences(Write write, String returned) {
     String text = StoreChecks.stringValue(write.operation);
-    return countOccurrences(text, returned) - countOccurrences(text, expectedValue());
-  }
-
-  private static int countOccurrences(String text, String value) {
-    return text.isEmpty() ? 0 : (value.length() - value.replace(text, "").length()) / text.length();
+    return StringUtils.countMatches(returned, text)
+        - StringUtils.countMatches(expectedValue(), text);
   }
 }

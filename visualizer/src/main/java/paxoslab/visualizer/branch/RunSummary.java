@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.apache.commons.lang3.StringUtils;
 import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
@@ -65,7 +66,7 @@ public record RunSummary(
 
   /** The verdict with a lower-case first letter, for use inside a sentence. */
   String verdictAsClause() {
-    return Character.toLowerCase(verdict.charAt(0)) + verdict.substring(1);
+    return StringUtils.uncapitalize(verdict);
   }
 
   private static List<ProofPoint> numbered(Map<Integer, String> captions) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.overview.RowItem.Kind;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
@@ -69,16 +70,16 @@ public final class RunOverview {
         (int) Operations.of(run).all().stream().map(TimelineOperation::client).distinct().count();
     String groups =
         GroupLanes.areUsed(run)
-            ? " in " + counted(run.trace().header().groups().size(), "group")
+            ? " in " + Phrases.count(run.trace().header().groups().size(), "group")
             : "";
-    facts.add(counted(servers, run.isPaxosAlone() ? "peer" : "server") + groups);
+    facts.add(Phrases.count(servers, run.isPaxosAlone() ? "peer" : "server") + groups);
     if (hasInstances) {
-      facts.add(counted(rows.size(), "instance"));
+      facts.add(Phrases.count(rows.size(), "instance"));
       addCount(facts, Kind.LEARNED, "learned");
       addCount(facts, Kind.FORGOTTEN, Kind.FORGOTTEN.legend);
     } else if (clients > 0) {
-      facts.add(counted(clients, "client"));
-      facts.add(counted(counts.getOrDefault(Kind.OPERATION, 0), "completed operation"));
+      facts.add(Phrases.count(clients, "client"));
+      facts.add(Phrases.count(counts.getOrDefault(Kind.OPERATION, 0), "completed operation"));
       addCount(facts, Kind.UNFINISHED, Kind.UNFINISHED.legend);
     }
     return "The whole run: "
@@ -90,9 +91,5 @@ public final class RunOverview {
     if (counts.containsKey(kind)) {
       facts.add(String.format(Locale.ROOT, "%,d %s", counts.get(kind), adjective));
     }
-  }
-
-  private static String counted(int count, String noun) {
-    return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Collectors;
-import paxoslab.bundle.ZipFile;
+import org.apache.commons.codec.digest.DigestUtils;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.release.Site.Chapter;
 
@@ -75,7 +75,7 @@ record DownloadPage(
             otherSections,
             SiteHtml.escape(solutionsNotice()),
             SiteHtml.escape(students.name()),
-            ZipFile.sha256(zip));
+            DigestUtils.sha256Hex(zip));
     return SiteHtml.page(title, "", body);
   }
 

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.IntConsumer;
@@ -32,6 +31,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.selection.EventQuery;
@@ -255,7 +255,7 @@ final class EventList extends BorderPane {
   private void showResult(EventQuery query) {
     searchResult = query;
     int events = query.matches().size();
-    searchStatus.setText(String.format(Locale.ROOT, "%,d event%s", events, events == 1 ? "" : "s"));
+    searchStatus.setText(Phrases.count(events, "event"));
     listEvents(query.matches());
     performPendingJump();
   }

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -173,7 +174,7 @@ class ForeignFilesTest {
           List.of("lib/jars.txt", "lib/lab-" + version + "/a.jar", "docs/" + version + "/a.md")) {
         String text = "lab-" + version;
         write(version + "/" + path, text);
-        list += ZipFile.sha256(text.getBytes(UTF_8)) + " " + path + "\n";
+        list += DigestUtils.sha256Hex(text.getBytes(UTF_8)) + " " + path + "\n";
       }
       write(version + "/.lab-files", list);
     }

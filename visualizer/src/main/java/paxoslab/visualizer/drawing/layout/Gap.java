@@ -6,11 +6,11 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.selection.Attempt;
 import paxoslab.visualizer.playback.selection.ProofRetries;
@@ -129,10 +129,7 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
     gaps.forEach(
         gap -> gap.counts.forEach((unit, count) -> totals.merge(unit, count, Integer::sum)));
     StringJoiner text = new StringJoiner(", ", "", " omitted");
-    totals.forEach(
-        (unit, count) ->
-            text.add(
-                String.format(Locale.ROOT, "%,d %s%s", count, unit.noun, count == 1 ? "" : "s")));
+    totals.forEach((unit, count) -> text.add(Phrases.count(count, unit.noun)));
     return text.toString();
   }
 }

@@ -1,6 +1,6 @@
 package paxoslab.visualizer.playback.narration;
 
-import java.util.Locale;
+import org.apache.commons.lang3.StringUtils;
 import paxoslab.diagnose.EventText;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
@@ -31,6 +31,6 @@ public record Captions(Timeline timeline) {
             .sentence(timeline.event(index));
     // A peer's name has no capital letter.
     boolean named = timeline.laneNames().stream().anyMatch(text::startsWith);
-    return named ? text : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    return named ? text : StringUtils.capitalize(text);
   }
 }

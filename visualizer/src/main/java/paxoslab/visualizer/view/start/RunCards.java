@@ -12,6 +12,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.VBox;
+import org.apache.commons.lang3.StringUtils;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.cluster.RingSlide;
 import paxoslab.visualizer.drawing.Diagram;
@@ -51,7 +52,7 @@ record RunCards(Consumer<Path> open, Executor background) {
     List<Node> cards = new ArrayList<>();
     List<Runnable> loadTasks = new ArrayList<>();
     for (Path trace : runs) {
-      String title = Styles.capitalize(RunTitles.read(trace));
+      String title = StringUtils.capitalize(RunTitles.read(trace));
       CanvasView thumbnail = new CanvasView("A diagram of " + title);
       Label summary = Styles.wrappingLabel("Drawing the run …", "second");
       VBox textPane = new VBox(Styles.wrappingLabel(title, "name"), summary);

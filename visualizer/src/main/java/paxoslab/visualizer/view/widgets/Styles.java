@@ -2,7 +2,6 @@ package paxoslab.visualizer.view.widgets;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import javafx.scene.AccessibleRole;
@@ -22,6 +21,7 @@ import javafx.scene.layout.VBox;
 import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
+import org.apache.commons.lang3.StringUtils;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.canvas.Typeface;
@@ -184,7 +184,7 @@ public final class Styles {
 
   /** A menu item with a capitalized text. */
   public static MenuItem menuItem(String text, Runnable action) {
-    return verbatimMenuItem(capitalize(text), action);
+    return verbatimMenuItem(StringUtils.capitalize(text), action);
   }
 
   public static MenuItem verbatimMenuItem(String text, Runnable action) {
@@ -192,10 +192,6 @@ public final class Styles {
     item.setMnemonicParsing(false);
     item.setOnAction(e -> action.run());
     return item;
-  }
-
-  public static String capitalize(String text) {
-    return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 
   /** A number in a circle, like those that mark the events of a violation in the diagram. */
