@@ -38,7 +38,7 @@ import paxoslab.os.JvmArguments;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -6,7 +6,7 @@
  * {@code cli.explore}, {@code cli.grade}, {@code cli.run}, {@code config}, {@code course}, {@code
  * course.grading}, {@code course.rubric}, {@code diagnose}, {@code faults}, {@code host}, {@code
  * junit}, {@code lab}, {@code os}, {@code report}, {@code runner}, {@code runner.jupiter}, {@code
- * scenario}, {@code solution}, {@code store}, {@code trace}, {@code trace.files}.
+ * scenario}, {@code solution}, {@code store}, {@code trace}, {@code util.files}.
  *
  * <pre>{@code
  * int status = new Main(Surroundings.ofProcess()).run("test", "--only", "A01,B");

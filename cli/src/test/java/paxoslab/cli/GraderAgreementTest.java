@@ -30,7 +30,7 @@ import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.lab.Labs;
 import paxoslab.store.Assignment;
-import paxoslab.trace.files.OutputFolder;
+import paxoslab.util.files.OutputFolder;
 
 /** The grader gives a buggy solution the points and the safety verdict of {@code ./lab test}. */
 @Tag("ci")

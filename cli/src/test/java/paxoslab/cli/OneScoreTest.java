@@ -44,7 +44,7 @@ import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.RunOptions;
 import paxoslab.store.Assignment;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /** A buggy solution gets the same points and safety verdict, however and whenever tests are run. */
 @Tag("ci")

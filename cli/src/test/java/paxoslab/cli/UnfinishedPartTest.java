@@ -18,7 +18,7 @@ import paxoslab.faults.FaultTrial;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /** An error in one part's code stops only the parts that need its file, in every command. */
 @Tag("slow")

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import paxoslab.lab.LabClasses;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.OutputFolder;
 import paxoslab.util.Parallel;
+import paxoslab.util.files.Folders;
+import paxoslab.util.files.OutputFolder;
 
 /**
  * Compiles the labs while a distribution is packed, so that the user's first command starts

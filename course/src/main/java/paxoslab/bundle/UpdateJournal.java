@@ -14,8 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.Folders;
+import paxoslab.util.files.WholeFile;
 
 /**
  * Reads and writes a student's tree for {@link TreeUpdate}, so that a change may stop anywhere.

@@ -25,7 +25,7 @@ import paxoslab.graded.GradedSuite;
 import paxoslab.intake.Intake;
 import paxoslab.junit.Lesson;
 import paxoslab.solution.CompileCache;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /** Computes digests of the files that results depend on. */
 public final class Digests {

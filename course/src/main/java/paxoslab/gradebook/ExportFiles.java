@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.WholeFile;
-import paxoslab.trace.files.WrittenFiles;
+import paxoslab.util.files.Folders;
+import paxoslab.util.files.WholeFile;
+import paxoslab.util.files.WrittenFiles;
 
 /**
  * Writes exported files and folders into a results folder, never leaving one half-written. Each

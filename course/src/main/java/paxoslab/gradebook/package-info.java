@@ -6,7 +6,7 @@
  *
  * <p>Imports {@code bundle}, {@code course}, {@code course.people}, {@code course.results}, {@code
  * course.rubric}, {@code course.scores}, {@code course.versions}, {@code diagnose}, {@code intake},
- * {@code os}, {@code report}, {@code rules}, {@code trace}, {@code trace.files}, {@code wire}.
+ * {@code os}, {@code report}, {@code rules}, {@code trace}, {@code util.files}, {@code wire}.
  *
  * <pre>{@code
  * new Gradebook(results, rubric, Instant.now(), false, null, List.of(), MoodleGroups.NONE, student -> false)

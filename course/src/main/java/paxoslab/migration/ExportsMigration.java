@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.WrittenFiles;
+import paxoslab.util.files.Folders;
+import paxoslab.util.files.WrittenFiles;
 
 /** Writes the manifests that the exports in a folder of version 0 may lack. */
 final class ExportsMigration {

@@ -14,8 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.Folders;
+import paxoslab.util.files.WholeFile;
 
 /**
  * Converts the results folders that one command loads to the current version, so that the rest of

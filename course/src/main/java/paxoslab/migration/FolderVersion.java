@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import paxoslab.course.CourseException;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /**
  * The contents of {@value #FILE}, which a results folder and each of its labs' folders have.

@@ -26,7 +26,7 @@ import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.SubmissionOrigin;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /**
  * The contents of {@value #FILE}, which marks a results folder as one part of a sharded grading.

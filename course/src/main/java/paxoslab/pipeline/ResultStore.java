@@ -25,7 +25,7 @@ import paxoslab.course.versions.LabResults;
 import paxoslab.course.versions.ResultImporter;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.files.WrittenFiles;
+import paxoslab.util.files.WrittenFiles;
 
 /**
  * Stores the test results of one lab on disk, with one result for each <i>version</i> that a

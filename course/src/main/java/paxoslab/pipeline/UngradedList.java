@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import paxoslab.course.CourseZone;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.VersionDecision;
-import paxoslab.trace.files.WrittenFiles;
+import paxoslab.util.files.WrittenFiles;
 
 /**
  * A lab's {@value #FILE}, which lists the submitted versions that may count for a grade but have no

@@ -23,7 +23,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 class StudentLabsTest {
   private static final String STUDENTS = SolutionFinder.SKELETON_SOURCES + "/counter/";

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.graded.GradedSuite;
 import paxoslab.sim.World;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.Folders;
+import paxoslab.util.files.WholeFile;
 
 @Tag("slow")
 class DigestsTest {

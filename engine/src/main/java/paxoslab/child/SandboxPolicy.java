@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
-import paxoslab.trace.files.OutputFolder;
+import paxoslab.util.files.OutputFolder;
 
 /**
  * Decides whose code may run outside the sandbox. Only the project's own code may: the student's

@@ -9,7 +9,7 @@
  * decides which code must run there.
  *
  * <p>Imports {@code host}, {@code host.local}, {@code os}, {@code recorder}, {@code rules}, {@code
- * solution}, {@code solution.bytecode}, {@code trace.files}, {@code wire}.
+ * solution}, {@code solution.bytecode}, {@code util.files}, {@code wire}.
  *
  * <pre>{@code
  * try (ChildHosts hosts = new ChildHosts(solution, Jail.best(), ChildLimits.DEFAULT)) {

@@ -35,8 +35,8 @@ import paxoslab.solution.CompileErrorText;
 import paxoslab.solution.Javac;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
-import paxoslab.trace.files.Folders;
 import paxoslab.util.TextDecoder;
+import paxoslab.util.files.Folders;
 
 /**
  * Compiles labs and user-written tests at run time, so that they need no Maven build. This code is

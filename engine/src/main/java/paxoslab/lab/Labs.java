@@ -19,7 +19,7 @@ import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.trace.Header;
-import paxoslab.trace.files.OutputFolder;
+import paxoslab.util.files.OutputFolder;
 
 /**
  * Finds, loads and caches the labs of a project, which are the subfolders of {@code labs}. In all

@@ -7,7 +7,7 @@
  *
  * <p>Imports {@code check}, {@code check.restart}, {@code config}, {@code history}, {@code intake},
  * {@code rules}, {@code solution}, {@code solution.bytecode}, {@code topology}, {@code trace},
- * {@code trace.files}, {@code wire}.
+ * {@code util.files}, {@code wire}.
  *
  * <pre>{@code
  * InstalledLab counter = Labs.find("counter", root);

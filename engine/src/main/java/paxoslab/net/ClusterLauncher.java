@@ -29,7 +29,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.NetworkCut;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 import paxoslab.wire.Value;
 
 /**

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import paxoslab.child.BrokenFrameException;
 import paxoslab.child.HostCodecs;
 import paxoslab.solution.Solution;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /** Locates and reads the files of one run of real processes. */
 public final class RunFolder {

@@ -9,7 +9,7 @@
  * a server's turns.
  *
  * <p>Imports {@code child}, {@code host}, {@code host.local}, {@code os}, {@code rules}, {@code
- * sim}, {@code solution}, {@code trace}, {@code trace.files}, {@code wire}.
+ * sim}, {@code solution}, {@code trace}, {@code util.files}, {@code wire}.
  *
  * <pre>{@code
  * TurnReplay.Outcome outcome = TurnReplay.replayAll(Path.of("target/lab/run/1"), 1);

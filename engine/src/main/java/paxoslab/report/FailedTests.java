@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /**
  * Remembers failed runs, for {@code --failed} and {@code --watch}, until the same solution passes

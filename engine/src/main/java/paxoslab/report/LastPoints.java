@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import paxoslab.runner.LessonResult;
-import paxoslab.trace.files.WholeFile;
 import paxoslab.util.LineWrap;
 import paxoslab.util.Phrases;
+import paxoslab.util.files.WholeFile;
 
 /**
  * Stores the points that each test earned in its latest run, and explains a drop. A student who

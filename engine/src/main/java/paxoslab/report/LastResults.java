@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /**
  * Replaces {@code results.json} safely. During a grading, the previous results are kept under

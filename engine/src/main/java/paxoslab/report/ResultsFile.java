@@ -16,7 +16,7 @@ import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /**
  * A grading as JSON, for programs; the format is described in {@code docs/formats/results.md}.

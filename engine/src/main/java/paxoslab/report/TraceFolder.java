@@ -17,8 +17,8 @@ import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
-import paxoslab.trace.files.OutputFolder;
-import paxoslab.trace.files.WrittenFiles;
+import paxoslab.util.files.OutputFolder;
+import paxoslab.util.files.WrittenFiles;
 
 /**
  * The traces that a grading leaves behind, named {@code A07-42.jsonl} for lesson and seed: the

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.os.HeldFiles;
 import paxoslab.runner.LessonResult;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /**
  * Stores the detailed report of the last grading as {@code why.json}, for the command {@code ./lab

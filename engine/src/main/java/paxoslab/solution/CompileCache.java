@@ -21,7 +21,7 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Env;
 import paxoslab.intake.Digest;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /**
  * Caches compiled classes on disk. Starting javac takes longer than running a test, and a student

@@ -10,7 +10,7 @@ import paxoslab.intake.Digest;
 import paxoslab.intake.Intake;
 import paxoslab.intake.LeftOut;
 import paxoslab.intake.SourceSpec;
-import paxoslab.trace.files.OutputFolder;
+import paxoslab.util.files.OutputFolder;
 
 /** Finds the solution that a user named on the command line. */
 public final class SolutionFinder {

@@ -12,8 +12,8 @@ import paxoslab.intake.Digest;
 import paxoslab.intake.Intake;
 import paxoslab.intake.LeftOut;
 import paxoslab.intake.SourceSpec;
-import paxoslab.trace.files.Folders;
 import paxoslab.util.TextDecoder;
+import paxoslab.util.files.Folders;
 
 /**
  * The sources of a solution.

@@ -5,7 +5,7 @@
  * once, loaded again for each peer.
  *
  * <p>Imports {@code guard}, {@code intake}, {@code os}, {@code rules}, {@code solution.bytecode},
- * {@code trace}, {@code trace.files}, {@code wire}.
+ * {@code trace}, {@code util.files}, {@code wire}.
  *
  * <pre>{@code
  * Solution solution = SolutionFinder.find("skeleton", root);

@@ -31,7 +31,7 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /**
  * Smoke-tests a bundle, the zip for students: unpacks it, and runs one test with its own jars and a

@@ -13,8 +13,8 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.os.RegionalSettings;
 import paxoslab.report.Palette;
 import paxoslab.report.RunAgain;
-import paxoslab.trace.files.OutputFolder;
 import paxoslab.util.LineWrap;
+import paxoslab.util.files.OutputFolder;
 
 /** The environment in which a command runs; {@code directory} is the user's. */
 public record Surroundings(

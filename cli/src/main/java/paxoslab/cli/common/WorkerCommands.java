@@ -12,7 +12,7 @@ import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.host.Processors;
 import paxoslab.os.JvmArguments;
 import paxoslab.os.PathArguments;
-import paxoslab.trace.files.OutputFolder;
+import paxoslab.util.files.OutputFolder;
 
 /**
  * Starts grading workers: processes that each grade one submission with {@code ./lab grade-one}.

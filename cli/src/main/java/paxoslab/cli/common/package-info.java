@@ -4,6 +4,6 @@
  * <p>Imports {@code bundle}, {@code config}, {@code course}, {@code course.grading}, {@code
  * course.rubric}, {@code course.versions}, {@code diagnose}, {@code graded}, {@code host}, {@code
  * intake}, {@code junit}, {@code lab}, {@code os}, {@code report}, {@code runner}, {@code
- * solution}, {@code store}, {@code trace}, {@code trace.files}.
+ * solution}, {@code store}, {@code trace}, {@code util.files}.
  */
 package paxoslab.cli.common;

@@ -5,6 +5,6 @@
  * course.grading}, {@code course.people}, {@code course.results}, {@code course.rubric}, {@code
  * course.scores}, {@code course.versions}, {@code gradebook}, {@code lab}, {@code migration},
  * {@code pipeline}, {@code report}, {@code runner}, {@code solution}, {@code store}, {@code
- * trace.files}, {@code wire}.
+ * util.files}, {@code wire}.
  */
 package paxoslab.cli.grade;

@@ -46,8 +46,8 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
 import paxoslab.store.Assignment;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.Folders;
+import paxoslab.util.files.WholeFile;
 
 /** The bundle, its handouts, {@code test}, {@code grade} and the autograder agree on a course. */
 @Tag("slow")

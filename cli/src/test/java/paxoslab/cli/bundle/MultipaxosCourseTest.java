@@ -27,7 +27,7 @@ import paxoslab.solution.ClassFiles;
 import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /**
  * Follows a Multi-Paxos course from the bundle to the gradebook, and checks that it never mentions

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.cli.term.PreparedWorkers;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /** A version keeps its authors until the staff correct that lab. */
 @Tag("slow")

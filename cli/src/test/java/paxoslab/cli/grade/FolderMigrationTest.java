@@ -20,7 +20,7 @@ import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.migration.FolderMigration;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /**
  * A folder of version 0 keeps its grades. In this one's course, B27 had no points because B24's are

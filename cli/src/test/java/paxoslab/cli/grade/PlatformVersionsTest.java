@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.cli.term.PreparedWorkers;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /** Resubmissions on Canvas, which has no times, and versions that the staff put into handed-in. */
 @Tag("slow")

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.course.grading.HandedIn;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /** Examples of extensions, corrections and removals. */
 @Tag("slow")

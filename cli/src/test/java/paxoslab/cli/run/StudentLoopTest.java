@@ -19,7 +19,7 @@ import paxoslab.cli.common.Lab;
 import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultTrial;
 import paxoslab.solution.SolutionFinder;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /** What a student sees between two edits: early failures, partial runs and begun labs. */
 @Tag("slow")

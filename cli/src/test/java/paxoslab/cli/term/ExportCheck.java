@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.apache.commons.csv.CSVRecord;
 import paxoslab.cli.term.TermDownload.Line;
 import paxoslab.cli.term.TermDownload.Sheet;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /** Checks that the totals, pages and upload files agree with the labs' tables. */
 final class ExportCheck {

@@ -22,7 +22,7 @@ import paxoslab.cli.term.TermDownload.Delivered;
 import paxoslab.cli.term.TermDownload.Line;
 import paxoslab.cli.term.TermDownload.Sheet;
 import paxoslab.cli.term.TermDownload.Upload;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /**
  * Generates a term's random teams and uploads, and writes the downloads and rosters that the staff

@@ -17,7 +17,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import paxoslab.intake.Intake;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /**
  * The files in a downloaded directory or zip, by path, without hidden files. A folder's path ends

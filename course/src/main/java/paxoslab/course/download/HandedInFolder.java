@@ -15,8 +15,8 @@ import paxoslab.course.Digests;
 import paxoslab.course.Submission;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.WrittenFiles;
+import paxoslab.util.files.Folders;
+import paxoslab.util.files.WrittenFiles;
 
 /**
  * The subfolder of the results that has an archive of each submission in a platform's download. A

@@ -11,7 +11,7 @@ import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 /**
  * The work in progress on one submission. {@link BetterBaseGrader} may grade it twice: on the

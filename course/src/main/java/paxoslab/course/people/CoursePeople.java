@@ -30,7 +30,7 @@ import paxoslab.course.StudentDetails;
 import paxoslab.course.people.PersonGrouping.Question;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /**
  * The course's list of people, saved as {@code .people.json} in the results folder. It recognizes

@@ -12,7 +12,7 @@ import paxoslab.course.CourseException;
 import paxoslab.course.CsvTable;
 import paxoslab.course.RosterTable;
 import paxoslab.course.people.PersonGrouping.Question;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /**
  * Reads and writes {@code people.csv}, in which the staff answer whether two entries are the same

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /**
  * Stores the learning platforms' worksheets given for a results folder, so that every run can fill

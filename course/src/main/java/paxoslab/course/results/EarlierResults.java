@@ -7,8 +7,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.Folders;
+import paxoslab.util.files.WholeFile;
 
 /**
  * The folders {@code earlier/1}, {@code earlier/2} and so on, which keep the results that were

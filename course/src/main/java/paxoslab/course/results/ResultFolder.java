@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.report.ResultsFile;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.UserFiles;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.Folders;
+import paxoslab.util.files.UserFiles;
+import paxoslab.util.files.WholeFile;
 
 /**
  * The folder into which {@code ./lab grade} writes. This class knows its layout, reads and writes

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.WrittenFiles;
+import paxoslab.util.files.Folders;
+import paxoslab.util.files.WrittenFiles;
 
 /**
  * Moves each new result into a results folder once it is complete, and keeps the result that it

@@ -14,7 +14,7 @@ import org.apache.commons.csv.CSVPrinter;
 import paxoslab.course.CourseException;
 import paxoslab.course.RosterTable;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /**
  * A lab's {@code changes.csv}, in which the staff adjust points. The grader only ever adds rows to

@@ -28,7 +28,7 @@ import paxoslab.course.RosterTable.Row;
 import paxoslab.course.Student;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /**
  * Keeps {@code history.csv}, an audit log of a results folder. Whenever grades are exported, it

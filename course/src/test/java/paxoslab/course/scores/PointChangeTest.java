@@ -25,7 +25,7 @@ import paxoslab.course.people.Roster;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.RosterTest;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 
 /** Tests how manual point changes are read and matched to students. */
 class PointChangeTest {

@@ -18,7 +18,7 @@ import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceFormatException;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.cluster.ViolationText;
 import paxoslab.visualizer.cluster.live.PreparedRun;

@@ -12,7 +12,7 @@ import paxoslab.cli.common.UserError;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
 import paxoslab.trace.Header;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 import paxoslab.visualizer.playback.file.TraceFile;
 
 /**

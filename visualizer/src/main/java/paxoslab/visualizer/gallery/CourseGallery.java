@@ -8,7 +8,7 @@ import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.UserError;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;

@@ -12,8 +12,8 @@ import paxoslab.cli.common.UserError;
 import paxoslab.config.JsonFile;
 import paxoslab.config.JsonFile.Fields;
 import paxoslab.report.ResultsFile;
-import paxoslab.trace.files.WholeFile;
 import paxoslab.util.TextDecoder;
+import paxoslab.util.files.WholeFile;
 import paxoslab.visualizer.playback.file.Note;
 
 /**

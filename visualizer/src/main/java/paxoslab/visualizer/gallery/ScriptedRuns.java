@@ -30,7 +30,7 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
-import paxoslab.trace.files.OutputFolder;
+import paxoslab.util.files.OutputFolder;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 

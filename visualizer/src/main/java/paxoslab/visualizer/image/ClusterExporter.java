@@ -9,7 +9,7 @@ import java.util.function.IntConsumer;
 import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 import paxoslab.visualizer.cluster.ClusterDrawing;
 import paxoslab.visualizer.cluster.PlaybackMoment;
 import paxoslab.visualizer.cluster.RunAnimation;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import paxoslab.trace.ShivizLog;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 import paxoslab.visualizer.cluster.RingSlide;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.Drawing;

@@ -5,7 +5,7 @@
  * no toolkit is started.
  *
  * <p>Imports {@code diagnose}, {@code cli.common}, {@code course.grading}, {@code trace}, {@code
- * trace.files}, {@code visualizer.branch}, {@code visualizer.cluster}, {@code visualizer.drawing},
+ * util.files}, {@code visualizer.branch}, {@code visualizer.cluster}, {@code visualizer.drawing},
  * {@code visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code
  * visualizer.overview}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
  * visualizer.playback.narration}, {@code visualizer.playback.source}, {@code

@@ -18,7 +18,7 @@ import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.UserError;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

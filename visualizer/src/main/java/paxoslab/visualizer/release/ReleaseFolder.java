@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import paxoslab.cli.common.UserError;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.UserFiles;
-import paxoslab.trace.files.WrittenFiles;
+import paxoslab.util.files.Folders;
+import paxoslab.util.files.UserFiles;
+import paxoslab.util.files.WrittenFiles;
 
 /** The folder that receives a release. It may also hold the instructor's own files. */
 record ReleaseFolder(Path path, UserFiles userFiles) {

@@ -3,7 +3,7 @@
  * students' zip, so it shows nothing that students don't get anyway.
  *
  * <p>Imports {@code bundle}, {@code cli}, {@code cli.bundle}, {@code cli.common}, {@code lab},
- * {@code solution}, {@code trace}, {@code trace.files}, {@code visualizer.branch}, {@code
+ * {@code solution}, {@code trace}, {@code util.files}, {@code visualizer.branch}, {@code
  * visualizer.drawing.canvas}, {@code visualizer.image}, {@code visualizer.playback}, {@code
  * visualizer.playback.file}, {@code visualizer.playback.source}.
  *

@@ -21,7 +21,7 @@ import paxoslab.course.CourseException;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.diagnose.Hints;
 import paxoslab.trace.Trace;
-import paxoslab.trace.files.OutputFolder;
+import paxoslab.util.files.OutputFolder;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.gallery.GalleryRuns;

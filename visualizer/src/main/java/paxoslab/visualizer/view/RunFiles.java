@@ -14,7 +14,7 @@ import javafx.scene.input.TransferMode;
 import javafx.stage.FileChooser;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;

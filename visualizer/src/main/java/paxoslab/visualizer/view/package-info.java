@@ -4,7 +4,7 @@
  *
  * <p>Imports {@code cli.common}, {@code cli.run}, {@code config}, {@code course}, {@code
  * course.rubric}, {@code debug}, {@code diagnose}, {@code explore}, {@code junit}, {@code report},
- * {@code runner}, {@code solution}, {@code store}, {@code trace}, {@code trace.files}, {@code
+ * {@code runner}, {@code solution}, {@code store}, {@code trace}, {@code util.files}, {@code
  * visualizer.branch}, {@code visualizer.cluster}, {@code visualizer.cluster.live}, {@code
  * visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code
  * visualizer.drawing.panes}, {@code visualizer.gallery}, {@code visualizer.image}, {@code

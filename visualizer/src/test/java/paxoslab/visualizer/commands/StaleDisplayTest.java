@@ -17,7 +17,7 @@ import paxoslab.cli.common.ClassArchive;
 import paxoslab.cli.common.RootCommand;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.TraceWriter;
-import paxoslab.trace.files.WholeFile;
+import paxoslab.util.files.WholeFile;
 import paxoslab.visualizer.sample.Samples;
 
 /** In tmux or a Slurm job, DISPLAY may name a screen that is gone. Only the window needs it. */

@@ -31,9 +31,9 @@ import paxoslab.cli.common.Surroundings;
 import paxoslab.config.ProjectRoot;
 import paxoslab.net.RunFolder;
 import paxoslab.solution.SolutionFinder;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.WholeFile;
-import paxoslab.trace.files.WrittenFiles;
+import paxoslab.util.files.Folders;
+import paxoslab.util.files.WholeFile;
+import paxoslab.util.files.WrittenFiles;
 
 /** Each command that replaces or cleans a folder removes its old files, and keeps a user's. */
 @Tag("slow")

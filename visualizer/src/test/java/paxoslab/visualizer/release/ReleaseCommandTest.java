@@ -28,7 +28,7 @@ import paxoslab.cli.common.Surroundings;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;

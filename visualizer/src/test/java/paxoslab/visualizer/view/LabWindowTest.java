@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.CourseException;
-import paxoslab.trace.files.Folders;
+import paxoslab.util.files.Folders;
 
 class LabWindowTest {
   @TempDir private Path directory;

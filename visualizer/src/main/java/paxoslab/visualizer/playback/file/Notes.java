@@ -22,8 +22,8 @@ import paxoslab.os.HeldFiles;
 import paxoslab.report.ResultsFile;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.files.WholeFile;
 import paxoslab.util.TextDecoder;
+import paxoslab.util.files.WholeFile;
 import paxoslab.visualizer.playback.file.EventAnchors.Anchor;
 
 /**

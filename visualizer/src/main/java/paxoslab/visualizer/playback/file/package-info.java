@@ -3,7 +3,7 @@
  * notes.
  *
  * <p>Imports {@code config}, {@code diagnose}, {@code intake}, {@code os}, {@code report}, {@code
- * rules}, {@code trace}, {@code trace.files}, {@code wire}.
+ * rules}, {@code trace}, {@code util.files}, {@code wire}.
  *
  * <pre>{@code
  * Timeline run = new Timeline(TraceFile.open(path).trace(), Notes.of(path));

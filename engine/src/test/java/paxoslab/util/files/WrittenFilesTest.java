@@ -1,4 +1,4 @@
-package paxoslab.trace.files;
+package paxoslab.util.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

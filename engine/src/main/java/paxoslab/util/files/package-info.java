@@ -7,4 +7,4 @@
  * new WrittenFiles(root, "html").replace(root.resolve("html"), Map.of("a.html", new byte[0]));
  * }</pre>
  */
-package paxoslab.trace.files;
+package paxoslab.util.files;

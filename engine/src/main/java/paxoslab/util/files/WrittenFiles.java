@@ -1,4 +1,4 @@
-package paxoslab.trace.files;
+package paxoslab.util.files;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 

@@ -1,4 +1,4 @@
-package paxoslab.trace.files;
+package paxoslab.util.files;
 
 import java.io.IOException;
 import java.io.OutputStream;
