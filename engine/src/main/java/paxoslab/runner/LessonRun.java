@@ -387,8 +387,11 @@ final class LessonRun implements ReplayableRun {
           : supervisor.expectationFailed(describeException(e, "it failed"));
     } catch (RuntimeException | Error e) {
       checkpoint.run(); // A cancelled test has not failed.
-      // The test may expect an effect of a step that was left out.
-      if (choices.isPartial() && e instanceof NoSuchElementException) {
+      // The test may rely on a step that was left out, or on an expectation that wasn't checked.
+      boolean isThrownByTest =
+          e instanceof NoSuchElementException
+              || (isWrittenByUser() && !(e instanceof SolutionException || e instanceof Error));
+      if (choices.isPartial() && isThrownByTest) {
         return null;
       } else if (!isWrittenByUser()) {
         throw e;

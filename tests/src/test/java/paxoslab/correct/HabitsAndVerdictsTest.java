@@ -121,6 +121,9 @@ class HabitsAndVerdictsTest {
     for (String style : CorrectStoresTest.styles()) {
       all.add(styleOf(Assignment.of(Part.B), style, CorrectStoresTest.sources(style)));
     }
+    for (Part part : Part.values()) {
+      all.add(new CorrectSolution(Assignment.of(part), Styles.atTheLimits(part), FIRST_SEED));
+    }
     for (String style : LabStyles.names()) {
       InstalledLab lab = LabStyles.labOf(style);
       all.add(styleOf(new Assignment(null, lab), style, LabStyles.files(style)));

@@ -18,6 +18,8 @@ import paxoslab.faults.FaultTrial;
 import paxoslab.graded.BuiltInLabs;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.TestLevel;
+import paxoslab.rules.HostRules;
+import paxoslab.rules.Severity;
 import paxoslab.runner.FailureShortener;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
@@ -37,9 +39,16 @@ import paxoslab.trace.Trace;
 class ShortenedRunsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 
-  /** Bugs that miss a deadline for memory or the disk. */
+  /**
+   * Three bugs miss a deadline for memory or the disk. The shortest run of the last one loses the
+   * messages that its test later relies on.
+   */
   private static final Set<String> SAMPLE =
-      Set.of("forgetting-never-deletes", "forgetting-late-start-keeps-value", "disk-records-stay");
+      Set.of(
+          "forgetting-never-deletes",
+          "forgetting-late-start-keeps-value",
+          "disk-records-stay",
+          "view-service-makes-the-primary-its-own-backup");
 
   record SeededBug(Assignment lab, FaultFile file) {
     @Override
@@ -52,6 +61,8 @@ class ShortenedRunsTest {
     Set<List<String>> seen = new HashSet<>();
     return BuiltInLabs.all().stream()
         .flatMap(lab -> BuiltInLabs.seededBugs(lab).stream().map(file -> new SeededBug(lab, file)))
+        .filter(bug -> bug.file.severity() != Severity.ADVICE)
+        .filter(bug -> !bug.file.rule().equals(HostRules.DETERMINISTIC.id())) // It needs two runs.
         .filter(
             bug ->
                 SAMPLE.contains(bug.file.name())
