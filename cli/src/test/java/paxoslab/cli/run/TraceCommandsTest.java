@@ -77,7 +77,7 @@ class TraceCommandsTest {
   void afterACorrectChangeTheRuleIsNoLongerBroken() throws IOException {
     lab.solution("quiet", Map.of("PaxosPeer.java", GoodPeer.source()));
 
-    assertThat(lab.run("replay", TRACE)).as("the traces differ").isEqualTo(1);
+    assertThat(lab.run("replay", TRACE)).as("the repaired peer passes").isZero();
     assertThat(lab.out()).startsWith("The rule is no longer violated in this run.");
   }
 
