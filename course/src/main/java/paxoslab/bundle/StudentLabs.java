@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -23,6 +21,7 @@ import paxoslab.lab.HarnessCompiler.Loader;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.runner.OwnLessons;
+import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.util.TextDecoder;
 
@@ -49,13 +48,26 @@ public final class StudentLabs {
   /** The files for these labs, by their paths in a student's project. */
   public static Map<String, byte[]> files(List<InstalledLab> labs, Path root) throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
-    Predicate<String> isTracked = ProjectFiles.tracked(root);
-    Set<String> withheld = new HashSet<>(ProjectFiles.found(root.resolve(Labs.FOLDER)));
-    withheld.removeIf(path -> !isStaffs(path) && isTracked.test(Labs.FOLDER + "/" + path));
     for (InstalledLab lab : labs) {
-      addLab(files, lab, labs, withheld, root);
+      addLab(files, lab, labs, root);
     }
     return files;
+  }
+
+  /** Tests whether a path below {@code labs} is the staff's, or an untracked file. */
+  private static Predicate<String> withheldFiles(InstalledLab lab) throws IOException {
+    // The lab may be in the working directory instead of the project.
+    Path labs = lab.folder().resolve("..").normalize();
+    Predicate<String> isTracked = ProjectFiles.tracked(labs.resolve("..").normalize());
+    String folder = Labs.FOLDER + "/" + lab.name();
+    if (ProjectFiles.found(lab.folder()).stream()
+        .noneMatch(path -> isTracked.test(folder + "/" + path))) {
+      throw new SolutionException(
+          "students need %s, which git doesn't track; \"git add\" it".formatted(folder));
+    }
+    return path ->
+        isStaffs(path)
+            || (Files.exists(labs.resolve(path)) && !isTracked.test(Labs.FOLDER + "/" + path));
   }
 
   /** True for a path below {@code labs}, such as {@code kv/hidden/Exam.java}, in a staff folder. */
@@ -64,14 +76,10 @@ public final class StudentLabs {
     return names.length > 2 && STAFF_FOLDERS.contains(names[1]);
   }
 
-  /** Adds a lab without the withheld files, which are given by their paths below {@code labs}. */
   private static void addLab(
-      Map<String, byte[]> files,
-      InstalledLab lab,
-      List<InstalledLab> taught,
-      Set<String> withheld,
-      Path root)
+      Map<String, byte[]> files, InstalledLab lab, List<InstalledLab> taught, Path root)
       throws IOException {
+    Predicate<String> isWithheld = withheldFiles(lab);
     String folder = Labs.FOLDER + "/" + lab.name() + "/";
     files.put(folder + RulesPage.NAME, RulesPage.render(lab).getBytes(StandardCharsets.UTF_8));
     List<String> untaught = untaughtClasses(lab, taught);
@@ -89,8 +97,7 @@ public final class StudentLabs {
     SortedMap<String, byte[]> jar =
         classFiles(lab, type -> hidesLaterLab && isServerInterface(type, lab));
     jar.putAll(compiledOnly);
-    jar.keySet()
-        .removeIf(path -> withheld.contains(path.replaceFirst("(\\$.*)?\\.class$", ".java")));
+    jar.keySet().removeIf(path -> isWithheld.test(path.replaceFirst("(\\$.*)?\\.class$", ".java")));
     if (!jar.isEmpty()) {
       files.put(folder + HarnessCompiler.COMPILED_JAR, ZipFile.compress(jar));
     }
@@ -98,7 +105,7 @@ public final class StudentLabs {
     for (String path : ProjectFiles.found(lab.folder())) {
       String subfolder = path.substring(0, Math.max(0, path.indexOf('/')));
       String classFile = lab.name() + "/" + path.replaceFirst("java$", "class");
-      if (withheld.contains(lab.name() + "/" + path)) {
+      if (isWithheld.test(lab.name() + "/" + path)) {
         continue;
       } else if (subfolder.equals(InstalledLab.OWN_LESSONS)) {
         files.put(

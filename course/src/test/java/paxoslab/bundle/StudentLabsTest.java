@@ -1,6 +1,7 @@
 package paxoslab.bundle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -73,9 +74,22 @@ class StudentLabsTest {
       WholeFile.write(lab.resolve(path), "");
     }
 
-    assertThat(StudentLabs.files(List.of(Labs.find("counter", tree)), tree).keySet())
-        .contains("labs/counter/handout.md")
-        .noneMatch(path -> path.contains("Exam") || path.endsWith(".jar"));
+    // A lab in the working directory lies outside the project.
+    for (Path root : List.of(tree, ProjectRoot.ofProcess())) {
+      assertThat(StudentLabs.files(List.of(Labs.find("counter", tree)), root).keySet())
+          .contains("labs/counter/handout.md")
+          .noneMatch(path -> path.contains("Exam") || path.endsWith(".jar"));
+    }
+  }
+
+  @Test
+  @EnabledIf(value = InstalledGit.CONDITION, disabledReason = "needs git")
+  void untrackedLabIsRejected() throws IOException {
+    ProjectFiles.trackAll(tree);
+    unpack();
+
+    assertThatThrownBy(() -> StudentLabs.files(List.of(Labs.find("counter", tree)), tree))
+        .hasMessageContainingAll("labs/counter", "git add");
   }
 
   @Test

@@ -14,7 +14,6 @@ import org.apache.commons.codec.digest.DigestUtils;
 import paxoslab.bundle.Bundle;
 import paxoslab.bundle.ExcludedLabFiles;
 import paxoslab.bundle.Problem;
-import paxoslab.bundle.ProjectFiles;
 import paxoslab.bundle.StaffPackage;
 import paxoslab.bundle.ZipFile;
 import paxoslab.cli.common.CourseFile;
@@ -91,7 +90,8 @@ public final class BundleCommand extends ZipCommand {
       Path toolkit = fetchJavaFx();
       progress.now("comparing every file with the staff's files");
       Map<String, byte[]> pages = new TreeMap<>(StudentsCourse.files(root()));
-      pages.putAll(galleries(warnings));
+      // A run that git doesn't track is not among the pages, and must not be added.
+      galleries(warnings).forEach(pages::replace);
       ExcludedLabFiles untaught =
           StudentsCourse.untaughtLabFiles(root()).withTests(leftOutTests(pages));
       bundle = Bundle.of(root(), pages, untaught, surroundings().classPath(), toolkit);
@@ -157,7 +157,6 @@ public final class BundleCommand extends ZipCommand {
         }
       }
     }
-    files.keySet().removeIf(ProjectFiles.tracked(root()).negate());
     return files;
   }
 
