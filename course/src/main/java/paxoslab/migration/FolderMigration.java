@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,6 +39,9 @@ public final class FolderMigration implements Closeable {
   /** The assumptions of the folder that the command writes to. */
   private final Set<Assumption> assumed = new LinkedHashSet<>();
 
+  /** Those of them that were made for an unknown rubric, and that this command's doesn't use. */
+  private final Set<Assumption> unused = new HashSet<>();
+
   /** Holds the files that last only for this command. */
   private @Nullable Path scratch;
 
@@ -49,24 +53,29 @@ public final class FolderMigration implements Closeable {
   /** Converts the folder that the command writes to, in place. It needn't exist. */
   public void migrate(ResultFolder results) throws IOException {
     Conversion planned = plan(results);
+    adopt(planned);
     if (planned.files.isEmpty() && planned.outdated.isEmpty()) {
-      assumed.addAll(planned.assumed);
       return;
     }
     try (Closeable lock = results.lock()) {
       // Another command may have written to the folder before this one got the lock.
       Conversion conversion = plan(results);
-      assumed.addAll(planned.assumed);
-      assumed.addAll(conversion.assumed);
+      adopt(conversion);
       new FolderVersion(FolderVersion.of(results).version(), List.copyOf(assumed)).save(results);
       for (Map.Entry<Path, byte[]> file : conversion.files.entrySet()) {
         WholeFile.writeDurably(file.getKey(), file.getValue());
       }
       for (ResultFolder folder : conversion.outdated) {
         ExportsMigration.migrate(folder);
-        saveVersion(folder);
+        new FolderVersion(FolderVersion.CURRENT, List.copyOf(assumed)).save(folder);
       }
     }
+  }
+
+  private void adopt(Conversion conversion) {
+    assumed.addAll(conversion.assumed);
+    unused.removeAll(conversion.assumed);
+    conversion.possible.stream().filter(assumed::add).forEach(unused::add);
   }
 
   /** Returns a folder that the command only reads, with its converted files kept elsewhere. */
@@ -81,7 +90,7 @@ public final class FolderMigration implements Closeable {
   public ResultFolder viewPart(ResultFolder part, ResultFolder target) throws IOException {
     Conversion conversion = plan(part);
     if (resultsIn(withLabs(target)).isEmpty()) {
-      assumed.addAll(conversion.assumed);
+      adopt(conversion);
     }
     return view(part, conversion);
   }
@@ -113,6 +122,7 @@ public final class FolderMigration implements Closeable {
     if (migration.applied().isEmpty()) {
       return Optional.empty();
     }
+    unused.removeAll(migration.applied());
     Path copy = scratch().resolve(rubric.getFileName());
     Files.write(copy, migration.text());
     return Optional.of(new AmendedRubric(copy, migration.additions()));
@@ -120,6 +130,7 @@ public final class FolderMigration implements Closeable {
 
   /** Marks a locked folder as current. Call it before saving anything else there. */
   public void saveVersion(ResultFolder folder) throws IOException {
+    assumed.removeAll(unused);
     new FolderVersion(FolderVersion.CURRENT, List.copyOf(assumed)).save(folder);
   }
 
@@ -127,14 +138,19 @@ public final class FolderMigration implements Closeable {
    * The changes that a folder needs.
    *
    * @param outdated those of its labs' folders and itself whose version is old, in this order
+   * @param possible what may have been assumed, if the folder's rubric is unknown
    * @param files the new contents of files
    */
   private record Conversion(
-      List<ResultFolder> outdated, Set<Assumption> assumed, Map<Path, byte[]> files) {}
+      List<ResultFolder> outdated,
+      Set<Assumption> assumed,
+      List<Assumption> possible,
+      Map<Path, byte[]> files) {}
 
   private Conversion plan(ResultFolder top) throws IOException {
     Conversion conversion =
-        new Conversion(new ArrayList<>(), new LinkedHashSet<>(), new LinkedHashMap<>());
+        new Conversion(
+            new ArrayList<>(), new LinkedHashSet<>(), new ArrayList<>(), new LinkedHashMap<>());
     List<ResultFolder> folders = withLabs(top);
     for (ResultFolder folder : folders) {
       FolderVersion saved = FolderVersion.of(folder);
@@ -156,7 +172,7 @@ public final class FolderMigration implements Closeable {
         && !Files.exists(top.root().resolve(".lock"))
         && savedRubrics(top).isEmpty()) {
       // The first release saved no rubric, and a copy may have lost it with all hidden files.
-      conversion.assumed.addAll(SplitTests.possibleAssumptions(resultsIn(folders)));
+      conversion.possible.addAll(SplitTests.possibleAssumptions(resultsIn(folders)));
     }
     return conversion;
   }
