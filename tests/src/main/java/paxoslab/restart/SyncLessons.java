@@ -8,7 +8,11 @@ import paxoslab.junit.Peers;
 import paxoslab.junit.Topic;
 
 /** Tests limits on the number of syncs: persisting everything always is correct, but slow. */
-@Topic(value = "Few syncs", title = "Limits on syncs", stage = 3)
+@Topic(
+    value = "Few syncs",
+    title = "Limits on syncs",
+    stage = 3,
+    noted = {"max-law", "min-bound", "done-honest"})
 class SyncLessons {
   /**
    * The limit for one decision. A peer that proposes and accepts needs three syncs: for its ballot
