@@ -1,4 +1,5 @@
 # Runs .ci/run, .ci/sandbox, and the README's commands on each system and each long-lived JDK.
+# On Linux, those commands also run on the newest JDK.
 # Its jobs for macOS and Windows have never run.
 # In a private copy, where minutes cost money, it runs only when started by hand.
 name: Systems
@@ -58,6 +59,9 @@ jobs:
       matrix:
         system: [ubuntu-24.04, macos-latest, windows-latest]
         java: ["17", "21", "25"]
+        include:
+          - system: ubuntu-24.04
+            java: latest
     runs-on: ${{ matrix.system }}
     timeout-minutes: 60
     steps:

@@ -8,7 +8,7 @@
     <version>0.1.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <!-- No code: a course's own project depends on this name (docs/instructor/own-project.md), and
+  <!-- No code: a course's own project depends on this name (docs/author/own-project.md), and
        gets the engine, the graded tests and the report. -->
   <artifactId>tests</artifactId>
   <name>Dependency for course projects</name>

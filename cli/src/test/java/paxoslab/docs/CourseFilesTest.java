@@ -215,9 +215,9 @@ class CourseFilesTest {
   }
 
   @Test
-  void instructorIndexLinksToEveryFileInItsFolder() throws IOException {
-    Markdown page = Markdown.read(COURSE.resolve("README.md"));
+  void indexLinksToEveryFileForInstructors() throws IOException {
+    Markdown page = Markdown.read(COURSE.resolveSibling("README.md"));
 
-    assertThat(page.links()).containsAll(files().filter(f -> !f.equals("README.md")).toList());
+    assertThat(page.links()).containsAll(files().map(file -> "instructor/" + file).toList());
   }
 }
