@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import paxoslab.cli.common.SandboxOption;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -86,6 +87,9 @@ final class CommandSources {
 
   private static void field(VariableTree field, CommandSpec spec, boolean repeated) {
     List<? extends AnnotationTree> annotations = field.getModifiers().getAnnotations();
+    if (field.getType().toString().equals(SandboxOption.class.getSimpleName())) {
+      spec.addMixin("sandbox", CommandSpec.forAnnotatedObject(new SandboxOption()));
+    }
     Class<?> type = repeated ? String[].class : typeOf(field.getType().toString());
     annotation(annotations, "Option")
         .ifPresent(
