@@ -26,7 +26,7 @@ class SolutionsAtTheLimitsTest {
       TestLevel.NIGHTLY ? RunOptions.defaults() : new RunOptions(1, null, false);
   private static final Set<String> LONGEST = Set.of("D08", "E03", "G08", "N07", "N12", "N13");
 
-  /** Only the peer of part D reports its done number without a decision, so it runs part A too. */
+  /** Part D's peer reports done without a decision, so it also runs part A's tests of that. */
   @ParameterizedTest(name = "solution {0} in part {1}")
   @CsvSource({"A, A", "B, B", "D, D", "D, A"})
   void solutionPassesEveryTest(Part solved, Part tested) {
@@ -37,6 +37,7 @@ class SolutionsAtTheLimitsTest {
       List<String> failures =
           tested.lessons().stream()
               .filter(test -> TestLevel.NIGHTLY || !LONGEST.contains(test.id()))
+              .filter(test -> solved == tested || test.id().startsWith("F"))
               .flatMap(
                   test ->
                       runner.run(test, SEEDS).runs().stream()
