@@ -9,6 +9,9 @@ record Assumption(String lab, String test, Kind kind) {
   /** It is about no lab or test. */
   static final Assumption NESTED_TESTS = new Assumption("", "", Kind.NESTED_TESTS);
 
+  /** It is about all of part B's attested tests. */
+  static final Assumption UNATTESTED = new Assumption("B", "", Kind.UNATTESTED);
+
   enum Kind {
     /** The test is left out with its origin. */
     LEAVE_OUT,
@@ -23,6 +26,8 @@ record Assumption(String lab, String test, Kind kind) {
     /** Its origin has the points of both, because an instructor's test has taken its id. */
     REPLACED,
     /** A topic may list tests, as in a suite's {@code rubric.json}. */
-    NESTED_TESTS
+    NESTED_TESTS,
+    /** The limit on attested tests doesn't count those of part B. */
+    UNATTESTED
   }
 }

@@ -6,11 +6,13 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile;
+import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.TopicTotal;
 import paxoslab.runner.LessonMethod;
 
@@ -77,6 +79,22 @@ record LabSettings(JsonObject course, String lab, List<LessonMethod> suite, bool
   private static @Nullable Integer number(JsonObject object, String field) {
     String text = text(object, field);
     return text.matches("\\+?\\d{1,9}(\\.0*)?") ? (int) Double.parseDouble(text) : null;
+  }
+
+  /** A test's points, also if it is left out. */
+  int points(LessonMethod test) {
+    boolean sharesTotal = topicOf(test.id()).isPresent() && counts(test);
+    return Objects.requireNonNullElse(
+        number(test.id(), "points"), sharesTotal ? shareOfTopic(test.id()) : test.points());
+  }
+
+  /** The percentage of the points that attested tests may have. */
+  int attestedShare() {
+    Integer share =
+        owner("attested").get("attested") instanceof JsonObject limit
+            ? number(limit, "share")
+            : null;
+    return Objects.requireNonNullElse(share, CourseRubric.DEFAULT.attestedShare());
   }
 
   /** The points that these tests have together without a course file. */

@@ -23,6 +23,7 @@ import paxoslab.migration.Assumption.Kind;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
 import paxoslab.store.Assignment;
+import paxoslab.store.Part;
 
 /**
  * Rewrites a course file so that it states what the releases of folder version 0 read into it.
@@ -72,6 +73,9 @@ final class RubricMigration {
         migration.followOrigins(lab, Assignment.of(lab, project, file).lessons());
       }
     }
+    LabSettings store = new LabSettings(course, "B", Part.B.lessons(), /* usesEntry= */ true);
+    migration.makeRoomForAttestedTests(store.ofCourse());
+    migration.makeRoomForAttestedTests(store);
     return migration;
   }
 
@@ -201,6 +205,18 @@ final class RubricMigration {
         makeRoomForSecretPoints(settings, origins, followers);
         return;
       }
+    }
+  }
+
+  private void makeRoomForAttestedTests(LabSettings settings) {
+    long total = settings.suite().stream().mapToLong(settings::points).sum();
+    long attested =
+        settings.suite().stream().filter(LessonMethod::attested).mapToLong(settings::points).sum();
+    if (attested * 100 > settings.attestedShare() * total && apply(Assumption.UNATTESTED)) {
+      JsonObject limit = new JsonObject();
+      limit.addProperty("share", (attested * 100 + total - 1) / total);
+      settings.owner("attested").add("attested", limit);
+      additions.add("\"attested\": " + limit);
     }
   }
 

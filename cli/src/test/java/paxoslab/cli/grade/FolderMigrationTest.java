@@ -98,6 +98,18 @@ class FolderMigrationTest {
   }
 
   @Test
+  void folderWhosePointsExceedTheLimitOnAttestedTestsOpens() throws IOException {
+    Folders.delete(root.resolve("results"));
+    Files.delete(root.resolve("course.json"));
+    folder.unpack(RELEASE + "attested.zip");
+    Map<String, String> before = tables(root.resolve("results"));
+
+    assertThat(folder.grade(0, "--out results --rubric course.json")).contains("attested");
+
+    assertThat(tables(root.resolve("results"))).isEqualTo(before);
+  }
+
+  @Test
   void errorInTheCourseFileNamesItsOwnLine() throws IOException {
     folder.write("course.json", course.replace("\"seeds\": 1", "\"seeds\": 0"));
 
