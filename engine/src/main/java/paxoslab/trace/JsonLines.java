@@ -235,7 +235,7 @@ public final class JsonLines implements Closeable {
     json.setNestingLimit(MAX_NESTING);
     try {
       JsonElement value = PARSER.read(json);
-      json.peek(); // It throws if more text follows the value.
+      var unused = json.peek(); // It throws if more text follows the value.
       return value;
     } catch (MalformedJsonException | EOFException e) {
       if (!characters.reachedEnd) {

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.view;
 
-
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;

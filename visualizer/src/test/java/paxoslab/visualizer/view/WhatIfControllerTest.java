@@ -1,6 +1,5 @@
 package paxoslab.visualizer.view;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.visualizer.view.Toolkit.whatIf;
 
