@@ -66,7 +66,7 @@ final class DeterminismCheck {
     }
     Supplier<SeedRun> repetition =
         () ->
-            runs.newSeededRun(test, run.seed(), ShortcutRunner.takenBy(run), ClassCopy.OTHER)
+            runs.newSeededRun(test, run.seed(), ShortcutRunner.isTakenBy(run), ClassCopy.OTHER)
                 .execute();
     SeedRun rerun =
         runs.quietly(

@@ -10,7 +10,6 @@ import paxoslab.host.ClassCopy;
 import paxoslab.host.HostFactory;
 import paxoslab.host.local.LocalHosts;
 import paxoslab.sim.Choices;
-import paxoslab.sim.Shortcut;
 import paxoslab.solution.Solution;
 
 /**
@@ -20,15 +19,14 @@ import paxoslab.solution.Solution;
  */
 record LessonRunFactory(
     Solution solution, CarrierPool pool, HostFactory factory, Runnable checkpoint) {
-  /** A complete run with random choices, which may take these shortcuts. */
-  LessonRun newSeededRun(
-      LessonMethod lesson, long seed, Map<Shortcut, Long> shortcuts, ClassCopy copy) {
-    return create(lesson, seed, Choices.seeded(seed, shortcuts), Integer.MAX_VALUE, copy);
+  /** A complete run with random choices, which may take {@link Choices#SLOW_LOOPS}. */
+  LessonRun newSeededRun(LessonMethod lesson, long seed, boolean maySlowLoops, ClassCopy copy) {
+    return create(lesson, seed, Choices.seeded(seed, maySlowLoops), Integer.MAX_VALUE, copy);
   }
 
   /** Creates a {@link #newSeededRun} run and executes it. */
-  MeasuredRun executeSeeded(LessonMethod lesson, long seed, Map<Shortcut, Long> shortcuts) {
-    LessonRun run = newSeededRun(lesson, seed, shortcuts, ClassCopy.ANY);
+  MeasuredRun executeSeeded(LessonMethod lesson, long seed, boolean maySlowLoops) {
+    LessonRun run = newSeededRun(lesson, seed, maySlowLoops, ClassCopy.ANY);
     return new MeasuredRun(run.execute(), run.hasWorked(), run.isRandomized());
   }
 

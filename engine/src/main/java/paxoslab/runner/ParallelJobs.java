@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.Processors;
 import paxoslab.host.local.LocalHosts;
-import paxoslab.sim.Shortcut;
+import paxoslab.sim.Choices;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Trace;
@@ -212,16 +212,14 @@ final class ParallelJobs {
   }
 
   /**
-   * Keeps only the events that the plan needs, and the choices that record the simulator's {@link
-   * Shortcut}s, because a batch's whole traces would fill the heap.
+   * Keeps only the events that the plan needs, and the choice {@link Choices#SLOW_LOOPS}, because a
+   * batch's whole traces would fill the heap.
    */
   private SeedRun trimTrace(SeedRun run) {
     Trace trace = run.trace();
-    List<Choice> shortcuts =
-        trace.choices().stream()
-            .filter(choice -> Shortcut.withKey(choice.key()).isPresent())
-            .toList();
+    List<Choice> keptChoices =
+        trace.choices().stream().filter(choice -> choice.key().equals(Choices.SLOW_LOOPS)).toList();
     List<TraceEvent> keptEvents = trace.events().stream().filter(plan::keepsEvent).toList();
-    return run.with(new Trace(trace.header(), shortcuts, keptEvents, trace.findings()));
+    return run.with(new Trace(trace.header(), keptChoices, keptEvents, trace.findings()));
   }
 }

@@ -1,56 +1,52 @@
 package paxoslab.runner;
 
-import java.util.EnumMap;
-import java.util.Map;
 import paxoslab.localize.BugKey;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Severity;
-import paxoslab.sim.Shortcut;
-import paxoslab.trace.Choice;
+import paxoslab.sim.Choices;
 import paxoslab.trace.Finding;
 
 /**
- * Runs one seed of a test with {@link Shortcut}s, which save work but may change the run's timing.
- * A run that fails is repeated without shortcuts, so a solution never fails because of them.
+ * Runs one seed of a test with the shortcut {@link Choices#SLOW_LOOPS}, which saves work but may
+ * change the run's timing. A run that fails is repeated without it, so a solution never fails
+ * because of it.
  */
 final class ShortcutRunner {
   private ShortcutRunner() {}
 
-  /** The shortcuts that a run took, with their values. */
-  static Map<Shortcut, Long> takenBy(SeedRun run) {
-    Map<Shortcut, Long> taken = new EnumMap<>(Shortcut.class);
-    for (Choice choice : run.trace().choices()) {
-      Shortcut.withKey(choice.key()).ifPresent(shortcut -> taken.put(shortcut, choice.value()));
-    }
-    return taken;
+  /** True if the run took the shortcut. */
+  static boolean isTakenBy(SeedRun run) {
+    return run.trace().choices().stream()
+        .anyMatch(choice -> choice.key().equals(Choices.SLOW_LOOPS));
   }
 
-  /** Returns the run that is graded, after confirming any failure in a run without shortcuts. */
+  /** Returns the run that is graded, after confirming any failure in a run without the shortcut. */
   static MeasuredRun runConfirmed(
       LessonRunFactory runs, LessonMethod test, long seed, boolean isLikelyToPass) {
     // No solution fails because of virtual threads, so a failure there costs a second run.
     MeasuredRun first =
         isLikelyToPass
             ? runs.preferringVirtual(
-                () -> withShortcuts(runs, test, seed), measured -> measured.run().passed())
-            : withShortcuts(runs, test, seed);
-    if (first.run().passed() || takenBy(first.run()).isEmpty()) {
+                () -> withShortcut(runs, test, seed), measured -> measured.run().passed())
+            : withShortcut(runs, test, seed);
+    if (first.run().passed() || !isTakenBy(first.run())) {
       return first;
     }
-    MeasuredRun exact = runs.quietly(() -> runs.executeSeeded(test, seed, Map.of()));
+    MeasuredRun exact =
+        runs.quietly(() -> runs.executeSeeded(test, seed, /* maySlowLoops= */ false));
     return !exact.run().passed() && canReportInstead(first.run(), exact.run()) ? first : exact;
   }
 
-  /** Runs with shortcuts, and doesn't confirm a failure. */
+  /** Runs with the shortcut, and doesn't confirm a failure. */
   static MeasuredRun runUnconfirmed(LessonRunFactory runs, LessonMethod test, long seed) {
-    return runs.preferringVirtual(() -> withShortcuts(runs, test, seed), any -> true);
+    return runs.preferringVirtual(() -> withShortcut(runs, test, seed), any -> true);
   }
 
-  private static MeasuredRun withShortcuts(LessonRunFactory runs, LessonMethod test, long seed) {
-    return runs.executeSeeded(test, seed, Map.of(Shortcut.SLOW_LOOPS, 1L));
+  private static MeasuredRun withShortcut(LessonRunFactory runs, LessonMethod test, long seed) {
+    return runs.executeSeeded(test, seed, /* maySlowLoops= */ true);
   }
 
-  /** True if the report can show the far shorter run with shortcuts instead of the exact one. */
+  /** True if the report can show the far shorter run with the shortcut instead of the exact one. */
   private static boolean canReportInstead(SeedRun run, SeedRun exact) {
     Finding failure = run.failure().orElseThrow();
     return BugKey.compute(failure).equals(BugKey.compute(exact.failure().orElseThrow()))

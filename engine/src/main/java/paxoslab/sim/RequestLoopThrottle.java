@@ -13,7 +13,7 @@ import paxoslab.trace.TraceEvent.Send;
  * Detects a node that repeats a request as soon as it has the reply, and always gets the same one.
  * Such a loop causes thousands of events in each virtual second, and a test may last an hour.
  *
- * <p>With {@link Shortcut#SLOW_LOOPS} the network delays each repeated reply by a tenth of the time
+ * <p>With {@link Choices#SLOW_LOOPS} the network delays each repeated reply by a tenth of the time
  * that the loop has lasted. A reply that differs is never delayed. The exchanges that would have
  * fit into a delay are counted, so that the run reaches the same limits.
  */
@@ -89,7 +89,7 @@ public final class RequestLoopThrottle {
   /** The id of the event at which that reply arrived. */
   private int lastReplyEvent;
 
-  /** True once the run has taken {@link Shortcut#SLOW_LOOPS}. */
+  /** True once the run has taken {@link Choices#SLOW_LOOPS}. */
   private boolean slowed;
 
   /** The calls that would have been made during the delays, including those of clients. */
@@ -152,7 +152,7 @@ public final class RequestLoopThrottle {
     long callsToSkip = 0;
     if (period > 0 && loop.repeats >= MIN_REPEATS) {
       latestRequests.put(request.from(), request);
-      slowed = slowed || world.choices.take(Shortcut.SLOW_LOOPS);
+      slowed = slowed || world.choices.slowsLoops();
       long maxDelay = Math.max(0, MAX_CALL_MICROS - (reply.t() - request.t()));
       callsToSkip =
           slowed ? Math.min(maxDelay, (reply.t() - loop.startTime) / AGE_PER_DELAY) / period : 0;

@@ -19,7 +19,6 @@ import paxoslab.junit.Peers;
 import paxoslab.junit.Topic;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
-import paxoslab.sim.Shortcut;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 
@@ -155,7 +154,7 @@ class ShortcutRunnerTest {
     SeedRun run = runner(REPEATS).run(lesson(1), 1);
 
     assertThat(run.failure()).isEmpty();
-    assertThat(ShortcutRunner.takenBy(run)).doesNotContainKey(Shortcut.SLOW_LOOPS);
+    assertThat(ShortcutRunner.isTakenBy(run)).isFalse();
   }
 
   @Test
