@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import paxoslab.intake.LeftOut;
@@ -83,7 +82,7 @@ public record SubmissionArchive(
                 files.put(folder + name, content);
               });
     }
-    byte[] zip = ZipFile.pack(files, Set.of());
+    byte[] zip = ZipFile.pack(files);
     if (zip.length > SubmissionLimits.MAX_SOURCE_BYTES) {
       throw new SolutionException(
           sources.name() + ": the zip would be bigger than a submission may be; shorten it");

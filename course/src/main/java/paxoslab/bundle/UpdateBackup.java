@@ -51,7 +51,7 @@ enum UpdateBackup {
     if (this == BEFORE_UNDO) {
       entries.put(UNDO_MARK, new byte[0]);
     }
-    return ZipFile.pack(entries, Set.of());
+    return ZipFile.pack(entries);
   }
 
   /** The series of an opened backup that has no number yet. */

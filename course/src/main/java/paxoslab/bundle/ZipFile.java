@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -33,8 +32,8 @@ public final class ZipFile {
   private ZipFile() {}
 
   /** Packs fewer than 65,535 files, by path, with slashes. */
-  public static byte[] pack(SortedMap<String, byte[]> files, Set<String> executable) {
-    return packWithModes(files, path -> executable.contains(path) ? EXECUTABLE : PLAIN);
+  public static byte[] pack(SortedMap<String, byte[]> files) {
+    return packWithModes(files, path -> PLAIN);
   }
 
   static byte[] packWithModes(SortedMap<String, byte[]> files, ToIntFunction<String> modeOfPath) {
@@ -54,7 +53,7 @@ public final class ZipFile {
   public static byte[] ofClasses(Map<String, byte[]> classes) {
     SortedMap<String, byte[]> jar = new TreeMap<>();
     classes.forEach((name, bytes) -> jar.put(name.replace('.', '/') + ".class", bytes));
-    return pack(jar, Set.of());
+    return pack(jar);
   }
 
   /** Packs and compresses files, as jars are. */

@@ -103,7 +103,7 @@ public final class FeedbackZip {
       files.removeFile(name);
       return Optional.empty();
     }
-    return Optional.of(files.writeFile(name, ZipFile.pack(pages, Set.of())));
+    return Optional.of(files.writeFile(name, ZipFile.pack(pages)));
   }
 
   /**

@@ -26,7 +26,7 @@ class ZipFileTest {
   @Test
   void filesKeepTheirContentsAndWhoMayRunThem(@TempDir Path directory) throws IOException {
     Path zip = directory.resolve("a.zip");
-    ZipFile.write(zip, ZipFile.pack(files, Set.of("a/run")), false);
+    ZipFile.write(zip, packed(), false);
 
     try (FileSystem in =
         FileSystems.newFileSystem(zip, Map.of("enablePosixFileAttributes", true))) {
@@ -38,6 +38,11 @@ class ZipFileTest {
     }
   }
 
+  private byte[] packed() {
+    return ZipFile.packWithModes(
+        files, path -> path.equals("a/run") ? ZipFile.EXECUTABLE : ZipFile.PLAIN);
+  }
+
   private static String modes(FileSystem zip, String path) throws IOException {
     Set<PosixFilePermission> modes = Files.getPosixFilePermissions(zip.getPath(path));
     return PosixFilePermissions.toString(modes);
@@ -45,7 +50,7 @@ class ZipFileTest {
 
   @Test
   void theSameFilesGiveTheSameBytes() {
-    assertThat(DigestUtils.sha256Hex(ZipFile.pack(files, Set.of("a/run"))))
+    assertThat(DigestUtils.sha256Hex(packed()))
         .isEqualTo("26dba08896c647718a18520850c3288a3d86bf016c9b5f807790a89957437749");
   }
 

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -241,7 +240,7 @@ class OnPaxosTest {
         .containsKey("paxoslab/reference/PaxosPeer.class")
         .doesNotContainKey("paxoslab/reference/KvServer.class");
     Files.createDirectories(root.resolve(ReferencePeers.PAXOS_JAR).getParent());
-    Files.write(root.resolve(ReferencePeers.PAXOS_JAR), ZipFile.pack(jar, Set.of()));
+    Files.write(root.resolve(ReferencePeers.PAXOS_JAR), ZipFile.pack(jar));
     Solution onStaffs = lock.solution("skeleton", "reference", root);
     assertThat(onStaffs.name()).isEqualTo("skeleton on the peers of reference");
     try (CarrierPool pool = new CarrierPool()) {

@@ -26,10 +26,6 @@ public sealed interface Placement {
     return new Child(jailChoice);
   }
 
-  default boolean isThisJvm() {
-    return this instanceof ThisJvm;
-  }
-
   /** As {@link SolutionFinder#compile}. */
   Solution compile(Sources sources, Path root);
 

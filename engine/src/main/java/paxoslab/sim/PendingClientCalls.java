@@ -53,6 +53,6 @@ final class PendingClientCalls {
         (id, t) ->
             TraceEvent.Result.ofStore(
                 id, t, client, operation.op(), operation.call(), completion.value(), cause));
-    listener.accept(new Completion(client, completion.call(), completion.value()));
+    listener.accept(new Completion(client, completion.value()));
   }
 }

@@ -107,22 +107,6 @@ public record Facts(
         budget);
   }
 
-  public Facts withFields(List<String> newFields) {
-    return new Facts(
-        key,
-        nodes,
-        values,
-        expected,
-        newFields,
-        logIndex,
-        waited,
-        countsVotes,
-        duplicate,
-        anomaly,
-        tasks,
-        budget);
-  }
-
   public Facts withWaited(long micros) {
     return new Facts(
         key,

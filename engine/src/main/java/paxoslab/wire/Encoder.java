@@ -98,18 +98,14 @@ public final class Encoder {
 
   /** Encodes any value; null becomes {@link Value.Nil}. */
   public static Value encode(Object object) {
-    return encode(object, null);
+    return new Encoder(null).whole(object, null);
   }
 
   /**
    * The same value, which shares its unchanged parts with an earlier one. A trace keeps each disk
-   * write, and a server may write its whole log for each new entry.
+   * write, and a server may write its whole log for each new entry. Items that an earlier call with
+   * this cache has seen are not taken apart.
    */
-  public static Value encode(Object object, @Nullable Value before) {
-    return new Encoder(null).whole(object, before);
-  }
-
-  /** The same, without taking apart the items that an earlier call with this cache has seen. */
   public static Value encode(Object object, @Nullable Value before, EncodedItems cache) {
     return new Encoder(cache.byIdentity()).whole(object, before);
   }

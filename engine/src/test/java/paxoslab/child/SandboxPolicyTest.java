@@ -23,7 +23,7 @@ class SandboxPolicyTest {
   }
 
   private boolean runsInThisJvm(String solution, String base) {
-    return SandboxPolicy.of(root).place(solution, base).isThisJvm();
+    return SandboxPolicy.of(root).place(solution, base) instanceof Placement.ThisJvm;
   }
 
   @ParameterizedTest
@@ -75,7 +75,7 @@ class SandboxPolicyTest {
 
     SandboxPolicy waived = new SandboxPolicy(root, /* isWaived= */ true);
     waived.requireTrusted(ada, null, "a live run");
-    assertThat(waived.place(ada, null).isThisJvm()).isTrue();
+    assertThat(waived.place(ada, null)).isSameAs(Placement.THIS_JVM);
     assertThat(waived.exempts(ada, null)).isTrue();
     assertThat(waived.exempts("skeleton", null)).isFalse();
   }

@@ -31,7 +31,8 @@ class EncoderTest {
   void earlierValueNeverChangesTheResult() {
     for (Object before : VALUES) {
       for (Object now : VALUES) {
-        assertThat(Encoder.encode(now, Encoder.encode(before))).isEqualTo(Encoder.encode(now));
+        assertThat(Encoder.encode(now, Encoder.encode(before), new EncodedItems()))
+            .isEqualTo(Encoder.encode(now));
       }
     }
   }
@@ -40,7 +41,9 @@ class EncoderTest {
   void longerLogSharesItsOldEntries() {
     Value.Sequence before = (Value.Sequence) Encoder.encode(List.of(new Entry(1, "a")));
     Value.Sequence now =
-        (Value.Sequence) Encoder.encode(List.of(new Entry(1, "a"), new Entry(1, "b")), before);
+        (Value.Sequence)
+            Encoder.encode(
+                List.of(new Entry(1, "a"), new Entry(1, "b")), before, new EncodedItems());
 
     assertThat(now.items().get(0)).isSameAs(before.items().get(0));
   }

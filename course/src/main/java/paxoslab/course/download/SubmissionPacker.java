@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import paxoslab.bundle.ZipFile;
@@ -55,7 +54,7 @@ final class SubmissionPacker {
       contents.put(file.getKey(), bytes);
     }
     Path target = folder.resolve(name + ".zip");
-    ZipFile.write(target, ZipFile.pack(contents, Set.of()), true);
+    ZipFile.write(target, ZipFile.pack(contents), true);
     return target;
   }
 }

@@ -109,16 +109,14 @@ public final class Submissions {
               .formatted(download, e.getMessage()));
     }
     Found found =
-        contents.isPresent()
-            ? unpack(download, contents.get(), handedIn)
-            : listPlainDirectory(download);
+        contents.isPresent() ? unpack(contents.get(), handedIn) : listPlainDirectory(download);
     if (found.paths.isEmpty()) {
       throw new CourseException(download + ": there are no submissions in it");
     }
     return found;
   }
 
-  private static Found unpack(Path download, DownloadSplitter contents, HandedInFolder handedIn)
+  private static Found unpack(DownloadSplitter contents, HandedInFolder handedIn)
       throws IOException {
     List<String> notes = new ArrayList<>(List.of(contents.summary()));
     notes.addAll(notGradedNote(contents.ignoredEntries));

@@ -71,17 +71,12 @@ abstract class Monitor {
     return step(event.id(), event.peer(), words, values);
   }
 
-  /**
-   * Reports a promise or an acceptance that is wrong; the text goes on after its ballot.
-   *
-   * @param cause null if the run shows none
-   */
-  final void reportYes(
-      Handling yes, String text, @Nullable Cause cause, List<Integer> evidence, Step... steps) {
+  /** Reports a promise or an acceptance that is wrong; the text goes on after its ballot. */
+  final void reportYes(Handling yes, String text, List<Integer> evidence, Step... steps) {
     String did =
         "%s %s ballot %d for instance %d"
             .formatted(name(yes.peer()), did(yes.isAccept()), yes.ballot(), yes.seq());
-    report(yes.seq(), yes.reply(), did + text, evidence, cause, steps);
+    report(yes.seq(), yes.reply(), did + text, evidence, /* cause= */ null, steps);
   }
 
   /** Reports a yes below a ballot that the acceptor had promised or accepted before. */

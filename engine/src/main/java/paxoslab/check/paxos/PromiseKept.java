@@ -26,7 +26,6 @@ final class PromiseKept extends Monitor {
       reportYes(
           handling,
           text.formatted(overtaken.ballot()),
-          null,
           List.of(handling.deliver, overtaken.at()),
           step(handling.deliver, handling.peer(), "began to handle accept %d", handling.ballot()),
           step(

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
@@ -205,7 +204,7 @@ class ForeignFilesTest {
   private static byte[] zip(String... paths) throws IOException {
     TreeMap<String, byte[]> files = new TreeMap<>();
     Stream.of(paths).forEach(path -> files.put(path, path.getBytes(UTF_8)));
-    return ZipFile.pack(files, Set.of());
+    return ZipFile.pack(files);
   }
 
   private void copyReference() throws IOException {

@@ -249,11 +249,6 @@ public final class Labels {
     return points.stream().map(sketch::place).toList();
   }
 
-  /** The rows of a text that has no room in one. */
-  public static List<String> halves(String text) {
-    return LabelSearch.splitIntoRows(text);
-  }
-
   /** Writes all labels that find a place. Nothing may be added afterwards. */
   public void write(Cache cache) {
     LabelSearch.Input input = new LabelSearch.Input(area, labels, lines, edges, taken, required);

@@ -125,7 +125,7 @@ public final class WhatIfColumns {
         step >= 0;
         step = drawn.nextSetBit(run.lastOfStep(step) + 1)) {
       Arrow incoming = run.arrows().ending(step).findFirst().orElse(null);
-      double gap = gapBefore(step, incoming, previous);
+      double gap = gapBefore(step, previous);
       // Skipped events need positions too, because they may start a term or heal a partition.
       if (previous >= 0) {
         double between = gap > 0 ? rightmost + gap / 2 : position(previous);
@@ -162,7 +162,7 @@ public final class WhatIfColumns {
    *
    * @param previous the previous drawn step; -1 for none
    */
-  private double gapBefore(int step, @Nullable Arrow incoming, int previous) {
+  private double gapBefore(int step, int previous) {
     boolean isCall = run.event(step) instanceof TraceEvent.Call;
     if (previous < 0) {
       if (outcome && Roles.of(run).at(step, Math.max(0, run.lane(step))).leads()) {

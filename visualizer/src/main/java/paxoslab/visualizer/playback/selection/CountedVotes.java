@@ -19,7 +19,6 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * because a node may sleep before it acts, and a server that the test scripts records no causes.
  */
 public final class CountedVotes {
-  private final Timeline run;
 
   /** By the index of an action, the votes that had arrived. */
   private final Map<Integer, List<Arrow>> votesByAction = new HashMap<>();
@@ -34,7 +33,6 @@ public final class CountedVotes {
   }
 
   private CountedVotes(Timeline run) {
-    this.run = run;
     votesByAction.putAll(Proposers.of(run).votesByAction());
     Map<Election, List<Arrow>> votes = new HashMap<>();
     BitSet leaderChanges = new BitSet();

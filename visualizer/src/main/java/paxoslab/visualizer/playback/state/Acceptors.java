@@ -30,7 +30,6 @@ public final class Acceptors {
   private final BitSet active = new BitSet();
 
   private final boolean manyInstances;
-  private final int highestInstance;
 
   private record Acceptor(int instance, int peer) {}
 
@@ -42,11 +41,9 @@ public final class Acceptors {
     this.timeline = timeline;
     ReconstructedDisks disks = ReconstructedDisks.of(timeline);
     Votes votes = Votes.of(timeline);
-    int highest = 0;
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
       int instance = instance(i);
-      highest = Math.max(highest, instance);
       ofInstances.set(i, instance >= 0);
       active.set(i, ofInstances.get(i) && !isPending(event));
       for (Vote vote : votes.touching(i)) {
@@ -65,7 +62,6 @@ public final class Acceptors {
       }
     }
     manyInstances = areMany(ofInstances.stream());
-    highestInstance = highest;
   }
 
   /** True where a proposer begins phase 2, and nothing ever shows how it has voted itself. */
@@ -77,11 +73,6 @@ public final class Acceptors {
         && at(index, accept.seq(), lane).np() <= accept.n()
         && Votes.of(timeline).inPhase(accept.seq(), accept.n(), Phase.ACCEPT).stream()
             .noneMatch(vote -> vote.acceptor() == lane);
-  }
-
-  /** The highest instance that any event is about; 0 if there is none. */
-  public int highestInstance() {
-    return highestInstance;
   }
 
   /** What a peer has told in a life that has ended says nothing of what it knows in the next. */

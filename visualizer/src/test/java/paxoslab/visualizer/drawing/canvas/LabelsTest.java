@@ -127,8 +127,8 @@ class LabelsTest {
 
   @Test
   void aLabelWrapsBeforeItsValueIfOneRowDoesNotFit() {
-    assertThat(Labels.halves("accept 6 \"v0\"")).containsExactly("accept 6", "\"v0\"");
-    assertThat(Labels.halves("promise 6, had 3 \"x\""))
+    assertThat(LabelSearch.splitIntoRows("accept 6 \"v0\"")).containsExactly("accept 6", "\"v0\"");
+    assertThat(LabelSearch.splitIntoRows("promise 6, had 3 \"x\""))
         .containsExactly("promise 6,", "had 3 \"x\"");
   }
 

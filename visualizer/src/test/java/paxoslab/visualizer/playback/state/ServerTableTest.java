@@ -12,6 +12,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
+import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -134,7 +135,9 @@ class ServerTableTest {
     Finding broken = Finding.of(law, "s0 said yes.").by(law).at(got + 1, 0);
     Trace adapted = run(List.of(broken)).trace();
     Finding parsed = adapted.findings().get(0);
-    Finding named = parsed.with(parsed.facts().withFields(List.of("prevLogIndex")));
+    List<String> fields = List.of("prevLogIndex");
+    Finding named =
+        parsed.with(new Facts("", List.of(), List.of(), List.of(), fields, 0, 0, false, false));
     Timeline run = new Timeline(new Trace(adapted.header(), List.of(), events, List.of(named)));
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * 7);
     Drawing picture = diagram.draw(DrawingOptions.of(1920, 1080, Theme.DARK), got + 1);
