@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * classes in the jar, so editing the sources can't change a grade.
  */
 public final class TestSources {
-  /** Their source root. Older trees may have left other sources in {@code tests/src}. */
+  /** Their source root. It is apart from {@code tests/src}, where a tree may have other sources. */
   public static final String FOLDER = "tests/java/";
 
   private static final String SUITE_PACKAGES = "paxoslab/(?:graded|store|restart)/";

@@ -18,8 +18,8 @@ import paxoslab.course.people.Worksheet;
 /**
  * Decides whom the number in a feedback file's name addresses in one Moodle assignment.
  *
- * <p>In a group assignment, current versions read it as a group's id, and give the file to that
- * group's present members. Older versions read a participant's number. The two ranges overlap, so
+ * <p>In a group assignment, Moodle reads it as a group's id, and gives the file to that group's
+ * present members. Older Moodle versions read a participant's number. The two ranges overlap, so
  * the download decides: it has {@code Red_12} or {@code Red-Ada Ash_13}. No other file has a
  * group's id.
  *

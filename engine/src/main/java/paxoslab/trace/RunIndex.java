@@ -79,7 +79,7 @@ public class RunIndex {
     if (finding.blamed().isPresent()) {
       return finding.blamed().get().event();
     }
-    // In older traces the origin's event is guessed from the text, which works only for lost state.
+    // Without a proof, the event may be guessed from the text, which works only for lost state.
     boolean isOriginReliable =
         finding.origin().proved() || Cause.STATE_LOST.id().equals(finding.cause());
     if (isOriginReliable && finding.origin().event() != TraceEvent.NONE) {

@@ -5,10 +5,7 @@ package paxoslab.trace;
  * headlines and captions don't.
  */
 public record Sentence(String text) {
-  /**
-   * Accepts a text with or without a final full stop, because labs and older traces supply both
-   * kinds.
-   */
+  /** Accepts a text with or without a final full stop, because labs and traces supply both. */
   public static Sentence of(String text) {
     boolean hasStop = text.endsWith(".") && !text.endsWith("..");
     return new Sentence(hasStop ? text.substring(0, text.length() - 1) : text);

@@ -179,7 +179,7 @@ public final class PendingDates {
     entries.removeIf(entry -> entry.awaits(submission));
   }
 
-  /** Adds a row that an earlier release saved beside the results. */
+  /** Adds a row of a folder's saved roster, unless the person has dates already. */
   public void addIfAbsent(int person, RosterRow row) {
     Entry entry = Entry.from(person, "", row, /* awaitsTeam= */ false).withoutDeadline();
     if (!entry.isEmpty() && entriesOf(person).isEmpty()) {

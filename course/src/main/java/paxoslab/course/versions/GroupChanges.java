@@ -43,7 +43,7 @@ final class GroupChanges {
     return !hasStaffTime && rowsWithGroup.contains(row) && !groups.isEmpty() && !isStillMember;
   }
 
-  /** A group's submission is called {@code Red_12}, or {@code Red-Ada Ash_13} in older versions. */
+  /** Moodle calls a group's submission {@code Red_12} or {@code Red-Ada Ash_13}, by its version. */
   private List<String> groupsNamedBy(String submission) {
     List<String> names = new ArrayList<>();
     names.add(SubmissionIndex.inferEntry(submission).name());
