@@ -3,8 +3,8 @@
  *
  * <p>Adds a workload to {@code ./lab bench}.
  *
- * <p>Imports {@code bench}, {@code cli.run}, {@code config}, {@code debug}, {@code explore}, {@code
- * solution}, {@code store}, {@code trace}, {@code visualizer.cluster}, {@code
+ * <p>Imports {@code bench}, {@code child}, {@code cli.run}, {@code config}, {@code debug}, {@code
+ * explore}, {@code solution}, {@code store}, {@code trace}, {@code visualizer.cluster}, {@code
  * visualizer.cluster.live}, {@code visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code
  * visualizer.drawing.layout}, {@code visualizer.image}, {@code visualizer.playback}, {@code
  * visualizer.playback.file}, {@code visualizer.playback.source}, {@code visualizer.steps}.

@@ -12,11 +12,11 @@
  *
  * <p>Needs no screen.
  *
- * <p>Imports {@code config}, {@code debug}, {@code diagnose}, {@code explore}, {@code faults},
- * {@code host}, {@code rules}, {@code runner}, {@code sim}, {@code solution}, {@code store}, {@code
- * topology}, {@code trace}, {@code visualizer.drawing.layout}, {@code visualizer.playback}, {@code
- * visualizer.playback.ballots}, {@code visualizer.playback.file}, {@code
- * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
+ * <p>Imports {@code child}, {@code config}, {@code debug}, {@code diagnose}, {@code explore},
+ * {@code faults}, {@code host}, {@code rules}, {@code runner}, {@code sim}, {@code solution},
+ * {@code store}, {@code topology}, {@code trace}, {@code visualizer.drawing.layout}, {@code
+ * visualizer.playback}, {@code visualizer.playback.ballots}, {@code visualizer.playback.file},
+ * {@code visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
  * visualizer.playback.selection}, {@code visualizer.playback.source}, {@code
  * visualizer.playback.state}, {@code wire}.
  *

@@ -2,10 +2,10 @@
  * The window: its screens, bars and keys, and the run that is open. {@link
  * paxoslab.visualizer.view.LabWindow} is the entry point.
  *
- * <p>Imports {@code cli.common}, {@code cli.run}, {@code config}, {@code course}, {@code
- * course.rubric}, {@code debug}, {@code diagnose}, {@code explore}, {@code junit}, {@code report},
- * {@code runner}, {@code solution}, {@code store}, {@code trace}, {@code util.files}, {@code
- * visualizer.branch}, {@code visualizer.cluster}, {@code visualizer.cluster.live}, {@code
+ * <p>Imports {@code child}, {@code cli.common}, {@code cli.run}, {@code config}, {@code course},
+ * {@code course.rubric}, {@code debug}, {@code diagnose}, {@code explore}, {@code junit}, {@code
+ * report}, {@code runner}, {@code solution}, {@code store}, {@code trace}, {@code util.files},
+ * {@code visualizer.branch}, {@code visualizer.cluster}, {@code visualizer.cluster.live}, {@code
  * visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code
  * visualizer.drawing.panes}, {@code visualizer.gallery}, {@code visualizer.image}, {@code
  * visualizer.overview}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
