@@ -22,6 +22,7 @@ import paxoslab.report.TestFailures;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.solution.Solution;
+import paxoslab.util.Daemons;
 import paxoslab.util.LineWrap;
 
 /**
@@ -62,12 +63,9 @@ final class JUnitBridge implements RootCommand.ResultListener {
 
   static JUnitBridge start(Path root, List<String> command) {
     JUnitBridge run = new JUnitBridge();
-    Thread thread =
-        new Thread(
-            () -> run.outcome.completeAsync(() -> run.execute(root, command), Runnable::run),
-            "lab test");
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start(
+        "lab test",
+        () -> run.outcome.completeAsync(() -> run.execute(root, command), Runnable::run));
     return run;
   }
 

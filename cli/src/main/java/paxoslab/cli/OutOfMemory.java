@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Surroundings;
+import paxoslab.util.Daemons;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
@@ -37,9 +38,7 @@ final class OutOfMemory implements Thread.UncaughtExceptionHandler {
     Thread.setDefaultUncaughtExceptionHandler(this);
     if (args.length > 0 && TRACE_READING_COMMANDS.contains(args[0])) {
       String line = "lab " + args[0] + ": " + text("");
-      Thread watch = new Thread(() -> exitWhenThrashing(line), "heap watch");
-      watch.setDaemon(true);
-      watch.start();
+      Daemons.start("heap watch", () -> exitWhenThrashing(line));
     }
   }
 

@@ -16,6 +16,7 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.LabKit;
 import paxoslab.solution.ReferencePeers;
+import paxoslab.util.Resources;
 
 /**
  * Packs an autograder for Gradescope: the grader and its libraries, with the two scripts that
@@ -44,8 +45,8 @@ public record Autograder(SortedMap<String, byte[]> files) {
       @Nullable Path courseTests)
       throws IOException {
     Autograder autograder = new Autograder(new TreeMap<>());
-    autograder.files.put(SETUP, ProjectFiles.resource("gradescope/" + SETUP));
-    autograder.files.put(RUN, ProjectFiles.resource("gradescope/" + RUN));
+    autograder.files.put(SETUP, Resources.bytes(Autograder.class, "gradescope/" + SETUP));
+    autograder.files.put(RUN, Resources.bytes(Autograder.class, "gradescope/" + RUN));
     LabClassPath lab = LabClassPath.of(classPath);
     lab.libraries().forEach((name, jar) -> autograder.files.put(LIBRARIES + name, jar));
     // The autograder doesn't need the visualizer.

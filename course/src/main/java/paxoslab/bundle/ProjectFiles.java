@@ -1,7 +1,6 @@
 package paxoslab.bundle;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -110,13 +109,6 @@ public final class ProjectFiles {
           .map(file -> folder.relativize(file).toString().replace('\\', '/'))
           .filter(path -> !NOT_OURS.matcher(path).find())
           .collect(Collectors.toCollection(TreeSet::new));
-    }
-  }
-
-  /** A file beside this class. */
-  static byte[] resource(String name) throws IOException {
-    try (InputStream in = ProjectFiles.class.getResourceAsStream(name)) {
-      return Objects.requireNonNull(in, name).readAllBytes();
     }
   }
 }

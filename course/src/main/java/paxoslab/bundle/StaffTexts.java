@@ -1,7 +1,6 @@
 package paxoslab.bundle;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +12,7 @@ import paxoslab.faults.FaultFile;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.util.Resources;
 
 /** The texts and names that a student must not get: of classes, hidden lessons and faults. */
 record StaffTexts(Runs runs, Set<String> types, Set<String> hidden, Set<String> faults, int files) {
@@ -40,7 +40,7 @@ record StaffTexts(Runs runs, Set<String> types, Set<String> hidden, Set<String> 
   static StaffTexts of(Path root) throws IOException {
     Runs runs = new Runs();
     // The code that the interfaces make alike in every peer.
-    runs.allow(new String(ProjectFiles.resource("common.txt"), StandardCharsets.UTF_8));
+    runs.allow(Resources.text(StaffTexts.class, "common.txt"));
     allowStubs(runs, root.resolve(SolutionFinder.SKELETON_SOURCES));
     int files = 0;
     for (String folder : Stream.concat(Stream.of(STAFF), JarKind.testFolders()).toList()) {

@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import paxoslab.util.Resources;
 
 /**
  * Generates the Maven and editor configuration of the student's folder: one module, whose
@@ -113,7 +114,7 @@ final class StudentProject {
     String text = new String(content, StandardCharsets.UTF_8);
     String adapted;
     if (path.equals(POM)) {
-      adapted = fillTemplate(readResource("student/pom.xml"));
+      adapted = fillTemplate(Resources.text(StudentProject.class, "student/pom.xml"));
     } else if (path.equals(Changelog.NAME)) {
       adapted = Changelog.forStudents(FileTexts.decode(content));
     } else if (TestSources.isOriginal(path)) {
@@ -172,10 +173,6 @@ final class StudentProject {
       placeholder.appendReplacement(filled, Matcher.quoteReplacement(value));
     }
     return placeholder.appendTail(filled).toString();
-  }
-
-  private static String readResource(String resource) throws IOException {
-    return new String(ProjectFiles.resource(resource), StandardCharsets.UTF_8);
   }
 
   private Optional<String> pluginVersion(String name) {

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import paxoslab.util.Resources;
 
 /**
  * Collects the notices and licences of a package's libraries from their jars. Identical texts
@@ -63,7 +64,7 @@ final class ThirdParty {
     for (Map.Entry<String, byte[]> jar : libraries.entrySet()) {
       List<String> texts = licenceTexts(jar.getValue());
       if (jar.getKey().startsWith("asm-")) {
-        texts.add(normalize(ProjectFiles.resource("asm-licence.txt")));
+        texts.add(normalize(Resources.bytes(ThirdParty.class, "asm-licence.txt")));
       } else if (jar.getKey().startsWith("juniversalchardet-")) {
         texts.add(CHARSET_DETECTOR_SOURCES);
       }
@@ -93,7 +94,9 @@ final class ThirdParty {
             List.of("IBM Plex Sans and IBM Plex Mono, in " + JarKind.WINDOW.baseName + "-*.jar"));
       }
     }
-    jarsByText.put(normalize(ProjectFiles.resource("toolkit-licence.txt")), List.of("javafx*.jar"));
+    jarsByText.put(
+        normalize(Resources.bytes(ThirdParty.class, "toolkit-licence.txt")),
+        List.of("javafx*.jar"));
     StringBuilder notices = new StringBuilder("Paxos Lab includes this third-party software.\n");
     jarsByText.forEach(
         (text, jars) -> {

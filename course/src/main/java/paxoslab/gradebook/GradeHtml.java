@@ -1,20 +1,17 @@
 package paxoslab.gradebook;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import paxoslab.util.Markup;
+import paxoslab.util.Resources;
 
 /**
  * Builds self-contained HTML pages with no scripts or external resources. A content security policy
  * forbids both, so even text that bypassed {@link #escape} would be harmless.
  */
 final class GradeHtml {
-  private static final String STYLESHEET = "pages.css";
-  private static final String CSS = loadStylesheet();
+  private static final String CSS = Resources.text(GradeHtml.class, "pages.css");
   private static final Pattern CONTROL_CHARACTERS =
       Pattern.compile("[\\p{Cc}\\p{Cs}\\u202a-\\u202e\\u2066-\\u2069&&[^\\n\\t]]");
 
@@ -51,15 +48,6 @@ final class GradeHtml {
     </html>
     """
         .formatted(escape(title), CSS, escape(aboveHeading), escape(heading), belowHeading, main);
-  }
-
-  private static String loadStylesheet() {
-    try (InputStream in = GradeHtml.class.getResourceAsStream(STYLESHEET)) {
-      return new String(
-          Objects.requireNonNull(in, STYLESHEET).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new IllegalStateException("the lab lacks " + STYLESHEET, e);
-    }
   }
 
   static String note(String sentence) {

@@ -21,7 +21,7 @@ final class ExportsMigration {
   private ExportsMigration() {}
 
   static void migrate(ResultFolder folder) throws IOException {
-    for (Path copy : RecordsMigration.list(folder.root(), COPY_PREFIX + "*")) {
+    for (Path copy : Folders.entries(folder.root(), COPY_PREFIX + "*")) {
       String name = copy.getFileName().toString().substring(COPY_PREFIX.length());
       new WrittenFiles(folder.root(), name).record(folder.root().resolve(name), copy);
       HeldFiles.delete(copy);

@@ -189,12 +189,12 @@ public final class FolderMigration implements Closeable {
   }
 
   private static List<Path> savedRubrics(ResultFolder folder) throws IOException {
-    return RecordsMigration.list(folder.root(), ".rubric-*.json");
+    return Folders.entries(folder.root(), ".rubric-*.json");
   }
 
   private static List<ResultFolder> withLabs(ResultFolder top) throws IOException {
     List<ResultFolder> folders = new ArrayList<>();
-    for (Path lab : RecordsMigration.list(top.root().resolve(ResultFolder.LABS), "*")) {
+    for (Path lab : Folders.entries(top.root().resolve(ResultFolder.LABS))) {
       folders.add(top.lab(lab.getFileName().toString()));
     }
     folders.add(top);

@@ -9,10 +9,8 @@ import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -117,16 +115,5 @@ final class RecordsMigration {
 
   private static Map<Path, byte[]> content(Path file, String text) {
     return Map.of(file, text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  /** The entries of a folder that match a glob, by name; empty if there is no such folder. */
-  static List<Path> list(Path folder, String glob) throws IOException {
-    List<Path> entries = new ArrayList<>();
-    if (Files.isDirectory(folder)) {
-      try (DirectoryStream<Path> matches = Files.newDirectoryStream(folder, glob)) {
-        matches.forEach(entries::add);
-      }
-    }
-    return entries.stream().sorted().toList();
   }
 }

@@ -5,13 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import paxoslab.api.Request;
 import paxoslab.recorder.Tape;
 import paxoslab.recorder.Tape.Shape;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Encoder;
-import paxoslab.wire.LabRequest;
+import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
@@ -46,7 +44,7 @@ final class OperationSearch {
     this.trace = trace;
     this.lastRequest = sent.get(sent.size() - 1);
     this.requests = sent.stream().filter(send -> send.msg().equals(lastRequest.msg())).toList();
-    Value.Struct body = body(lastRequest.msg());
+    Value.Struct body = Messages.body(lastRequest.msg());
     this.requestType = body.type().replaceFirst(".*[.$]", "");
     this.requestValues = leaves(body).toList();
   }
@@ -107,10 +105,6 @@ final class OperationSearch {
   /** True if the line belongs to an implementation of {@code StateMachine.apply}. */
   private static boolean isInApply(RecordedLine line) {
     return line.method().applies();
-  }
-
-  private static Value.Struct body(Request<?> request) {
-    return request instanceof LabRequest lab ? lab.body() : (Value.Struct) Encoder.encode(request);
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import org.apache.commons.lang3.StringUtils;
 import paxoslab.trace.Facts.Budget;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Place;
 
 /** Lays out what an exceeded budget was spent on, above its limit. */
@@ -34,10 +35,7 @@ record BudgetTable(Budget budget) {
   }
 
   private String forUnits(int units) {
-    if (units == 0) {
-      return "";
-    }
-    return " for " + number(units) + " " + budget.unit() + (units == 1 ? "" : "s");
+    return units == 0 ? "" : " for " + Phrases.count(units, budget.unit());
   }
 
   private String amountLine(long amount, int units, String description) {

@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import paxoslab.host.CarrierPool;
+import paxoslab.util.Daemons;
 
 /**
  * Runs schedules ahead on several threads, and returns them in the order of their seeds, so that a
@@ -42,17 +43,11 @@ final class ParallelRunner implements AutoCloseable {
    * @param seedStep the distance from one seed to the next
    */
   ParallelRunner(int threadCount, ScheduleRunner schedules, long firstSeed, int seedStep) {
-    this.threads = Executors.newFixedThreadPool(threadCount, ParallelRunner::newDaemonThread);
+    this.threads = Executors.newFixedThreadPool(threadCount, Daemons.factory("paxoslab-player"));
     this.schedules = ThreadLocal.withInitial(() -> schedules.withPool(newPool()));
     this.maxPendingBatches = threadCount * PENDING_BATCHES_PER_THREAD;
     this.seedStep = seedStep;
     this.nextSeed = firstSeed;
-  }
-
-  private static Thread newDaemonThread(Runnable work) {
-    Thread thread = new Thread(work, "paxoslab-player");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /**

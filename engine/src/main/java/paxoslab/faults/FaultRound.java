@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import paxoslab.solution.Solution;
+import paxoslab.util.Daemons;
 
 /**
  * Runs a {@link FaultTrial} for each of many seeded bugs, two at a time. The results don't depend
@@ -36,7 +37,7 @@ public record FaultRound(FaultTrial trial) {
       List<FaultFile> faults, boolean runAllTests, Consumer<FaultVerdict> listener)
       throws InterruptedException {
     ExecutorService pool =
-        Executors.newFixedThreadPool(PARALLEL_TRIALS, FaultRound::newDaemonThread);
+        Executors.newFixedThreadPool(PARALLEL_TRIALS, Daemons.factory("lab-faults"));
     try {
       List<Future<Solution>> compiled =
           faults.stream().map(fault -> pool.submit(() -> trial.broken(fault))).toList();
@@ -66,11 +67,5 @@ public record FaultRound(FaultTrial trial) {
       }
       throw new IllegalStateException("a seeded bug could not be tried", e.getCause());
     }
-  }
-
-  private static Thread newDaemonThread(Runnable work) {
-    Thread thread = new Thread(work, "lab-faults");
-    thread.setDaemon(true);
-    return thread;
   }
 }

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import paxoslab.trace.JsonLines;
 import paxoslab.trace.JsonValue;
 import paxoslab.trace.TraceFormatException;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Value;
 
 /** Reads histories from files, compressed or not: {@code docs/formats/history.md}. */
@@ -148,9 +149,6 @@ public final class HistoryReader {
     }
     List<String> names =
         candidates.stream().map(candidate -> '"' + name.apply(candidate) + '"').toList();
-    int last = names.size() - 1;
-    String expected =
-        (last > 0 ? String.join(", ", names.subList(0, last)) + " or " : "") + names.get(last);
-    throw line.error("op", "expected %s, found \"%s\"".formatted(expected, op));
+    throw line.error("op", "expected %s, found \"%s\"".formatted(Phrases.joinWithOr(names), op));
   }
 }

@@ -8,6 +8,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Summary;
 import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Value;
 
 /**
@@ -94,14 +95,12 @@ record WrongResultText(ClientResultChecks checks, ClientOperation wrongOperation
     }
     List<String> names =
         crashes.stream().map(crash -> checks.nodeName(crash.peer())).distinct().toList();
-    int last = names.size() - 1;
-    String others = last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ";
     String time = VirtualTime.formatExact(OperationText.roundToMillis(crashes.get(0).t()));
     return finding
         .saying(
             finding
                 .sentence()
-                .followedBy(others + names.get(last) + " crashed at " + time)
+                .followedBy(Phrases.joinWithAnd(names) + " crashed at " + time)
                 .withFullStop())
         .shownBy(
             Stream.concat(finding.evidence().stream(), crashes.stream().map(Kill::id))

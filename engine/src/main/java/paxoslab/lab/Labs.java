@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.history.Model;
 import paxoslab.solution.LabKit;
@@ -19,6 +18,7 @@ import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.trace.Header;
+import paxoslab.util.files.Folders;
 import paxoslab.util.files.OutputFolder;
 
 /**
@@ -60,14 +60,12 @@ public final class Labs {
     SortedMap<String, Path> labs = new TreeMap<>();
     for (Path parent : List.of(Path.of(""), root)) {
       Path labsFolder = parent.resolve(FOLDER).toAbsolutePath().normalize();
-      if (Files.isDirectory(labsFolder)) {
-        try (Stream<Path> folders = Files.list(labsFolder)) {
-          folders
-              .filter(Labs::isLab)
-              .forEach(folder -> labs.put(folder.getFileName().toString(), folder));
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        }
+      try {
+        Folders.entries(labsFolder).stream()
+            .filter(Labs::isLab)
+            .forEach(folder -> labs.put(folder.getFileName().toString(), folder));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
     }
     return labs;

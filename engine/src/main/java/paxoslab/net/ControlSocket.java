@@ -16,6 +16,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import paxoslab.os.HeldFiles;
+import paxoslab.util.Daemons;
 
 /**
  * Lets another terminal inject faults, such as {@code kill s2}, into a run of real processes. The
@@ -63,7 +64,7 @@ public final class ControlSocket implements Closeable {
             launcher.token,
             String.valueOf(launcher.httpPort(0))));
     ControlSocket control = new ControlSocket(launcher, file, socket);
-    ServerLinks.startDaemon("control", control::listen);
+    Daemons.start("paxoslab-control", control::listen);
     return control;
   }
 

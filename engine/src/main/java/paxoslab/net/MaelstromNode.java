@@ -21,6 +21,7 @@ import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.net.MaelstromMessage.MalformedException;
 import paxoslab.solution.Solution;
+import paxoslab.util.Daemons;
 import paxoslab.wire.Encoder;
 
 /**
@@ -103,7 +104,7 @@ public final class MaelstromNode implements Reactor.Transport {
       try {
         if (request.string("type").equals("init")) {
           MaelstromNode node = new MaelstromNode(request, solution, out, log);
-          ServerLinks.startDaemon("maelstrom", () -> node.listen(in, onInputEnd));
+          Daemons.start("paxoslab-maelstrom", () -> node.listen(in, onInputEnd));
           return Optional.of(node.reactor.run());
         }
         out.println(request.error(self, UNAVAILABLE, "this node needs init first").toJson());

@@ -17,6 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent.Why;
+import paxoslab.util.Daemons;
 
 /**
  * Manages one process's loopback connections to the other servers, and applies partitions and
@@ -65,17 +66,10 @@ final class ServerLinks implements Reactor.Transport, Closeable {
 
   /** Starts carrying messages to and from a reactor. */
   void open(Reactor reactor) {
-    startDaemon("accept", () -> acceptLoop(reactor));
+    Daemons.start("paxoslab-accept", () -> acceptLoop(reactor));
     for (Link link : links) {
-      startDaemon("send", () -> sendLoop(link, reactor));
+      Daemons.start("paxoslab-send", () -> sendLoop(link, reactor));
     }
-  }
-
-  /** Starts a thread that doesn't keep the process alive. */
-  static void startDaemon(String threadName, Runnable work) {
-    Thread thread = new Thread(work, "paxoslab-" + threadName);
-    thread.setDaemon(true);
-    thread.start();
   }
 
   /** Sets how to reach a server; the port of a dead one is 0. */
@@ -169,7 +163,7 @@ final class ServerLinks implements Reactor.Transport, Closeable {
     while (!socket.isClosed()) {
       try {
         Socket caller = socket.accept();
-        startDaemon("receive", () -> receiveLoop(caller, reactor));
+        Daemons.start("paxoslab-receive", () -> receiveLoop(caller, reactor));
       } catch (IOException e) {
         // The caller will try again.
       }

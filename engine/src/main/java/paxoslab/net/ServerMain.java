@@ -14,6 +14,7 @@ import paxoslab.host.Effect;
 import paxoslab.os.JvmArguments;
 import paxoslab.os.RegionalSettings;
 import paxoslab.solution.Solution;
+import paxoslab.util.Daemons;
 
 /**
  * The main class of a server's process. It reads the launcher's commands from standard input, one
@@ -82,7 +83,7 @@ public final class ServerMain {
     links.open(reactor);
     int httpPort = HttpApi.open(reactor, incarnation.store(), port, REQUEST_TIMEOUT_MILLIS);
     replies.println(ServerProcess.UP_PREFIX + httpPort + " " + links.port());
-    ServerLinks.startDaemon("launcher", () -> listen(commands, links, replies));
+    Daemons.start("paxoslab-launcher", () -> listen(commands, links, replies));
     Effect.Fault fault = reactor.run();
     String location = fault.where() == null ? "" : " (" + fault.where() + ")";
     replies.println(ServerProcess.FAILURE_PREFIX + fault.text() + location);

@@ -11,6 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import paxoslab.os.JvmArguments;
+import paxoslab.util.Daemons;
 
 /** The launcher's handle on a server's process: sends it commands, and reads its replies. */
 final class ServerProcess {
@@ -66,7 +67,7 @@ final class ServerProcess {
     this.process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     trySend(token);
-    ServerLinks.startDaemon(name, () -> onExit.accept(this, listen()));
+    Daemons.start("paxoslab-" + name, () -> onExit.accept(this, listen()));
   }
 
   /**

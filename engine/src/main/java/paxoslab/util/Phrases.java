@@ -9,10 +9,19 @@ public final class Phrases {
 
   /** Returns a list such as {@code a, b and c}. */
   public static String joinWithAnd(List<String> names) {
+    return join(names, " and ");
+  }
+
+  /** Returns a list such as {@code a, b or c}. */
+  public static String joinWithOr(List<String> names) {
+    return join(names, " or ");
+  }
+
+  private static String join(List<String> names, String beforeLast) {
     int last = names.size() - 1;
     return last < 1
         ? String.join("", names)
-        : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+        : String.join(", ", names.subList(0, last)) + beforeLast + names.get(last);
   }
 
   /** Such as {@code 1 point} or {@code 1,204 points}. */

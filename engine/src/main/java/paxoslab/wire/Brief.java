@@ -130,7 +130,7 @@ public final class Brief {
     return value instanceof Value.Struct struct
         ? struct.fields().stream()
             .map(field -> field.name() + "=" + plain(field, most))
-            .collect(Collectors.joining(", ", simpleName(struct) + "[", "]"))
+            .collect(Collectors.joining(", ", struct.simpleName() + "[", "]"))
         : escaped(value.toString());
   }
 
@@ -141,14 +141,9 @@ public final class Brief {
         : plain(field.value(), most);
   }
 
-  private static String simpleName(Value.Struct struct) {
-    String type = Value.shortType(struct.type());
-    return type.substring(type.lastIndexOf('$') + 1);
-  }
-
   /** A record without the names of its components: as many of these as there is room for. */
   private static String components(Value.Struct struct) {
-    StringBuilder text = new StringBuilder(simpleName(struct)).append('[');
+    StringBuilder text = new StringBuilder(struct.simpleName()).append('[');
     String separator = "";
     for (Value.Field field : struct.fields()) {
       String next = separator + plain(field, ENOUGH);

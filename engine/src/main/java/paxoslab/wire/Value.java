@@ -131,6 +131,12 @@ public sealed interface Value {
       fields = List.copyOf(fields);
     }
 
+    /** The name of the record's class, without its package or the enclosing class's name. */
+    public String simpleName() {
+      String name = Value.shortType(type);
+      return name.substring(name.lastIndexOf('$') + 1);
+    }
+
     @Override
     public long letters() {
       long letters = 1;

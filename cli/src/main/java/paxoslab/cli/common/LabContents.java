@@ -2,7 +2,6 @@ package paxoslab.cli.common;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +10,7 @@ import java.util.stream.Stream;
 import paxoslab.bundle.TestSources;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
+import paxoslab.util.files.Folders;
 
 /**
  * Lists the files that belong to one lab, in the project and in a student's folder. A course that
@@ -153,17 +153,14 @@ public record LabContents(
     for (String prefix : gallery) {
       int fileNameStart = prefix.lastIndexOf('/') + 1;
       Path folder = root.resolve(prefix.substring(0, fileNameStart));
-      if (Files.isDirectory(folder)) {
-        try (Stream<Path> files = Files.list(folder)) {
-          files
-              .filter(
-                  file -> file.getFileName().toString().startsWith(prefix.substring(fileNameStart)))
-              .filter(file -> file.toString().endsWith(".jsonl"))
-              .sorted()
-              .forEach(runs::add);
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        }
+      try {
+        Folders.entries(folder).stream()
+            .filter(
+                file -> file.getFileName().toString().startsWith(prefix.substring(fileNameStart)))
+            .filter(file -> file.toString().endsWith(".jsonl"))
+            .forEach(runs::add);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
     }
     return runs;

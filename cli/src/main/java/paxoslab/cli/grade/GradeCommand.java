@@ -1,13 +1,11 @@
 package paxoslab.cli.grade;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
@@ -24,6 +22,7 @@ import paxoslab.pipeline.GradingPipeline;
 import paxoslab.pipeline.MergedFolders;
 import paxoslab.pipeline.PartMerge;
 import paxoslab.pipeline.SubmittedFiles;
+import paxoslab.util.files.Folders;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -241,11 +240,7 @@ public final class GradeCommand extends LabCommand {
   private List<Path> submissionFolders() throws IOException {
     List<Path> folders = new ArrayList<>(merge ? List.of() : resolveAll(paths));
     for (Path directory : downloads) {
-      if (Files.isDirectory(file(directory))) {
-        try (Stream<Path> entries = Files.list(file(directory))) {
-          entries.forEach(folders::add);
-        }
-      }
+      folders.addAll(Folders.entries(file(directory)));
     }
     return folders;
   }

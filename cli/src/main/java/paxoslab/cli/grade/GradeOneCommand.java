@@ -23,6 +23,7 @@ import paxoslab.course.grading.GradingSettings;
 import paxoslab.course.grading.SubmissionGrader;
 import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.course.results.GradeResult;
+import paxoslab.util.Daemons;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -140,9 +141,7 @@ public final class GradeOneCommand extends LabCommand {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     String line = in.readLine();
-    Thread watcher = new Thread(() -> haltWhenClosed(in), "lab-grade-parent");
-    watcher.setDaemon(true);
-    watcher.start();
+    Daemons.start("lab-grade-parent", () -> haltWhenClosed(in));
     return line == null || line.isEmpty() ? null : line;
   }
 

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreChange;
@@ -21,6 +20,7 @@ import paxoslab.pipeline.LabGrades;
 import paxoslab.pipeline.SavedGradingInputs;
 import paxoslab.pipeline.UngradedList;
 import paxoslab.report.Shell;
+import paxoslab.util.files.Folders;
 
 /**
  * Reports the grades that this command couldn't bring up to date, and the command that can. There
@@ -107,13 +107,9 @@ record OutdatedGrades(Surroundings surroundings, Course course) {
     }
     Path parent = thisStage.getParent();
     if (parent != null && Files.isReadable(parent)) {
-      try (Stream<Path> siblings = Files.list(parent)) {
-        for (Path sibling : siblings.sorted().toList()) {
-          if (new SavedGradingInputs(new ResultFolder(sibling))
-              .earlierStages()
-              .contains(thisStage)) {
-            commands.add("./lab grade --out " + shellArgument(sibling));
-          }
+      for (Path sibling : Folders.entries(parent)) {
+        if (new SavedGradingInputs(new ResultFolder(sibling)).earlierStages().contains(thisStage)) {
+          commands.add("./lab grade --out " + shellArgument(sibling));
         }
       }
     }

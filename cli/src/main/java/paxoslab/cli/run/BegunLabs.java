@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import paxoslab.bundle.StubCheck;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.course.versions.AttemptDetector;
@@ -14,6 +13,7 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
 import paxoslab.util.LineWrap;
 import paxoslab.util.TextDecoder;
+import paxoslab.util.files.Folders;
 
 /**
  * Reminds a student of the labs that they have begun but that this report didn't test, so that they
@@ -62,14 +62,11 @@ final class BegunLabs {
   }
 
   private static boolean hasEditedFile(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return false;
-    }
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-        if (Files.isRegularFile(file) && !StubCheck.isStub(TextDecoder.read(file))) {
-          return true;
-        }
+    for (Path file : Folders.entries(folder)) {
+      if (file.toString().endsWith(".java")
+          && Files.isRegularFile(file)
+          && !StubCheck.isStub(TextDecoder.read(file))) {
+        return true;
       }
     }
     return false;

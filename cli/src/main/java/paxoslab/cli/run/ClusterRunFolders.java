@@ -1,16 +1,15 @@
 package paxoslab.cli.run;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import paxoslab.cli.common.UserError;
 import paxoslab.net.ControlSocket;
 import paxoslab.net.RunFolder;
+import paxoslab.util.files.Folders;
 
 /**
  * Manages the numbered folders in {@code target/lab/run}. Each holds the files of one {@code ./lab
@@ -62,15 +61,10 @@ record ClusterRunFolders(Path output) {
   }
 
   private List<Path> oldestFirst() throws IOException {
-    if (!Files.isDirectory(parent())) {
-      return List.of();
-    }
-    try (Stream<Path> folders = Files.list(parent())) {
-      return folders
-          .filter(folder -> String.valueOf(folder.getFileName()).matches("\\d{1,9}"))
-          .sorted(Comparator.comparingInt(ClusterRunFolders::number))
-          .toList();
-    }
+    return Folders.entries(parent()).stream()
+        .filter(folder -> String.valueOf(folder.getFileName()).matches("\\d{1,9}"))
+        .sorted(Comparator.comparingInt(ClusterRunFolders::number))
+        .toList();
   }
 
   private Path parent() {

@@ -8,15 +8,14 @@ import java.nio.charset.Charset;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import paxoslab.util.Daemons;
 
 /** Collects the lines that the user types, so that a running test can check for one cheaply. */
 final class TypedLines {
   private final Queue<String> lines = new ConcurrentLinkedQueue<>();
 
   TypedLines(InputStream keyboard, Consumer<String> notices) {
-    Thread reader = new Thread(() -> read(keyboard, notices), "lab-keyboard");
-    reader.setDaemon(true);
-    reader.start();
+    Daemons.start("lab-keyboard", () -> read(keyboard, notices));
   }
 
   private void read(InputStream keyboard, Consumer<String> notices) {

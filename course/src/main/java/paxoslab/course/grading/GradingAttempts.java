@@ -1,7 +1,6 @@
 package paxoslab.course.grading;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -64,12 +63,10 @@ record GradingAttempts(GradingSettings settings, Path file) {
 
   private GradeResult finish(GradeResult result, Path folder) throws IOException {
     Files.createDirectories(folder);
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-      for (Path source : files) {
-        if (!source.endsWith(SO_FAR)) {
-          Path target = file.resolveSibling(source.getFileName());
-          HeldFiles.move(source, target, StandardCopyOption.REPLACE_EXISTING);
-        }
+    for (Path source : Folders.entries(folder)) {
+      if (!source.endsWith(SO_FAR)) {
+        Path target = file.resolveSibling(source.getFileName());
+        HeldFiles.move(source, target, StandardCopyOption.REPLACE_EXISTING);
       }
     }
     ResultFolder.write(file, result);

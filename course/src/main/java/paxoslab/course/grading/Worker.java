@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import paxoslab.util.Daemons;
 
 /** Supervises the process that grades one submission, reading its progress and error output. */
 final class Worker {
@@ -17,7 +18,7 @@ final class Worker {
 
   private final Process process;
   private final StringBuilder errorTail = new StringBuilder();
-  private final Thread errorReader = new Thread(this::readErrors, "lab-grade-errors");
+  private final Thread errorReader;
 
   /**
    * Takes over a started process.
@@ -27,11 +28,8 @@ final class Worker {
    */
   Worker(Process process, String secret, BiConsumer<Integer, Integer> progress) {
     this.process = process;
-    for (Thread reader :
-        List.of(new Thread(() -> readProgress(progress), "lab-grade-progress"), errorReader)) {
-      reader.setDaemon(true);
-      reader.start();
-    }
+    Daemons.start("lab-grade-progress", () -> readProgress(progress));
+    this.errorReader = Daemons.start("lab-grade-errors", this::readErrors);
     try {
       OutputStream in = process.getOutputStream();
       in.write((secret + "\n").getBytes(StandardCharsets.UTF_8));

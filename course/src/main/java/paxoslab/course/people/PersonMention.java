@@ -1,5 +1,7 @@
 package paxoslab.course.people;
 
+import static org.apache.commons.lang3.StringUtils.defaultIfEmpty;
+
 import com.google.gson.annotations.SerializedName;
 import java.util.Comparator;
 import java.util.List;
@@ -176,17 +178,13 @@ record PersonMention(
   Student mergeInto(Student student, boolean replacesName) {
     // The number in the submission's name is not used as an id, because it may be a group's.
     return Student.undated(
-        firstNonEmpty(submission, student.submission()),
+        defaultIfEmpty(submission, student.submission()),
         replacesName ? name : student.name(),
-        replacesName && !email.isEmpty() ? email : firstNonEmpty(student.email(), email),
-        firstNonEmpty(id, student.id()),
-        firstNonEmpty(sisId, student.sisId()),
-        firstNonEmpty(login, student.login()),
-        firstNonEmpty(section, student.section()));
-  }
-
-  private static String firstNonEmpty(String text, String fallback) {
-    return text.isEmpty() ? fallback : text;
+        replacesName && !email.isEmpty() ? email : defaultIfEmpty(student.email(), email),
+        defaultIfEmpty(id, student.id()),
+        defaultIfEmpty(sisId, student.sisId()),
+        defaultIfEmpty(login, student.login()),
+        defaultIfEmpty(section, student.section()));
   }
 
   /** False if the name is missing, or an identifier stands in for it. */

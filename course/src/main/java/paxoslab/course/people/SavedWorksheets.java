@@ -1,7 +1,6 @@
 package paxoslab.course.people;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.os.HeldFiles;
+import paxoslab.util.files.Folders;
 import paxoslab.util.files.WholeFile;
 
 /**
@@ -58,13 +58,7 @@ public record SavedWorksheets(ResultFolder results) {
   }
 
   private List<Path> files() throws IOException {
-    List<Path> files = new ArrayList<>();
-    if (Files.isDirectory(results.root())) {
-      try (DirectoryStream<Path> matches =
-          Files.newDirectoryStream(results.root(), ".{moodle,canvas}*.csv")) {
-        matches.forEach(files::add);
-      }
-    }
+    List<Path> files = new ArrayList<>(Folders.entries(results.root(), ".{moodle,canvas}*.csv"));
     files.sort(Comparator.comparingInt(SavedWorksheets::sequenceNumber).reversed());
     return files;
   }

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.results.GradeResult.Status;
@@ -165,13 +164,10 @@ public record ResultFolder(Path root, UserFiles userFiles, @Nullable Path overla
   }
 
   public List<String> names() throws IOException {
-    Path submissions = root.resolve("submissions");
-    if (!Files.isDirectory(submissions)) {
-      return List.of();
-    }
-    try (Stream<Path> folders = Files.list(submissions)) {
-      return folders.map(folder -> folder.getFileName().toString()).sorted().toList();
-    }
+    return Folders.entries(root.resolve("submissions")).stream()
+        .map(folder -> folder.getFileName().toString())
+        .sorted()
+        .toList();
   }
 
   public List<GradeResult> readAll() throws IOException {

@@ -19,6 +19,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
@@ -101,7 +102,7 @@ final class ChooseEarned extends Monitor {
     text +=
         "knows of %s that accepted it at one ballot%s; %s."
             .formatted(
-                most == 0 ? "no peer" : (seen ? "only " : "at most ") + peers(most, ""),
+                most == 0 ? "no peer" : (seen ? "only " : "at most ") + Phrases.count(most, "peer"),
                 atAnyBallot.size() >= book.majority()
                     ? ", and acceptances at different ballots can't be combined"
                     : "",
@@ -220,11 +221,6 @@ final class ChooseEarned extends Monitor {
         .filter(promise -> promise.at() > won.firstAccept && value.equals(promise.va()))
         .findFirst()
         .orElse(null);
-  }
-
-  /** Such as "2 other peers". */
-  static String peers(int count, String kind) {
-    return count + " " + kind + (count == 1 ? "peer" : "peers");
   }
 
   /** This peer's round in which a majority accepted another value, or null. */

@@ -10,6 +10,7 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.util.Phrases;
 
 /**
  * An accept request is sent only after a majority of distinct acceptors' promises for its ballot
@@ -82,7 +83,7 @@ final class QuorumBeforeAccept extends Monitor {
                 name(send.from()),
                 round.ballot,
                 round.instance.seq,
-                promised == 0 ? none : "only " + ChooseEarned.peers(promised, other),
+                promised == 0 ? none : "only " + Phrases.count(promised, other + "peer"),
                 book.majority(),
                 book.peers());
     report(round.instance.seq, violation(send, text, evidence, cause).followedBy(why));

@@ -28,6 +28,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
@@ -233,9 +234,7 @@ public final class StoreChecks extends ClientResultChecks {
     }
     List<String> numbers =
         decisions.stream().map(decision -> String.valueOf(decision.seq())).toList();
-    int last = numbers.size() - 1;
-    return "; it was chosen in instances %s and %s"
-        .formatted(String.join(", ", numbers.subList(0, last)), numbers.get(last));
+    return "; it was chosen in instances " + Phrases.joinWithAnd(numbers);
   }
 
   /**

@@ -289,7 +289,7 @@ public final class SaveRestoreCheck {
     }
     String name =
         actual instanceof Value.Struct record
-            ? "in %s, %s".formatted(subject, ValueDifference.simpleName(record))
+            ? "in %s, %s".formatted(subject, record.simpleName())
             : subject;
     return ValueDifference.describe(name, actual, expected);
   }

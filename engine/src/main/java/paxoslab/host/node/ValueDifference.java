@@ -110,7 +110,7 @@ final class ValueDifference {
   private static Value withSimpleNames(Value value) {
     if (value instanceof Value.Struct struct) {
       return new Value.Struct(
-          simpleName(struct),
+          struct.simpleName(),
           struct.fields().stream()
               .map(field -> new Value.Field(field.name(), withSimpleNames(field.value())))
               .toList());
@@ -118,10 +118,5 @@ final class ValueDifference {
     return value instanceof Value.Sequence list
         ? new Value.Sequence(list.items().stream().map(ValueDifference::withSimpleNames).toList())
         : value;
-  }
-
-  static String simpleName(Value.Struct struct) {
-    String type = Value.shortType(struct.type());
-    return type.substring(type.lastIndexOf('$') + 1);
   }
 }

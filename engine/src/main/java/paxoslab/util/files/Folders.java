@@ -2,6 +2,8 @@ package paxoslab.util.files;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,24 @@ public final class Folders {
   private static final int STICKY_BIT = 01000;
 
   private Folders() {}
+
+  /** A folder's own files and folders in sorted order; none if there is no such folder. */
+  public static List<Path> entries(Path folder) throws IOException {
+    return entries(folder, "*");
+  }
+
+  /** As {@link #entries(Path)}, but only those whose names match a glob. */
+  public static List<Path> entries(Path folder, String glob) throws IOException {
+    List<Path> entries = new ArrayList<>();
+    if (Files.isDirectory(folder)) {
+      try (DirectoryStream<Path> matches = Files.newDirectoryStream(folder, glob)) {
+        matches.forEach(entries::add);
+      } catch (DirectoryIteratorException e) {
+        throw e.getCause();
+      }
+    }
+    return entries.stream().sorted().toList();
+  }
 
   /** Lists the files below a folder at any depth, as {@link #files(Path, int)} does. */
   public static List<Path> files(Path folder) throws IOException {

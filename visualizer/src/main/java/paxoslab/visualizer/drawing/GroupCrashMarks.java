@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.layout.GroupRows;
@@ -39,7 +40,7 @@ final class GroupCrashMarks extends DiagramPainter {
     if (down > 0) {
       return "%d of %d up".formatted(servers.size() - down, servers.size());
     }
-    return servers.size() + (servers.size() == 1 ? " server" : " servers");
+    return Phrases.count(servers.size(), "server");
   }
 
   /** The names of the servers that are down at the current event. */

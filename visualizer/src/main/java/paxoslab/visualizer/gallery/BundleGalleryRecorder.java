@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import paxoslab.cli.common.GalleryRecorder;
 import paxoslab.cli.common.UserError;
 import paxoslab.lab.ConsensusProtocol;
@@ -55,10 +54,8 @@ public final class BundleGalleryRecorder implements GalleryRecorder {
       new ScriptedRuns(root, progress -> {})
           .record(LectureScript.read(script), lab, folder.resolve(run.getFileName()));
       Map<String, byte[]> files = new TreeMap<>();
-      try (Stream<Path> written = Files.list(folder)) {
-        for (Path file : written.toList()) {
-          files.put(file.getFileName().toString(), Files.readAllBytes(file));
-        }
+      for (Path file : Folders.entries(folder)) {
+        files.put(file.getFileName().toString(), Files.readAllBytes(file));
       }
       return files;
     } finally {

@@ -2,18 +2,17 @@ package paxoslab.visualizer.gallery;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.UserError;
 import paxoslab.lab.InstalledLab;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
+import paxoslab.util.files.Folders;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.RunExporter;
@@ -56,12 +55,9 @@ record GalleryFolders(Path runs, Path scripts) {
   }
 
   private static List<Path> files(Path folder, String extension) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(file -> file.toString().endsWith(extension)).sorted().toList();
-    }
+    return Folders.entries(folder).stream()
+        .filter(file -> file.toString().endsWith(extension))
+        .toList();
   }
 
   Path traceFile(String name) {

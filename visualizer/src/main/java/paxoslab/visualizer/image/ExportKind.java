@@ -1,9 +1,9 @@
 package paxoslab.visualizer.image;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import paxoslab.util.Phrases;
 
 /** An output format for exporting a run. */
 public enum ExportKind {
@@ -27,8 +27,6 @@ public enum ExportKind {
 
   /** All extensions, as in {@code .png, .svg or .mmd}. */
   public static String suffixes() {
-    List<String> all = Stream.of(values()).map(ExportKind::suffix).toList();
-    int last = all.size() - 1;
-    return String.join(", ", all.subList(0, last)) + " or " + all.get(last);
+    return Phrases.joinWithOr(Stream.of(values()).map(ExportKind::suffix).toList());
   }
 }

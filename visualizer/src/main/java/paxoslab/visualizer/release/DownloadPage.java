@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.commons.codec.digest.DigestUtils;
+import paxoslab.util.Markup;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.release.Site.Chapter;
 
@@ -65,7 +66,7 @@ record DownloadPage(
         chapters.stream().skip(1).map(this::section).collect(Collectors.joining());
     String body =
         BODY.formatted(
-            SiteHtml.escape(title),
+            Markup.escape(title),
             startButton(),
             firstSection,
             SiteHtml.url(students.name()),
@@ -73,8 +74,8 @@ record DownloadPage(
             SiteHtml.link(MarkdownPages.pageOf(Site.README), "The README"),
             SiteHtml.link(MarkdownPages.pageOf(Site.HANDOUT), "the main handout"),
             otherSections,
-            SiteHtml.escape(solutionsNotice()),
-            SiteHtml.escape(students.name()),
+            Markup.escape(solutionsNotice()),
+            Markup.escape(students.name()),
             DigestUtils.sha256Hex(zip));
     return SiteHtml.page(title, "", body);
   }
@@ -103,7 +104,7 @@ record DownloadPage(
 
   private String section(Chapter chapter) {
     StringBuilder html =
-        new StringBuilder("<section>\n<div>\n<h2>" + SiteHtml.escape(chapter.lab().title()));
+        new StringBuilder("<section>\n<div>\n<h2>" + Markup.escape(chapter.lab().title()));
     if (chapter.handout() != null && chapters.size() > 1) {
       html.append(" <span class=\"quiet\">lab ")
           .append(chapters.indexOf(chapter) + 1)
@@ -111,7 +112,7 @@ record DownloadPage(
     }
     html.append("</h2>\n");
     for (String sentence : chapter.terms()) {
-      html.append("<p>").append(SiteHtml.escape(sentence)).append("</p>\n");
+      html.append("<p>").append(Markup.escape(sentence)).append("</p>\n");
     }
     return html
         + SiteContents.entries(chapter, "", null)
@@ -128,7 +129,7 @@ record DownloadPage(
         SiteHtml.url(chapter.lectures().get(0).page()),
         SiteHtml.url(chapter.preview(Theme.DARK)),
         SiteHtml.url(chapter.preview(Theme.LIGHT)),
-        SiteHtml.escape("Start the lectures: " + chapter.lab().title()),
+        Markup.escape("Start the lectures: " + chapter.lab().title()),
         Site.PREVIEW_WIDTH,
         Site.PREVIEW_HEIGHT);
   }

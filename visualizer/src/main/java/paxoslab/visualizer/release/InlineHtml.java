@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.commonmark.renderer.html.DefaultUrlSanitizer;
 import org.jspecify.annotations.Nullable;
+import paxoslab.util.Markup;
 
 /**
  * Filters the HTML in a Markdown page. Formatting tags stay, and comments go. Any other markup
@@ -40,7 +41,7 @@ record InlineHtml(Links links) {
       if (markup.group(1) != null) {
         safe.append('<').append(markup.group(1)).append(attributes(markup.group(2))).append('>');
       } else if (markup.group().length() == 1) {
-        safe.append(SiteHtml.escape(markup.group()));
+        safe.append(Markup.escape(markup.group()));
       }
     }
     return markup.appendTail(safe).toString();
@@ -60,8 +61,7 @@ record InlineHtml(Links links) {
         if (link != null) {
           kept.append(
               " %s=\"%s\""
-                  .formatted(
-                      name, SiteHtml.escape(new DefaultUrlSanitizer().sanitizeLinkUrl(link))));
+                  .formatted(name, Markup.escape(new DefaultUrlSanitizer().sanitizeLinkUrl(link))));
         }
       }
     }

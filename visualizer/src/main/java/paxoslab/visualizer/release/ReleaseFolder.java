@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import paxoslab.cli.common.UserError;
 import paxoslab.util.files.Folders;
 import paxoslab.util.files.UserFiles;
@@ -25,13 +24,11 @@ record ReleaseFolder(Path path, UserFiles userFiles) {
     if (Files.exists(path) && !Files.isDirectory(path)) {
       throw new UserError(path + " is a file; name a folder");
     }
-    if (!force && Files.exists(path)) {
-      try (Stream<Path> entries = Files.list(path)) {
-        if (entries.anyMatch(entry -> !entry.getFileName().toString().startsWith("."))) {
-          throw new UserError(
-              path + " isn't empty; --force replaces an earlier release, and keeps other files");
-        }
-      }
+    if (!force
+        && Folders.entries(path).stream()
+            .anyMatch(entry -> !entry.getFileName().toString().startsWith("."))) {
+      throw new UserError(
+          path + " isn't empty; --force replaces an earlier release, and keeps other files");
     }
     return new ReleaseFolder(path, new UserFiles(path));
   }

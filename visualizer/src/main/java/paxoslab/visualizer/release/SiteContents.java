@@ -2,6 +2,7 @@ package paxoslab.visualizer.release;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import paxoslab.util.Markup;
 import paxoslab.visualizer.image.LectureLinks;
 import paxoslab.visualizer.release.Site.Chapter;
 import paxoslab.visualizer.release.Site.Lecture;
@@ -47,7 +48,7 @@ record SiteContents(List<Chapter> chapters) {
           "<details%s><summary>%s</summary>\n%s</details>\n"
               .formatted(
                   open,
-                  SiteHtml.escape(chapter.lab().title()),
+                  Markup.escape(chapter.lab().title()),
                   entries(chapter, PATH_TO_ROOT, current)));
     }
     return html.toString();

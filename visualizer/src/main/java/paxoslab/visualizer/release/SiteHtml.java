@@ -29,11 +29,11 @@ final class SiteHtml {
    * @param pathToRoot the relative path from the page to the site's folder, such as {@code ../../}
    */
   static String page(String title, String pathToRoot, String body) {
-    return PAGE.formatted(escape(title), pathToRoot + Site.STYLE, body);
+    return PAGE.formatted(Markup.escape(title), pathToRoot + Site.STYLE, body);
   }
 
   static String link(String url, String text) {
-    return "<a href=\"%s\">%s</a>".formatted(escape(url), escape(text));
+    return "<a href=\"%s\">%s</a>".formatted(Markup.escape(url), Markup.escape(text));
   }
 
   /** A relative path as a URL, which needs no escaping in an attribute. */
@@ -43,9 +43,5 @@ final class SiteHtml {
     } catch (URISyntaxException e) {
       throw new IllegalArgumentException("no link can lead to " + path, e);
     }
-  }
-
-  static String escape(String text) {
-    return Markup.escape(text);
   }
 }

@@ -11,6 +11,7 @@ import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.layout.HBox;
 import paxoslab.explore.LiveRun;
 import paxoslab.trace.Header;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.run.RunTitles;
@@ -208,8 +209,8 @@ final class TopBar extends HBox {
 
   private static String describeNodes(Header header) {
     int clients = header.nodes().size() - header.peers();
-    String servers = header.peers() + (header.peers() == 1 ? " server, " : " servers, ");
-    String withClients = servers + clients + (clients == 1 ? " client" : " clients");
+    String withClients =
+        Phrases.count(header.peers(), "server") + ", " + Phrases.count(clients, "client");
     return clients == 0 ? header.peers() + " peers" : withClients;
   }
 }

@@ -77,15 +77,14 @@ final class LeaderFields {
 
   boolean asksToLead(@Nullable Record message) {
     Value.Struct record = Records.body(message);
-    return record != null && candidacies.containsKey(Records.simpleName(record));
+    return record != null && candidacies.containsKey(record.simpleName());
   }
 
   /** True for a message that names the leader, and not only a view or term. */
   boolean namesLeader(@Nullable Record message) {
     return Records.findNested(Records.body(message), Value.Struct.class)
         .anyMatch(
-            record ->
-                templates.getOrDefault(Records.simpleName(record), Optional.empty()).isPresent());
+            record -> templates.getOrDefault(record.simpleName(), Optional.empty()).isPresent());
   }
 
   /**
@@ -95,7 +94,7 @@ final class LeaderFields {
     for (Value.Struct record :
         Records.findNested(Records.body(message), Value.Struct.class).toList()) {
       LeaderTemplate template =
-          templates.getOrDefault(Records.simpleName(record), Optional.empty()).orElse(null);
+          templates.getOrDefault(record.simpleName(), Optional.empty()).orElse(null);
       for (Value.Field field : record.fields()) {
         if (template != null
             && !field.name().equals(template.leaderField())
@@ -131,7 +130,7 @@ final class LeaderFields {
   }
 
   private Optional<Role> roleUpdate(Role known, String server, String sender, Value.Struct record) {
-    String type = Records.simpleName(record);
+    String type = record.simpleName();
     MatchResult candidacy = candidacies.get(type);
     if (candidacy != null) {
       return Records.intField(record, candidacy.group(2))

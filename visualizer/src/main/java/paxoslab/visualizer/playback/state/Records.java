@@ -54,12 +54,6 @@ final class Records {
     }
   }
 
-  /** The name of a record's class, without the enclosing class's name. */
-  static String simpleName(Value.Struct record) {
-    String type = Value.shortType(record.type());
-    return type.substring(type.lastIndexOf('$') + 1);
-  }
-
   /** The value of a record's field; null if it has no such field. */
   static @Nullable Value field(Value.Struct record, String name) {
     for (Value.Field field : record.fields()) {

@@ -86,6 +86,6 @@ record SavedLogs(String name, Set<String> entryTypes, int padding) {
   }
 
   private boolean isEntry(Value value) {
-    return value instanceof Value.Struct record && entryTypes.contains(Records.simpleName(record));
+    return value instanceof Value.Struct record && entryTypes.contains(record.simpleName());
   }
 }

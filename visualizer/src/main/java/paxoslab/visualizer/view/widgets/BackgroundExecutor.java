@@ -1,6 +1,7 @@
 package paxoslab.visualizer.view.widgets;
 
 import java.util.concurrent.Executor;
+import paxoslab.util.Daemons;
 
 /**
  * Runs each task on its own daemon thread, so that the UI doesn't block.
@@ -10,8 +11,6 @@ import java.util.concurrent.Executor;
 public record BackgroundExecutor(String threadName) implements Executor {
   @Override
   public void execute(Runnable work) {
-    Thread started = new Thread(work, threadName);
-    started.setDaemon(true);
-    started.start();
+    Daemons.start(threadName, work);
   }
 }
