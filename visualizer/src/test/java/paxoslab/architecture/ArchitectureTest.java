@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -13,9 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,9 +31,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import paxoslab.child.ChildMain;
 import paxoslab.cli.common.Build;
 import paxoslab.config.ProjectRoot;
 import paxoslab.os.HeldFiles;
+import paxoslab.solution.Sources;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deaf;
 import paxoslab.trace.TraceEvent.Heal;
@@ -144,6 +149,18 @@ class ArchitectureTest {
           "visualizer.drawing.EventMarks",
           "visualizer.drawing.layout.BallotAxis",
           "visualizer.playback.selection.ViolationDiagramEvents");
+
+  /** The packages that a child JVM has, and annotations, which it doesn't need. */
+  private static final Pattern IN_CHILD_JVM =
+      Pattern.compile(
+          "(paxoslab\\.api|javax?|jdk|com\\.sun|org\\.objectweb\\.asm|org\\.jspecify)\\.");
+
+  /** A child JVM loads these classes, but doesn't call the methods that have these dependencies. */
+  private static final Set<String> USED_ONLY_BY_THE_PARENT =
+      Set.of(
+          "intake.Intake → intake.SubmissionCollector",
+          "intake.Intake → intake.SubmissionEntries",
+          "solution.Sources → util.TextDecoder");
 
   /** The simulator and the checks, whose results must depend only on the seed. */
   private static final String[] DETERMINISTIC = {
@@ -329,6 +346,32 @@ class ArchitectureTest {
         .should()
         .callMethod(TraceEvent.Note.class, "text")
         .check(main);
+  }
+
+  /** A child JVM's class path has no library but ASM, and a missing class would fail a student. */
+  @Test
+  void childJvmNeedsNoOtherLibrary() {
+    // Rewritten student code calls the guard.
+    Set<JavaClass> reached = new HashSet<>(main.getPackage("paxoslab.guard").getClasses());
+    reached.add(main.get(ChildMain.class));
+    Queue<JavaClass> pending = new ArrayDeque<>(reached);
+    Set<String> missing = new TreeSet<>();
+    while (!pending.isEmpty()) {
+      JavaClass type = pending.remove();
+      for (Dependency use : type.getDirectDependenciesFromSelf()) {
+        JavaClass target = use.getTargetClass().getBaseComponentType();
+        String edge = outerClass(type) + " → " + outerClass(target);
+        if (main.contain(target.getName())) {
+          if (!USED_ONLY_BY_THE_PARENT.contains(edge) && reached.add(target)) {
+            pending.add(target);
+          }
+        } else if (!target.isPrimitive() && !IN_CHILD_JVM.matcher(target.getName()).lookingAt()) {
+          missing.add(edge);
+        }
+      }
+    }
+    assertThat(reached).contains(main.get(Sources.class));
+    assertThat(missing).isEmpty();
   }
 
   @Test
