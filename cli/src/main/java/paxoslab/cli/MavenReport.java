@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import paxoslab.child.SandboxPolicy.Trust;
 import paxoslab.cli.MavenOutput.Section;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.FileErrors;
@@ -279,13 +280,7 @@ public final class MavenReport implements LessonListener {
     SolutionName name = SolutionName.parse(solution(played));
     // Maven runs tests in a module's directory, but people call it from the project's.
     RunAgain again =
-        new RunAgain(
-            root,
-            root,
-            name.servers(),
-            name.base(),
-            /* hasPeers= */ true,
-            /* skipsSandbox= */ false);
+        new RunAgain(root, root, name.servers(), name.base(), /* hasPeers= */ true, Trust.OWN);
     CodeLines code = new CodeLines(SolutionFinder.sources(name.servers(), root).files());
     return new Report(Palette.PLAIN, again, traces::traceOf, hints(), code);
   }

@@ -55,7 +55,7 @@ public final class ChildCompiler implements AutoCloseable {
                 started.set(start(candidate, compilerLimits));
                 return Optional.empty();
               } catch (ChildStartException e) {
-                return Optional.of(String.valueOf(e.getMessage()));
+                return Optional.of(e.reason());
               }
             });
     return new ChildCompiler(jail, peerLimits, compilerLimits, started.get());

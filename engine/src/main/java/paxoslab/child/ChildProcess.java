@@ -53,9 +53,6 @@ final class ChildProcess implements AutoCloseable {
           24, " (CPU time)",
           25, " (file size)");
 
-  private static final String START_FAILURE_PREFIX =
-      "the grader can't start the process in which peers run: ";
-
   /** What error messages call the child, such as "the compiler". */
   private String name;
 
@@ -107,7 +104,7 @@ final class ChildProcess implements AutoCloseable {
       builder.environment().putAll(ChildJvm.environment(System.getenv()));
       process = builder.start();
     } catch (IOException e) {
-      throw new ChildStartException(START_FAILURE_PREFIX + e.getMessage());
+      throw new ChildStartException(String.valueOf(e.getMessage()));
     }
     ChildProcess child = new ChildProcess(name, process, limits);
     try {
@@ -118,8 +115,7 @@ final class ChildProcess implements AutoCloseable {
     } catch (LostChildException e) {
       String output = child.errorOutput();
       child.close();
-      throw new ChildStartException(
-          START_FAILURE_PREFIX + e.getMessage() + (output.isEmpty() ? "" : ": " + output));
+      throw new ChildStartException(e.getMessage() + (output.isEmpty() ? "" : ": " + output));
     }
   }
 

@@ -160,7 +160,7 @@ public final class Jail {
   /** The one-line message for code that may not run in this jail, because it is no sandbox. */
   public String refusal(String code) {
     boolean isInstalled = findExecutable("bwrap", searchPath()) != null;
-    return "%s may run only in a sandbox, but %s; %s, or if you trust the code, run ./lab with %s"
+    return "%s may run only in a sandbox, but %s. To get one, %s. If you trust the code, add %s to the command"
         .formatted(
             code,
             noBwrapReason,
@@ -201,7 +201,7 @@ public final class Jail {
       ChildProcess.start("the child", jail.command(ChildJvm.command(limits)), limits).close();
       return Optional.empty();
     } catch (ChildStartException e) {
-      return Optional.of(String.valueOf(e.getMessage()));
+      return Optional.of(e.reason());
     }
   }
 

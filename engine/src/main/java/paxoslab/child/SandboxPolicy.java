@@ -40,6 +40,14 @@ public record SandboxPolicy(Path root, boolean isWaived) {
   /** The output folders with seeded bugs, the demo's peer, and the classes of real runs. */
   private static final String[] WRITTEN_FOLDERS = {"faults", "demo", "run"};
 
+  /** Whose code a solution is. */
+  public enum Trust {
+    OWN,
+    /** Somebody else's, which the user trusts. */
+    WAIVED,
+    FOREIGN
+  }
+
   /** The policy of a user who gave no option. */
   public static SandboxPolicy of(Path root) {
     return new SandboxPolicy(root, /* isWaived= */ false);
@@ -75,14 +83,17 @@ public record SandboxPolicy(Path root, boolean isWaived) {
     Optional<String> untrusted = untrusted(solution, base);
     if (untrusted.isPresent()) {
       throw new SolutionException(
-          "%s isn't this project's code, and %s has no sandbox; if you trust the code, run ./lab with %s"
+          "%s isn't this project's code, and %s has no sandbox; if you trust the code, add %s to the command"
               .formatted(untrusted.get(), activity, OPTION));
     }
   }
 
-  /** True if only the user's option lets this code run outside the sandbox. */
-  public boolean exempts(String solution, @Nullable String base) {
-    return isWaived && foreign(solution, base).isPresent();
+  /** Says why code may run outside the sandbox, or that it may not. */
+  public Trust trust(String solution, @Nullable String base) {
+    if (foreign(solution, base).isEmpty()) {
+      return Trust.OWN;
+    }
+    return isWaived ? Trust.WAIVED : Trust.FOREIGN;
   }
 
   private Optional<String> untrusted(String solution, @Nullable String base) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.child.SandboxPolicy;
+import paxoslab.child.SandboxPolicy.Trust;
 import paxoslab.trace.TraceEvent;
 
 /**
@@ -15,7 +16,7 @@ import paxoslab.trace.TraceEvent;
  * @param solution {@code skeleton}, {@code reference}, or a path
  * @param below the solution on whose base the servers ran; null for the solution's own
  * @param hasPeers false if the user can't have those peers, because they are the staff's
- * @param skipsSandbox true if the user runs this solution with {@link SandboxPolicy#OPTION}
+ * @param trust whether the solution may run outside the sandbox
  */
 public record RunAgain(
     Path root,
@@ -23,7 +24,7 @@ public record RunAgain(
     String solution,
     @Nullable String below,
     boolean hasPeers,
-    boolean skipsSandbox) {
+    Trust trust) {
   public RunAgain {
     root = root.toAbsolutePath().normalize();
     directory = directory.toAbsolutePath().normalize();
@@ -31,18 +32,17 @@ public record RunAgain(
 
   /** Commands for a solution whose servers, if any, ran on its own peers. */
   public RunAgain(Path root, Path directory, String solution) {
-    this(root, directory, solution, null, /* hasPeers= */ true, /* skipsSandbox= */ false);
+    this(root, directory, solution, null, /* hasPeers= */ true, Trust.OWN);
   }
 
   /** The same for servers that ran on the base of another solution, which is here. */
   public RunAgain onPeersOf(String other) {
-    return new RunAgain(root, directory, solution, other, /* hasPeers= */ true, skipsSandbox);
+    return new RunAgain(root, directory, solution, other, /* hasPeers= */ true, trust);
   }
 
   /** The same commands, with the option that the user gave to run this code. */
   public RunAgain under(SandboxPolicy sandbox) {
-    return new RunAgain(
-        root, directory, solution, below, hasPeers, sandbox.exempts(solution, below));
+    return new RunAgain(root, directory, solution, below, hasPeers, sandbox.trust(solution, below));
   }
 
   /** A file as the user would name it: relative if it lies below their directory, with slashes. */
@@ -76,7 +76,7 @@ public record RunAgain(
   }
 
   private String which() {
-    return solutionOptions() + (skipsSandbox ? " " + SandboxPolicy.OPTION : "");
+    return solutionOptions() + (trust == Trust.WAIVED ? " " + SandboxPolicy.OPTION : "");
   }
 
   private String solutionOptions() {
@@ -103,6 +103,11 @@ public record RunAgain(
 
   /** As {@link #debug(Path, String, long)}, for a user who has everything that it needs. */
   public List<String> debug(Path trace) {
+    if (trust == Trust.FOREIGN) {
+      return List.of(
+          replay(trace) + " --debug " + SandboxPolicy.OPTION,
+          "(only if you trust this code, because a debugger has no sandbox)");
+    }
     return List.of(
         replay(trace) + " --debug", "(exactly this run, every time; it waits for a debugger)");
   }

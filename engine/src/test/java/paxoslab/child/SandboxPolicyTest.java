@@ -76,7 +76,7 @@ class SandboxPolicyTest {
     SandboxPolicy waived = new SandboxPolicy(root, /* isWaived= */ true);
     waived.requireTrusted(ada, null, "a live run");
     assertThat(waived.place(ada, null)).isSameAs(Placement.THIS_JVM);
-    assertThat(waived.exempts(ada, null)).isTrue();
-    assertThat(waived.exempts("skeleton", null)).isFalse();
+    assertThat(waived.trust(ada, null)).isEqualTo(SandboxPolicy.Trust.WAIVED);
+    assertThat(waived.trust("skeleton", null)).isEqualTo(SandboxPolicy.Trust.OWN);
   }
 }

@@ -129,7 +129,7 @@ class JailTest {
   void childThatFailsToStartIsNotBlamedOnTheSolution() {
     assertThatThrownBy(() -> Jail.best("", false, jail -> Optional.of("no memory")))
         .isInstanceOf(ChildStartException.class)
-        .hasMessage("no memory");
+        .hasMessageEndingWith("no memory");
     assertThatThrownBy(() -> ChildProcess.start("x", List.of("/no/such/java"), ChildLimits.DEFAULT))
         .isInstanceOf(ChildStartException.class)
         .hasMessageContaining("/no/such/java");

@@ -22,6 +22,11 @@ public final class SandboxOption {
     return new SandboxPolicy(root, isGiven);
   }
 
+  /** The option as the end of a printed command; empty unless it was given. */
+  public String suffix() {
+    return isGiven ? " " + SandboxPolicy.OPTION : "";
+  }
+
   /** The arguments that pass the option on to another command. */
   public List<String> arguments() {
     return isGiven ? List.of(SandboxPolicy.OPTION) : List.of();

@@ -117,7 +117,8 @@ public final class WhyCommand extends LabCommand {
   }
 
   private String suggestCodeOption(Path trace) {
-    return "  Your code       ./lab why %s --code\n".formatted(Shell.ofProcess().path(problem));
+    return "  Your code       ./lab why %s --code%s\n"
+        .formatted(Shell.ofProcess().path(problem), sandbox.suffix());
   }
 
   /**
@@ -132,7 +133,8 @@ public final class WhyCommand extends LabCommand {
       Debuggers.Options asRecorded =
           new Debuggers.Options(
               /* solution= */ null, /* base= */ null, /* child= */ false, Hints.FULL);
-      String command = "./lab vars " + Shell.ofProcess().path(surroundings().named(file));
+      String command =
+          "./lab vars " + Shell.ofProcess().path(surroundings().named(file)) + sandbox.suffix();
       String step =
           new VarsReport(
                   trace,
