@@ -96,7 +96,8 @@ public final class KvServer implements KvService {
 
   @Override
   public GetReply get(GetArgs args) {
-    Optional<String> value = execute(new Op(Kind.GET, args.key(), "", args.clientId(), args.opId()));
+    Optional<String> value =
+        execute(new Op(Kind.GET, args.key(), "", args.clientId(), args.opId()));
     return new GetReply(result(value), value.orElse(null));
   }
 

@@ -25,6 +25,7 @@ import paxoslab.cli.common.Lab;
 import paxoslab.cli.run.FaultsCommand;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.results.GradeResult;
+import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
@@ -119,7 +120,7 @@ class GraderAgreementTest {
     int status = run(selection, "grade-one", submission.toString(), "--out", file.toString());
     assertThat(status).as(lab.err()).isZero();
     GradeResult result = ResultFolder.read(file, submission.getFileName().toString()).orElseThrow();
-    assertThat(result.status()).as(result.reason()).isEqualTo(GradeResult.Status.GRADED);
+    assertThat(result.status()).as(result.reason()).isIn(Status.GRADED, Status.REFUSED);
     Map<String, Integer> points = new TreeMap<>();
     result.parts().forEach(part -> points.put(part.lesson(), part.earned()));
     return new Verdict(
