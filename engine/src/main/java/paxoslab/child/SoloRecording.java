@@ -46,7 +46,7 @@ final class SoloRecording {
         new Turn(
             now,
             HostCodecs.STIMULUS.encode(stimulus),
-            HostCodecs.EFFECTS.encode(Effect.withoutOutput(effects)));
+            HostCodecs.EFFECTS.encode(behaviour(effects)));
     totalBytes += turn.stimulus.length + turn.effects.length + TURN_OVERHEAD_BYTES;
     // Turns after a gap can't be replayed.
     full = totalBytes > maxBytes;
@@ -67,7 +67,7 @@ final class SoloRecording {
         Stimulus stimulus = HostCodecs.STIMULUS.decode(turn.stimulus);
         eventsReceived += isEvent(stimulus) ? 1 : 0;
         host.begin(turn.now, stimulus);
-        List<Effect> effects = Effect.withoutOutput(host.end());
+        List<Effect> effects = behaviour(host.end());
         if (!Arrays.equals(HostCodecs.EFFECTS.encode(effects), turn.effects)) {
           List<Effect> recorded = HostCodecs.EFFECTS.decode(turn.effects);
           int index = firstMismatch(recorded, effects);
@@ -80,6 +80,13 @@ final class SoloRecording {
     } catch (IOException e) {
       throw new IllegalStateException("what was written can't be read", e);
     }
+  }
+
+  /** A count of objects depends on the long strings that the peer's process has shared. */
+  private static List<Effect> behaviour(List<Effect> effects) {
+    return Effect.withoutOutput(effects).stream()
+        .filter(effect -> !(effect instanceof Effect.MemorySize))
+        .toList();
   }
 
   private static int firstMismatch(List<Effect> recorded, List<Effect> replayed) {

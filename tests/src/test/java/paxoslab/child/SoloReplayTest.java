@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import paxoslab.config.ProjectRoot;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.Effect;
@@ -22,7 +23,9 @@ import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.UncheckedSolution;
+import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 
 /**
@@ -62,6 +65,21 @@ class SoloReplayTest {
     LessonResult result = play(good, hosts, id);
     assertThat(result.firstFailure().flatMap(run -> run.failure())).isEmpty();
     assertThat(hosts.replayCount()).isEqualTo(result.runs().size()).isPositive();
+  }
+
+  /** A waiting task leads to the simulator's threads, whose number differs between processes. */
+  @Tag("ci")
+  @Test
+  void serverHasTheSameMemoryWhenReplayedAlone() {
+    Solution store = SolutionFinder.find("reference", ProjectRoot.ofProcess());
+    LessonMethod test = Part.find("O03", ProjectRoot.ofProcess()).orElseThrow();
+    try (ChildHosts servers = child(store);
+        ChildHosts elsewhere = child(store)) {
+      GradedHosts hosts = new GradedHosts(servers, (id, seed) -> OptionalInt.of(2), elsewhere);
+
+      assertThat(new LessonRunner(store, pool, hosts).run(test, 1).failure()).isEmpty();
+      assertThat(hosts.replayAlone()).isEmpty();
+    }
   }
 
   /** This peer passes the tests of competing proposers, and no invariant on messages detects it. */

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import paxoslab.host.CarrierPool;
 import paxoslab.host.Effect;
 import paxoslab.host.node.NodeEnv;
 import paxoslab.solution.Solution;
@@ -292,6 +293,7 @@ record ReferencePath(
   /** True for the simulator's objects, which hold values for their own reasons. */
   private static boolean belongsToSimulator(Object object) {
     return object instanceof NodeExecutor
+        || object.getClass().getNestHost() == CarrierPool.class
         || object instanceof Class
         || object instanceof ClassLoader
         || object instanceof Thread
