@@ -124,7 +124,13 @@ class GraderAgreementTest {
     Map<String, Integer> points = new TreeMap<>();
     result.parts().forEach(part -> points.put(part.lesson(), part.earned()));
     return new Verdict(
-        points, result.safety(CourseFile.ofProject(PROJECT).rubricOf(labName)).isUnsafe());
+        points,
+        result
+            .safety(
+                CourseFile.ofProject(PROJECT)
+                    .rubricOf(labName)
+                    .forLab(Assignment.of(labName, PROJECT).lab()))
+            .isUnsafe());
   }
 
   private int run(List<String> selection, String... command) {

@@ -260,6 +260,11 @@ class OneScoreTest {
     Map<String, Integer> points = new TreeMap<>();
     GradeResult result = ResultFolder.read(file, "ada").orElseThrow();
     result.parts().forEach(part -> points.put(part.lesson(), part.earned()));
-    return new Score(points, result.safety(CourseFile.ofProject(root).rubricOf(name)).isUnsafe());
+    return new Score(
+        points,
+        result
+            .safety(
+                CourseFile.ofProject(root).rubricOf(name).forLab(Assignment.of(name, root).lab()))
+            .isUnsafe());
   }
 }

@@ -110,7 +110,10 @@ class LessonExamplesTest {
   @ParameterizedTest
   @ValueSource(classes = {Store.class, Client.class, Message.class})
   void testGuideNamesEveryPublicMethod(Class<?> type) throws IOException {
-    String page = Files.readString(PagesTest.ROOT.resolve("docs/student/writing-tests.md"));
+    // Only a lab's author can measure a cost.
+    String page =
+        Files.readString(PagesTest.ROOT.resolve("docs/student/writing-tests.md"))
+            + Files.readString(PagesTest.ROOT.resolve("docs/author/new-lab.md"));
     Set<String> ofEveryObject =
         Stream.of(Object.class.getMethods()).map(Method::getName).collect(Collectors.toSet());
 

@@ -39,6 +39,7 @@ final class StudentTree {
           "docs/architecture.md",
           "docs/author/",
           "docs/figures.md",
+          "docs/formats/results-folder.md",
           "docs/images/",
           "docs/instructor/",
           "docs/maintainer/",

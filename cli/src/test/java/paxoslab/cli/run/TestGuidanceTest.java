@@ -139,13 +139,26 @@ class TestGuidanceTest {
     Files.writeString(
         root.resolve("course.json"),
         """
-        {"leaveOut": "A03 A05 A06 A07 A08 A09 A1 B C D E F G",
-         "lessons": [{"id": "A02", "visibility": "hidden"}]}
+        {"leaveOut": "A02 A03 A05 A06 A07 A08 A09 A1 B C D E F G",
+         "lessons": [{"id": "Y01", "points": 5}]}
         """);
+    String exam =
+        """
+        package hidden;
+
+        import paxoslab.junit.*;
+
+        class Exam {
+          @Lesson(id = "Y01", title = "An exam")
+          void exam(@Peers(3) Cluster cluster) {}
+        }
+        """;
+    Path hidden = lab.solution("lessons/src/hidden", Map.of("Exam.java", exam));
     Files.write(root.resolve("course.json"), StudentsCourse.files(root).get("course.json"));
+    Files.delete(hidden.resolve("Exam.java"));
 
     assertThat(lab.run("test", "--solution", firstStepPeer)).isOne();
-    assertThat(lab.out()).containsSubsequence("Total", "hidden tests").doesNotContain("A02");
+    assertThat(lab.out()).containsSubsequence("Total", "hidden tests").doesNotContain("Y01");
     assertThat(lab.run("test", "--list")).isZero();
     assertThat(lab.out()).containsPattern("Hidden tests +5 points\\s+Total.* 15 points");
     assertThat(lastLine()).endsWith("./lab test --list --lab B");
@@ -153,7 +166,7 @@ class TestGuidanceTest {
     assertThat(lab.out()).doesNotContain("hidden");
 
     test("A");
-    assertThat(lab.out()).as("a prefix skips the hidden test").doesNotContain("A02");
+    assertThat(lab.out()).as("a prefix skips a test that is left out").doesNotContain("A02");
   }
 
   @Test

@@ -102,11 +102,12 @@ class VarsCommandTest {
     assertThat(lab.run("vars", TRACE)).isZero();
     assertThat(lab.out().lines().filter(line -> line.startsWith("  ./lab vars ")))
         .containsExactly(
-            "  ./lab vars " + TRACE + " boxes", "  ./lab vars " + TRACE + " \"boxes[0].count\"");
+            "  ./lab vars " + TRACE + " --no-sandbox boxes",
+            "  ./lab vars " + TRACE + " --no-sandbox \"boxes[0].count\"");
     assertThat(lab.run("vars", TRACE, "boxes[0].count")).isZero();
     assertThat(lab.out()).contains("boxes[0].count 1 → 0");
     assertThat(lab.run("why", "1", "--code")).isZero();
-    assertThat(lab.out()).contains(TRACE + " \"boxes[0].count\"\n");
+    assertThat(lab.out()).contains(TRACE + " --no-sandbox \"boxes[0].count\"\n");
     assertThat(lab.run("vars", TRACE, "--hints", "none")).isZero();
     assertThat(lab.out()).doesNotContain("./lab vars " + TRACE);
   }
@@ -369,12 +370,12 @@ class VarsCommandTest {
   }
 
   @Test
-  void codeThatOnlyTheTraceNamesRunsInTheSandboxOrIsMissing() throws IOException {
+  void codeThatOnlyTheTraceNamesIsFoundOrIsMissing() throws IOException {
     write("ada", BUG);
     lab.run("test", "--only", "A01", "--solution", root.resolve("ada").toString());
 
     assertThat(lab.run("vars", TRACE)).isZero();
-    assertThat(lab.out()).startsWith("Note:").contains(BUG);
+    assertThat(lab.out()).contains(BUG);
 
     Files.delete(root.resolve("ada/PaxosPeer.java"));
     assertThat(lab.run("vars", TRACE)).isEqualTo(2);
