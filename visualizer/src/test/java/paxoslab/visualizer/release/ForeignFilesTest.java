@@ -100,7 +100,7 @@ class ForeignFilesTest {
   @ValueSource(booleans = {true, false})
   void gradeCommandKeepsUserFiles(boolean withManifest) throws IOException {
     Files.write(root.resolve("all.zip"), zip("Ada King_1_assignsubmission_file/PaxosPeer.java"));
-    String command = "grade --in all.zip --out results --only A01 --format html,junit";
+    String command = "grade --no-sandbox --in all.zip --out results --only A01 --format html,junit";
     lab(command);
     Path result = root.resolve("results/submissions/Ada King_1/result.json");
     assertThat(result).as(output::toString).exists();
