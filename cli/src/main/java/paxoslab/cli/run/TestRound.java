@@ -374,7 +374,7 @@ final class TestRound {
         show(result.passed() ? palette.good(id + " passes.") : palette.bad(id + " fails."));
         show("\n\n");
       } else if (!hasCurrentFailure
-          && isCurrent(result)
+          && (isCurrent(result) || request.failFast())
           && !request.isJson()
           && !options.debugged()) {
         result
