@@ -12,7 +12,7 @@ import paxoslab.config.JsonFile;
  * @param calls requests to other peers that one instance may take; 0 if the lesson doesn't count
  */
 public record Bounds(Duration decide, Duration min, int calls) {
-  /** The bounds of a lesson that states none. */
+  /** The bounds of a test that states none. */
   public static final Bounds USUAL = new Bounds(Duration.ofSeconds(30), Duration.ofSeconds(10), 0);
 
   /**

@@ -11,7 +11,7 @@ import java.util.function.LongConsumer;
 
 /**
  * Reads traces, whole or line by line in constant memory. It names the file and line of the first
- * mistake. A file that was cut short is no error: it is read as far as it goes, with a warning.
+ * problem. A file that was cut short is no error: it is read as far as it goes, with a warning.
  * Unknown fields are skipped.
  */
 public final class TraceReader {
