@@ -1,6 +1,7 @@
 package paxoslab.course;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -107,7 +108,7 @@ public record RosterRow(
         lateDays,
         replyTo,
         Student.NOBODY,
-        "",
+        List.of(),
         dateNotes);
   }
 

@@ -1,6 +1,8 @@
 package paxoslab.course;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param due this student's due date; null if the course's applies
  * @param lateDays this student's free late days; null if the course's number applies
  * @param person the student's number in the course's list of people, the same in all labs
- * @param doubt why the staff must confirm the student's identity; empty if it is clear
+ * @param holds why the student's grade is open, apart from an unusable result
  */
 public record Student(
     String submission,
@@ -26,7 +28,7 @@ public record Student(
     @Nullable Integer lateDays,
     String replyTo,
     int person,
-    String doubt,
+    List<Hold> holds,
     DateNotes dateNotes)
     implements StudentDetails {
   /** The {@link #person} of a student who is not in the list of people. */
@@ -58,7 +60,7 @@ public record Student(
         lateDays,
         replyTo,
         Student.NOBODY,
-        /* doubt= */ "",
+        /* holds= */ List.of(),
         DateNotes.NONE);
   }
 
@@ -117,18 +119,27 @@ public record Student(
         lateDays,
         replyTo,
         person,
-        doubt,
+        holds,
         notes);
   }
 
-  /** Returns this student with a {@link #person} number and a {@link #doubt}. */
-  public Student withPerson(int newPerson, String newDoubt) {
-    return withIdentity(submission, name, id, newPerson, newDoubt);
+  public Student withPerson(int newPerson) {
+    return withIdentity(submission, name, id, newPerson, holds);
+  }
+
+  /** Returns this student with further reasons to hold their grade. */
+  public Student withHolds(List<Hold> added) {
+    List<Hold> all = Stream.concat(holds.stream(), added.stream()).distinct().toList();
+    return withIdentity(submission, name, id, person, all);
+  }
+
+  public boolean isHeldFor(Hold.Reason reason) {
+    return holds.stream().anyMatch(hold -> hold.reason() == reason);
   }
 
   /** Returns this student with a different submission and name. */
   public Student withSubmissionAndName(String newSubmission, String newName) {
-    return withIdentity(newSubmission, newName, id, person, doubt);
+    return withIdentity(newSubmission, newName, id, person, holds);
   }
 
   /** Returns this student with the free late days and the feedback prefix of one submission. */
@@ -146,16 +157,16 @@ public record Student(
         freeDays,
         replyPrefix,
         person,
-        doubt,
+        holds,
         dateNotes);
   }
 
   public Student withId(String newId) {
-    return withIdentity(submission, name, newId, person, doubt);
+    return withIdentity(submission, name, newId, person, holds);
   }
 
   private Student withIdentity(
-      String newSubmission, String newName, String newId, int newPerson, String newDoubt) {
+      String newSubmission, String newName, String newId, int newPerson, List<Hold> newHolds) {
     return new Student(
         newSubmission,
         newName,
@@ -169,7 +180,7 @@ public record Student(
         lateDays,
         replyTo,
         newPerson,
-        newDoubt,
+        newHolds,
         dateNotes);
   }
 

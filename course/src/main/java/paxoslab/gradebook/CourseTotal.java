@@ -49,7 +49,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
      * be wrong.
      */
     public boolean isFinal() {
-      return student.doubt().isEmpty()
+      return student.holds().isEmpty()
           && grades.stream().filter(Objects::nonNull).allMatch(Grade::isFinal);
     }
 

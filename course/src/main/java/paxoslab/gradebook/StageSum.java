@@ -63,7 +63,7 @@ public record StageSum(
       List<String> row = new ArrayList<>(List.of(student.name(), student.email()));
       BigDecimal sum = BigDecimal.ZERO;
       // A sum is on hold if the student's identity is in doubt, or if any stage's grade is on hold.
-      boolean isOnHold = !student.doubt().isEmpty();
+      boolean isOnHold = !student.holds().isEmpty();
       for (Map<Integer, Optional<BigDecimal>> stage : scoresByStageAndPerson) {
         Optional<BigDecimal> score =
             stage.getOrDefault(student.person(), Optional.of(BigDecimal.ZERO));

@@ -138,7 +138,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     if (members.stream().anyMatch(member -> !member.unreadableDates().isEmpty())) {
       return "<p><b>This is not a grade yet: the staff must first check its dates.</b></p>\n";
     }
-    return members.stream().allMatch(member -> member.student().doubt().isEmpty())
+    return members.stream().allMatch(member -> member.student().holds().isEmpty())
         ? ""
         : "<p><b>This is not a grade yet: the staff must first confirm whose submission it is.</b></p>\n";
   }

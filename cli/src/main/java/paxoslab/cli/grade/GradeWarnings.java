@@ -62,7 +62,7 @@ record GradeWarnings(
   }
 
   private static boolean isIdentityClear(Student student) {
-    return student.doubt().isEmpty();
+    return student.holds().isEmpty();
   }
 
   private void warn(String line, Object... values) {

@@ -23,6 +23,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.DownloadEntry;
+import paxoslab.course.Hold;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterRow;
 import paxoslab.course.Student;
@@ -447,16 +448,21 @@ public final class CoursePeople {
     return results.root().resolve(PeopleFile.NAME);
   }
 
-  /** For each person in an unanswered question, a remark such as {@code may be Jane Doe (jdoe)}. */
-  public Map<Integer, String> doubts() {
+  /** The hold of each person in an unanswered question. */
+  public Map<Integer, List<Hold>> doubts() {
     Map<Integer, Set<String>> possibleMatches = new TreeMap<>();
     for (Question question : openQuestions()) {
       addMatch(possibleMatches, question.first(), question.second());
       addMatch(possibleMatches, question.second(), question.first());
     }
-    Map<Integer, String> doubts = new TreeMap<>();
+    Map<Integer, List<Hold>> doubts = new TreeMap<>();
     possibleMatches.forEach(
-        (person, names) -> doubts.put(person, "may be " + String.join(" or ", names)));
+        (person, names) ->
+            doubts.put(
+                person,
+                List.of(
+                    new Hold(
+                        Hold.Reason.MAYBE_SAME_PERSON, "may be " + String.join(" or ", names)))));
     return doubts;
   }
 
@@ -473,15 +479,19 @@ public final class CoursePeople {
   public List<Student> students(Collection<Integer> others) {
     Set<Integer> people = new LinkedHashSet<>(peopleOnClassList());
     people.addAll(others);
-    Map<Integer, String> doubts = doubts();
+    Map<Integer, List<Hold>> doubts = doubts();
     for (MixedUpResults.Entry entry : mixedUp.entries) {
       for (int person : mixedUp.authorsWithoutResult(entry)) {
         people.add(person);
-        doubts.putIfAbsent(person, entry.folder() + " must be graded again");
+        doubts.putIfAbsent(person, List.of(new Hold(Hold.Reason.NO_RESULT, entry.folder())));
       }
     }
     return people.stream()
-        .map(person -> student(person).withPerson(person, doubts.getOrDefault(person, "")))
+        .map(
+            person ->
+                student(person)
+                    .withPerson(person)
+                    .withHolds(doubts.getOrDefault(person, List.of())))
         .toList();
   }
 }

@@ -129,7 +129,7 @@ public record Grade(
    * student or correct a date. A gradebook should never get points that may be wrong.
    */
   public boolean isFinal() {
-    return student.doubt().isEmpty() && unreadableDates.isEmpty() && isDecided();
+    return student.holds().isEmpty() && unreadableDates.isEmpty() && isDecided();
   }
 
   /** False if the result needs a review. A manual point change counts as that review. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import paxoslab.course.CourseException;
+import paxoslab.course.Hold;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
@@ -77,7 +78,12 @@ public record PointChange(BigDecimal points, String reason, String by) {
     boolean isOneSubmission = found.stream().map(Student::submission).distinct().count() == 1;
     // Students with an unclear identity have no grade yet, so they must not cause an error that
     // blocks everyone else.
-    boolean areAllInDoubt = found.stream().noneMatch(student -> student.doubt().isEmpty());
+    boolean areAllInDoubt =
+        found.stream()
+            .allMatch(
+                student ->
+                    student.isHeldFor(Hold.Reason.MAYBE_SAME_PERSON)
+                        || student.isHeldFor(Hold.Reason.SEVERAL_VERSIONS));
     boolean hasNamesakes =
         found.stream().filter(student -> namedPeople.contains(student.person())).count() > 1;
     if (team.isEmpty() && !areAllInDoubt && (!isOneSubmission || hasNamesakes)) {

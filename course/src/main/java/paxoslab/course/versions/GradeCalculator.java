@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import paxoslab.course.Hold;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Roster;
@@ -100,11 +101,15 @@ public final class GradeCalculator {
     Map<Integer, List<PersonalDeadline>> deadlines =
         facts.lab(lab).deadlines().stream()
             .collect(Collectors.groupingBy(deadline -> people.personOf(deadline.student())));
-    Map<Integer, String> doubts = people.doubts();
+    Map<Integer, List<Hold>> doubts = people.doubts();
     Set<Integer> everybody = new LinkedHashSet<>(people.peopleOnClassList());
     everybody.addAll(versionsByPerson.keySet());
     for (int person : everybody) {
-      Student student = people.student(person).withPerson(person, doubts.getOrDefault(person, ""));
+      Student student =
+          people
+              .student(person)
+              .withPerson(person)
+              .withHolds(doubts.getOrDefault(person, List.of()));
       Map<String, VersionChoice> byLab =
           choicesByPerson.computeIfAbsent(person, key -> new HashMap<>());
       VersionChoice choice =
@@ -307,18 +312,16 @@ public final class GradeCalculator {
     List<Student> rows = new ArrayList<>();
     byResultName.forEach(
         (name, student) -> {
-          String doubt =
-              byResultName.size() > 1
-                  ? "handed in several times: " + String.join(" and ", byResultName.keySet())
-                  : student.doubt();
-          String newer = groupResubmissions.get(student.person());
-          if (doubt.isEmpty() && newer != null) {
-            doubt = "may also be an author of " + newer;
+          List<Hold> holds = new ArrayList<>();
+          if (byResultName.size() > 1) {
+            holds.add(
+                new Hold(Hold.Reason.SEVERAL_VERSIONS, String.join(" or ", byResultName.keySet())));
           }
-          rows.add(
-              student
-                  .withSubmissionAndName(name, student.name())
-                  .withPerson(student.person(), doubt));
+          String newer = groupResubmissions.get(student.person());
+          if (newer != null) {
+            holds.add(new Hold(Hold.Reason.UNKNOWN_GROUP, newer));
+          }
+          rows.add(student.withSubmissionAndName(name, student.name()).withHolds(holds));
         });
     return rows;
   }

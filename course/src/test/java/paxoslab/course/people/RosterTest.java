@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DateNotes;
 import paxoslab.course.DownloadEntry;
+import paxoslab.course.Hold;
 import paxoslab.course.Student;
 import paxoslab.course.download.DownloadFormat;
 import paxoslab.course.results.GradeResult;
@@ -138,7 +139,7 @@ public class RosterTest {
                 4,
                 "",
                 0,
-                "",
+                List.of(),
                 DateNotes.NONE));
   }
 
@@ -222,9 +223,10 @@ public class RosterTest {
   void submissionThatMatchesTwoNamesakesIsAssignedToNeither() throws IOException {
     Roster roster = read("r.csv", "name,id\nJane Doe,1\nJane Doe,2\n", "Jane Doe");
 
-    assertThat(roster.students("Jane Doe").get(0).doubt())
-        .isEqualTo("may be Jane Doe (1) or Jane Doe (2)");
-    assertThat(roster.students()).noneMatch(student -> student.doubt().isEmpty());
+    assertThat(roster.students("Jane Doe").get(0).holds())
+        .extracting(Hold::detail)
+        .containsExactly("may be Jane Doe (1) or Jane Doe (2)");
+    assertThat(roster.students()).noneMatch(student -> student.holds().isEmpty());
   }
 
   /** Punctuation is ignored only if no login matches exactly. */
@@ -307,7 +309,7 @@ public class RosterTest {
   @Test
   void rowThatFitsTwoSubmissionsGetsNeither() throws IOException {
     assertThat(read("r.csv", "name,login\nJane,jdoe\n", "a-jdoe", "b-jdoe").students())
-        .extracting(Student::name, Student::submission, Student::doubt)
+        .extracting(Student::name, Student::submission, student -> student.holds().get(0).detail())
         .containsExactly(
             tuple("Jane", "", "may be a-jdoe or b-jdoe"),
             tuple("a-jdoe", "a-jdoe", "may be Jane (jdoe)"),

@@ -42,8 +42,7 @@ class ScoresKeptTest {
 
   private static Student student(String name, String id) {
     int person = id.isEmpty() ? 1 : Integer.parseInt(id);
-    return new Student("ada", name, "", id, "", "", "", null, null, null, "")
-        .withPerson(person, "");
+    return new Student("ada", name, "", id, "", "", "", null, null, null, "").withPerson(person);
   }
 
   /** Writes grades, and returns the reasons that the history has now. */
