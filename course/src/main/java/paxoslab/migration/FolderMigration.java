@@ -66,7 +66,9 @@ public final class FolderMigration implements Closeable {
         WholeFile.writeDurably(file.getKey(), file.getValue());
       }
       for (ResultFolder folder : conversion.outdated) {
-        ExportsMigration.migrate(folder);
+        if (FolderVersion.of(folder).version() < 1) {
+          ExportsMigration.migrate(folder);
+        }
         new FolderVersion(FolderVersion.CURRENT, List.copyOf(assumed)).save(folder);
       }
     }
@@ -162,19 +164,28 @@ public final class FolderMigration implements Closeable {
               || (folder.equals(top) && !conversion.outdated.isEmpty());
       if (saved.version() < FolderVersion.CURRENT && isUsed) {
         conversion.outdated.add(folder);
-        planRubrics(folder, conversion);
-        conversion.files.putAll(RecordsMigration.convertAll(folder));
+        planSteps(folder, saved.version(), conversion);
       }
     }
     // The staff may have taken this file from a backup of any age.
     conversion.files.putAll(RecordsMigration.convertPeople(top));
     if (conversion.outdated.contains(top)
+        && FolderVersion.of(top).version() < 1
         && !Files.exists(top.root().resolve(".lock"))
         && savedRubrics(top).isEmpty()) {
       // The first release saved no rubric, and a copy may have lost it with all hidden files.
       conversion.possible.addAll(SplitTests.possibleAssumptions(resultsIn(folders)));
     }
     return conversion;
+  }
+
+  /** Plans each step that a folder of this version lacks. */
+  private void planSteps(ResultFolder folder, int version, Conversion conversion)
+      throws IOException {
+    if (version < 1) {
+      planRubrics(folder, conversion);
+      conversion.files.putAll(RecordsMigration.convertAll(folder));
+    }
   }
 
   private void planRubrics(ResultFolder folder, Conversion conversion) throws IOException {

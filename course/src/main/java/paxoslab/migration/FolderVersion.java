@@ -21,7 +21,7 @@ import paxoslab.util.files.WholeFile;
  * @param assumed the settings that an earlier release had applied although no file stated them
  */
 record FolderVersion(int version, List<Assumption> assumed) {
-  static final int CURRENT = 1;
+  static final int CURRENT = 2;
 
   private static final String FILE = ".folder.json";
 
