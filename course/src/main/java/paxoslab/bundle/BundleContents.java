@@ -7,7 +7,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.ProviderNotFoundException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -89,8 +88,7 @@ record BundleContents(Path from, BundleManifest manifest, SortedMap<String, byte
     }
     return found.stream()
         .max(
-            Comparator.comparing(
-                    (BundleContents bundle) -> bundle.manifest.createdAt().orElse(Instant.MIN))
+            Comparator.comparing(BundleContents::manifest, BundleManifest.BY_AGE)
                 .thenComparing(BundleContents::from, Comparator.reverseOrder()));
   }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,10 @@ record BundleManifest(SortedMap<String, String> checksums, Optional<Instant> cre
           "lab-skeleton/src/test/",
           "lessons/src/",
           "src/test/");
+
+  /** Oldest first. A list without a time is older than any that has one. */
+  static final Comparator<BundleManifest> BY_AGE =
+      Comparator.comparing(manifest -> manifest.createdAt.orElse(Instant.MIN));
 
   private static final String TIME_PREFIX = "made ";
 

@@ -5,7 +5,6 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -122,9 +121,7 @@ public final class TreeUpdate {
 
   /** Takes the files of a newer bundle, and deletes the unedited files that it no longer has. */
   private void planUpgrade(BundleContents bundle, BundleManifest oldManifest) throws IOException {
-    // A bundle without a time is older than any that has one.
-    Instant bundleTime = bundle.manifest().createdAt().orElse(Instant.MIN);
-    if (bundleTime.isBefore(oldManifest.createdAt().orElse(Instant.MIN))) {
+    if (BundleManifest.BY_AGE.compare(bundle.manifest(), oldManifest) < 0) {
       throw new IOException(
           "%s is older than this folder; to go back, use ./lab update --undo"
               .formatted(bundle.from()));

@@ -26,13 +26,6 @@ final class MoodleComment {
   /** Matches markup that is common in HTML and rare in plain text. */
   private static final Pattern MARKUP = Pattern.compile("</\\w+>|<(?:br|img)\\b|&#?\\w+;");
 
-  /** Matches a comment from earlier versions, which wrote plain text without the author prefix. */
-  private static final Pattern LEGACY_COMMENT =
-      Pattern.compile(
-          "(?s)(?:\\d+ of \\d+ lessons passed|\\d+ mistakes? costs? |needs a look: "
-              + "|could not be used: |the grading failed; ask|ran out of time: "
-              + "|\\w+: (?:nothing handed in|\\S+ of \\d+))[^<]*");
-
   private MoodleComment() {}
 
   /** Wraps the grader's text so that a later export can find it again. */
@@ -48,6 +41,6 @@ final class MoodleComment {
     if (graderPart.find()) {
       return graderPart.replaceFirst(Matcher.quoteReplacement(wrap(text)));
     }
-    return LEGACY_COMMENT.matcher(comment.strip()).matches() ? wrap(text) : html + wrap(text);
+    return html + wrap(text);
   }
 }

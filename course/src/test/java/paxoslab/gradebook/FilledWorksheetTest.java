@@ -106,9 +106,7 @@ class FilledWorksheetTest {
           {
             "<p>Hi</p><p dir=\"\"ltr\"\">Paxos Lab: 2 &lt; 3</p><p>Ray</p>",
             "<p>Hi</p><p>Paxos Lab: \u201cWell done\u201d</p><p>Ray</p>"
-          },
-          {"12 of 104 lessons passed; 2 days late", "<p>Paxos Lab: \u201cWell done\u201d</p>"},
-          {"A: 5 of 10; B: nothing handed in", "<p>Paxos Lab: \u201cWell done\u201d</p>"}
+          }
         }) {
       Worksheet sheet =
           sheet(head + row + '"' + comment[0] + "\"\nParticipant 18,Bob,,,20.00,Yes,-,-,+1\n");

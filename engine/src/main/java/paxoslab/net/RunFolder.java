@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import paxoslab.child.BrokenFrameException;
 import paxoslab.child.HostCodecs;
 import paxoslab.solution.Solution;
 import paxoslab.util.files.Folders;
@@ -46,20 +45,6 @@ public final class RunFolder {
     return List.of(trace(folder), solution(folder), folder.resolve(ControlSocket.FILE))
             .contains(file)
         || file.getFileName().toString().matches("\\d+" + Pattern.quote(TURNS_SUFFIX));
-  }
-
-  /** False if another version of Paxos Lab recorded the run in a different format. */
-  public static boolean isReadable(Path folder) throws IOException {
-    try {
-      readSolution(folder);
-      for (Path file : turnFiles(folder)) {
-        TurnFile.Reader reader = new TurnFile.Reader(file);
-        while (reader.nextEntry().isPresent()) {}
-      }
-      return true;
-    } catch (BrokenFrameException e) {
-      return false;
-    }
   }
 
   static Solution readSolution(Path folder) throws IOException {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import paxoslab.child.BrokenFrameException;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.SandboxOption;
@@ -48,11 +49,6 @@ final class RunReplayCommand extends LabCommand {
     Path folder = file.toAbsolutePath().getParent();
     if (folder == null || !Files.exists(RunFolder.solution(folder))) {
       throw new UserError(file + ": the files that ./lab run wrote beside it are missing");
-    } else if (!RunFolder.isReadable(folder)) {
-      throw new UserError(
-          "an earlier version recorded this run, and this version can't replay it; %s"
-                  .formatted(rerunCommands("skeleton").watch(file, TraceEvent.NONE))
-              + " still shows its trace, and a new run can be replayed");
     }
     List<String> names =
         trace.header().nodes().stream().filter(Node::isPeer).map(Node::name).toList();
@@ -71,7 +67,14 @@ final class RunReplayCommand extends LabCommand {
       return new DebuggedReplay(surroundings(), findingsOnly, server, /* stop= */ null)
           .run(arguments);
     }
-    TurnReplay.Outcome outcome = TurnReplay.replayAll(folder, node);
+    TurnReplay.Outcome outcome;
+    try {
+      outcome = TurnReplay.replayAll(folder, node);
+    } catch (BrokenFrameException e) {
+      throw new UserError(
+          "the steps in %s can't be read; %s still shows the trace, and a new run can be replayed"
+              .formatted(folder, rerunCommands("skeleton").watch(file, TraceEvent.NONE)));
+    }
     if (outcome.turns() == 0) {
       throw new UserError(
           folder + " holds no step of " + server + ", so there is nothing to replay");

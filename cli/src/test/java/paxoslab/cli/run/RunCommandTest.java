@@ -197,10 +197,8 @@ class RunCommandTest {
 
     assertThat(lab.run("run", "replay", "s0", run.toString())).isEqualTo(ExitStatus.CANNOT_RUN);
     assertThat(lab.err())
-        .isEqualTo(
-            "lab run replay: an earlier version recorded this run, and this version can't"
-                + " replay it; ./lab view target/lab/run/1/run.jsonl still shows its trace, and a"
-                + " new run can be replayed\n");
+        .hasLineCount(1)
+        .contains("can't be read", "./lab view target/lab/run/1/run.jsonl");
   }
 
   @Test

@@ -3,7 +3,6 @@ package paxoslab.visualizer.release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import paxoslab.cli.common.UserError;
@@ -39,7 +38,5 @@ record ReleaseFolder(Path path, UserFiles userFiles) {
       contents.put(built.relativize(file).toString(), Files.readAllBytes(file));
     }
     new WrittenFiles(path, SITE, userFiles).replace(path.resolve(SITE), contents);
-    // Earlier versions wrote the staff's package here, and its solutions must not be published.
-    new WrittenFiles(path, "staff", userFiles).keepOnly(List.of());
   }
 }

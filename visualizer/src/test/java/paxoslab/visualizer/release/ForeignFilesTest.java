@@ -32,7 +32,6 @@ import paxoslab.net.RunFolder;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.util.files.Folders;
 import paxoslab.util.files.WholeFile;
-import paxoslab.util.files.WrittenFiles;
 
 /** Each command that replaces or cleans a folder removes its old files, and keeps a user's. */
 @Tag("slow")
@@ -53,11 +52,9 @@ class ForeignFilesTest {
   void releaseCommandKeepsUserFiles() throws IOException {
     ReleaseFolder folder = ReleaseFolder.writable(root.resolve("out"), false);
     folder.replaceSite(site("old"));
-    new WrittenFiles(folder.path(), "staff")
-        .replace(folder.path(), Map.of("paxos-lab-staff-1.zip", zip("paxos-lab-staff-1/lab")));
+
     plant("out", ".DS_Store", "paxos-lab-staff-notes.zip");
     plant("out/site", "CNAME", ".htaccess", "syllabus.html", "LICENSE", "lectures/old/mine.html");
-    Path staff = root.resolve("out/paxos-lab-staff-1.zip");
 
     folder.replaceSite(site("new"));
     assertThat(folder.userFiles().warnings(Path::toString)).isEmpty();
@@ -65,7 +62,6 @@ class ForeignFilesTest {
     assertThat(Stream.of("old.zip", "labs/old", "lectures/old/run.html"))
         .noneMatch(path -> Files.exists(root.resolve("out/site").resolve(path)));
     assertThat(root.resolve("out/site/labs/new/handout.html")).exists();
-    assertThat(staff).as("the solutions that an earlier version wrote").doesNotExist();
   }
 
   @Test

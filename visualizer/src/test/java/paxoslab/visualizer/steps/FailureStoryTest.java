@@ -3,22 +3,18 @@ package paxoslab.visualizer.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.trace.TraceEvent.NONE;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
-import paxoslab.config.ProjectRoot;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Value;
@@ -103,30 +99,5 @@ class FailureStoryTest {
     int second = disagree(first);
     assertThat(lastGaps(new Timeline(run.build())))
         .containsExactly(new Gap(first, second, Map.of(Gap.Unit.MESSAGE, 2)));
-  }
-
-  @Test
-  void aLeakInAnOldTraceShowsTheFirstAndLastPrepareAndCountsTheRest() throws IOException {
-    Timeline leak =
-        new Timeline(
-            TraceFile.open(
-                    ProjectRoot.ofProcess()
-                        .resolve("visualizer/src/test/resources/steps/F19b.jsonl.gz"))
-                .trace());
-    int ownPrepares =
-        leak.where(
-                event ->
-                    event instanceof TraceEvent.Send send
-                        && send.from() == 2
-                        && send.to() == 2
-                        && send.msg() instanceof PrepareArgs prepare
-                        && prepare.seq() == 5)
-            .cardinality();
-    assertThat(
-            lastGaps(leak).stream()
-                .filter(gap -> !gap.countsMessages())
-                .flatMap(gap -> gap.counts().values().stream())
-                .reduce(0, Integer::sum))
-        .isEqualTo(ownPrepares - 2);
   }
 }

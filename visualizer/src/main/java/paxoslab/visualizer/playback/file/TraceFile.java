@@ -64,7 +64,7 @@ public record TraceFile(Trace trace, List<String> problems) {
       }
       problems = List.of(e.getMessage() + "; shown is what comes before");
     }
-    return new TraceFile(UnprovenLeaks.withEvidence(collector.trace()), problems);
+    return new TraceFile(collector.trace(), problems);
   }
 
   /**
