@@ -253,7 +253,7 @@ public final class MavenReport implements LessonListener {
         /* notRun= */ 0,
         /* numbered= */ List.of(),
         LabProperties.fromSystem().options().inThisJvm().debugged(),
-        course.unsafeShare(some.stream().map(LessonResult::lesson).toList()));
+        course::unsafeLimit);
   }
 
   private void print(Section section, String text) {

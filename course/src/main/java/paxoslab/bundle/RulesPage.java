@@ -54,7 +54,7 @@ final class RulesPage {
     # The rules of the lab "%s"
 
     A report names the violated rule. [The handout](%s) describes the tests.
-    A solution that violates a safety rule is unsafe, and a course may limit its points.
+    A solution that violates a safety rule is unsafe, and by default earns at most 70 %% of the points.
 
     %s## Answers
 

@@ -45,7 +45,7 @@ record GradesCsv(CourseRubric rubric) {
       row.put("email", grade.student().email());
       row.put("status", result.status().name().toLowerCase(Locale.ROOT).replace('_', '-'));
       row.put("score", score(grade));
-      row.put("earned", result.earned());
+      row.put("earned", grade.safety().earned());
       row.put("points", result.points());
       row.put("days late", grade.daysLate());
       row.put("passed", grade.partsPassed());

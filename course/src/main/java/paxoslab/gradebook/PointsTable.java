@@ -60,7 +60,8 @@ final class PointsTable {
           "",
           HtmlTable.withSubtitle(
               GradeText.UNSAFE_LIMIT,
-              "%d%% of %d is %d.".formatted(safety.share(), safety.maximum(), safety.earned())),
+              "%d%% of %d is %d."
+                  .formatted(safety.share(), members.get(0).result().points(), safety.earned())),
           minus(safety.cost()));
     }
     boolean membersAgree =

@@ -1,11 +1,28 @@
 package paxoslab.migration;
 
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
- * Something that an earlier release read into a course file. The names are stored in folders.
+ * A rule of an earlier release that still applies in a folder. The names are stored in folders.
  *
  * @param test a test that was split from another, its <i>origin</i>
+ * @param points for {@link Kind#ANY_TESTS}, the digest of the lab's points; null until a command
+ *     has resolved them
  */
-record Assumption(String lab, String test, Kind kind) {
+record Assumption(String lab, String test, Kind kind, @Nullable String points) {
+  Assumption(String lab, String test, Kind kind) {
+    this(lab, test, kind, /* points= */ null);
+  }
+
+  /** How the releases before version 2 graded a lab. */
+  static List<Assumption> beforeVersion2(String lab) {
+    return Stream.of(Kind.NO_UNSAFE_LIMIT, Kind.DAYS_OF_24_HOURS, Kind.ANY_TESTS)
+        .map(kind -> new Assumption(lab, "", kind))
+        .toList();
+  }
+
   /** It is about no lab or test. */
   static final Assumption NESTED_TESTS = new Assumption("", "", Kind.NESTED_TESTS);
 
@@ -28,6 +45,17 @@ record Assumption(String lab, String test, Kind kind) {
     /** A topic may list tests, as in a suite's {@code rubric.json}. */
     NESTED_TESTS,
     /** The limit on attested tests doesn't count those of part B. */
-    UNATTESTED
+    UNATTESTED,
+    /** Unsafe solutions have no limit unless the course states one. */
+    NO_UNSAFE_LIMIT,
+    /** A late day has 24 hours, also when the clocks change. */
+    DAYS_OF_24_HOURS,
+    /** The earlier results count with whatever tests they have, while the lab's points stay. */
+    ANY_TESTS;
+
+    /** True if it can be written into a course file, and false if it is about a lab's grades. */
+    boolean amendsRubric() {
+      return compareTo(NO_UNSAFE_LIMIT) < 0;
+    }
   }
 }

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,9 +13,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.Digests;
 import paxoslab.course.results.GradeResult;
+import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.results.StageLinks;
+import paxoslab.course.rubric.CourseRubric;
+import paxoslab.course.rubric.LabPoints;
+import paxoslab.migration.Assumption.Kind;
+import paxoslab.report.SafetyVerdict;
 import paxoslab.util.files.Folders;
 import paxoslab.util.files.WholeFile;
 
@@ -34,7 +44,14 @@ public final class FolderMigration implements Closeable {
    */
   public record AmendedRubric(Path file, List<String> additions) {}
 
+  /** Receives each converted folder, and the labs in it that keep their earlier rules. */
+  public interface Listener {
+    void converted(Path folder, List<String> labs);
+  }
+
   private final Path project;
+  private final String build;
+  private final Listener listener;
 
   /** The assumptions of the folder that the command writes to. */
   private final Set<Assumption> assumed = new LinkedHashSet<>();
@@ -45,9 +62,16 @@ public final class FolderMigration implements Closeable {
   /** Holds the files that last only for this command. */
   private @Nullable Path scratch;
 
-  /** Prepares the conversions; the project has the labs that the folders were graded for. */
-  public FolderMigration(Path project) {
+  /**
+   * Prepares the conversions.
+   *
+   * @param project has the labs that the folders were graded for
+   * @param build the running grader's, as results record it
+   */
+  public FolderMigration(Path project, String build, Listener listener) {
     this.project = project;
+    this.build = build;
+    this.listener = listener;
   }
 
   /** Converts the folder that the command writes to, in place. It needn't exist. */
@@ -69,7 +93,35 @@ public final class FolderMigration implements Closeable {
         if (FolderVersion.of(folder).version() < 1) {
           ExportsMigration.migrate(folder);
         }
+        linkLaterStages(folder);
         new FolderVersion(FolderVersion.CURRENT, List.copyOf(assumed)).save(folder);
+      }
+    }
+    if (!planned.outdated.isEmpty()) {
+      listener.converted(
+          results.root(),
+          assumed.stream()
+              .filter(each -> each.kind() == Kind.NO_UNSAFE_LIMIT)
+              .map(Assumption::lab)
+              .toList());
+    }
+  }
+
+  /** Converts a further folder that the command writes to, whose assumptions don't apply to it. */
+  public void migrateOther(ResultFolder folder) throws IOException {
+    try (FolderMigration other = new FolderMigration(project, build, listener)) {
+      other.migrate(folder);
+    }
+  }
+
+  /** Before version 2, a stage knew only the later ones in the folders beside it. */
+  private static void linkLaterStages(ResultFolder stage) throws IOException {
+    Path root = stage.root().toAbsolutePath().normalize();
+    Path parent = root.getParent();
+    for (Path sibling :
+        parent != null && Files.isReadable(parent) ? Folders.entries(parent) : List.<Path>of()) {
+      if (new StageLinks(new ResultFolder(sibling)).includes(root)) {
+        new StageLinks(stage).addLater(sibling);
       }
     }
   }
@@ -86,12 +138,22 @@ public final class FolderMigration implements Closeable {
   }
 
   /**
-   * As {@link #view}, for a folder that is merged. A target without results takes over its
-   * assumptions, so that it gets the same grades.
+   * As {@link #view}, for a folder that is merged. So that it gets the same grades, the target
+   * takes over the assumptions for the labs of which it has no results.
    */
   public ResultFolder viewPart(ResultFolder part, ResultFolder target) throws IOException {
     Conversion conversion = plan(part);
-    if (resultsIn(withLabs(target)).isEmpty()) {
+    // A backup in the target has no version of its own.
+    if (!part.root()
+        .toAbsolutePath()
+        .normalize()
+        .startsWith(target.root().toAbsolutePath().normalize())) {
+      Set<String> gradedLabs = labsOf(resultsIn(withLabs(target)));
+      if (!gradedLabs.isEmpty()) {
+        conversion.assumed.removeIf(
+            each -> each.kind().amendsRubric() || gradedLabs.contains(each.lab()));
+        conversion.possible.clear();
+      }
       adopt(conversion);
     }
     return view(part, conversion);
@@ -116,7 +178,7 @@ public final class FolderMigration implements Closeable {
    * @return empty if the file needs no change
    */
   public Optional<AmendedRubric> amend(Path rubric) throws IOException {
-    if (assumed.isEmpty()) {
+    if (assumed.stream().noneMatch(each -> each.kind().amendsRubric())) {
       return Optional.empty();
     }
     List<String> labs = assumed.stream().map(Assumption::lab).toList();
@@ -128,6 +190,41 @@ public final class FolderMigration implements Closeable {
     Path copy = scratch().resolve(rubric.getFileName());
     Files.write(copy, migration.text());
     return Optional.of(new AmendedRubric(copy, migration.additions()));
+  }
+
+  /** A lab's rubric with the assumptions that no course file can state. */
+  public CourseRubric applyTo(String lab, CourseRubric rubric) {
+    CourseRubric limited =
+        assumed.contains(new Assumption(lab, "", Kind.NO_UNSAFE_LIMIT))
+            ? rubric.withDefaultUnsafeShare(SafetyVerdict.NO_LIMIT)
+            : rubric;
+    return assumed.contains(new Assumption(lab, "", Kind.DAYS_OF_24_HOURS))
+        ? limited.withLate(rubric.late().inZone(ZoneOffset.UTC))
+        : limited;
+  }
+
+  /** Records the points that a lab had when its folder was converted, unless they are known. */
+  public void recordPoints(String lab, LabPoints points) {
+    if (assumed.remove(new Assumption(lab, "", Kind.ANY_TESTS))) {
+      assumed.add(anyTests(lab, points));
+    }
+  }
+
+  /** True if a lab's results of earlier releases still count, whatever their tests. */
+  public boolean acceptsAnyTests(String lab, LabPoints points) {
+    return assumed.contains(anyTests(lab, points));
+  }
+
+  private static Assumption anyTests(String lab, LabPoints points) {
+    String text =
+        points.counted().only(test -> test.points() > 0).tests().stream()
+            .map(
+                test ->
+                    "%s %s %s %s"
+                        .formatted(test.id(), test.points(), test.secretPoints(), test.stages()))
+            .sorted()
+            .collect(Collectors.joining("\n"));
+    return new Assumption(lab, "", Kind.ANY_TESTS, Digests.ofText(text));
   }
 
   /** Marks a locked folder as current. Call it before saving anything else there. */
@@ -174,7 +271,8 @@ public final class FolderMigration implements Closeable {
         && !Files.exists(top.root().resolve(".lock"))
         && savedRubrics(top).isEmpty()) {
       // The first release saved no rubric, and a copy may have lost it with all hidden files.
-      conversion.possible.addAll(SplitTests.possibleAssumptions(resultsIn(folders)));
+      List<GradeResult> results = resultsIn(folders);
+      conversion.possible.addAll(SplitTests.possibleAssumptions(results, labsOf(results)));
     }
     return conversion;
   }
@@ -185,6 +283,13 @@ public final class FolderMigration implements Closeable {
     if (version < 1) {
       planRubrics(folder, conversion);
       conversion.files.putAll(RecordsMigration.convertAll(folder));
+    }
+    if (version < 2) {
+      List<GradeResult> results = new ArrayList<>(folder.readAll());
+      // A copy without hidden files has no version, but its results name the build that graded
+      // them.
+      results.removeIf(result -> version == 0 && result.inputs().lab().startsWith(build));
+      labsOf(results).forEach(lab -> conversion.assumed.addAll(Assumption.beforeVersion2(lab)));
     }
   }
 
@@ -218,6 +323,16 @@ public final class FolderMigration implements Closeable {
       results.addAll(folder.readAll());
     }
     return results;
+  }
+
+  /** The first release graded only parts A and B, and didn't record which. */
+  private static Set<String> labsOf(List<GradeResult> results) {
+    Set<String> labs = new TreeSet<>();
+    for (GradeResult result : results) {
+      GradedPart graded = result.graded();
+      labs.addAll(graded == null ? List.of("A", "B") : List.of(graded.part()));
+    }
+    return labs;
   }
 
   private Path scratch() throws IOException {

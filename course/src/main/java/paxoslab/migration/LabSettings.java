@@ -1,9 +1,9 @@
 package paxoslab.migration;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
+import static paxoslab.config.JsonFile.objectsIn;
+import static paxoslab.config.JsonFile.textIn;
+
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,8 +34,8 @@ record LabSettings(JsonObject course, String lab, List<LessonMethod> suite, bool
   }
 
   private Optional<JsonObject> labEntry() {
-    return objects(course, "labs").stream()
-        .filter(entry -> text(entry, "lab").equalsIgnoreCase(lab))
+    return objectsIn(course.get("labs")).stream()
+        .filter(entry -> textIn(entry, "lab").equalsIgnoreCase(lab))
         .findFirst();
   }
 
@@ -47,7 +47,7 @@ record LabSettings(JsonObject course, String lab, List<LessonMethod> suite, bool
   }
 
   List<JsonObject> list(String field) {
-    return objects(owner(field), field);
+    return objectsIn(owner(field).get(field));
   }
 
   boolean has(String id) {
@@ -59,7 +59,7 @@ record LabSettings(JsonObject course, String lab, List<LessonMethod> suite, bool
   }
 
   Optional<JsonObject> entry(String id) {
-    return list("lessons").stream().filter(entry -> text(entry, "id").equals(id)).findFirst();
+    return list("lessons").stream().filter(entry -> textIn(entry, "id").equals(id)).findFirst();
   }
 
   /** Adds an entry to {@code lessons}, which must exist. */
@@ -77,7 +77,7 @@ record LabSettings(JsonObject course, String lab, List<LessonMethod> suite, bool
   }
 
   private static @Nullable Integer number(JsonObject object, String field) {
-    String text = text(object, field);
+    String text = textIn(object, field);
     return text.matches("\\+?\\d{1,9}(\\.0*)?") ? (int) Double.parseDouble(text) : null;
   }
 
@@ -112,7 +112,7 @@ record LabSettings(JsonObject course, String lab, List<LessonMethod> suite, bool
         .flatMap(
             topic ->
                 Stream.ofNullable(number(topic, "points"))
-                    .map(points -> new TopicTotal(text(topic, "topic"), points)))
+                    .map(points -> new TopicTotal(textIn(topic, "topic"), points)))
         .filter(topic -> tests(id).anyMatch(topic::covers))
         .findFirst();
   }
@@ -136,7 +136,7 @@ record LabSettings(JsonObject course, String lab, List<LessonMethod> suite, bool
     return TopicTotal.apportion(Math.max(0, rest), weights).getOrDefault(id, 0);
   }
 
-  private boolean counts(LessonMethod test) {
+  boolean counts(LessonMethod test) {
     List<JsonObject> stages = list("stages");
     return !names(owner("leaveOut"), "leaveOut", test.id())
         && (stages.isEmpty()
@@ -145,25 +145,6 @@ record LabSettings(JsonObject course, String lab, List<LessonMethod> suite, bool
 
   /** True if a field with ids and prefixes names a test. */
   static boolean names(JsonObject object, String field, String id) {
-    return JsonFile.splitNames(text(object, field)).stream().anyMatch(id::startsWith);
-  }
-
-  static String text(JsonObject object, String field) {
-    return object.get(field) instanceof JsonPrimitive value
-        ? JsonFile.strip(value.getAsString())
-        : "";
-  }
-
-  static List<JsonObject> objects(JsonObject parent, String field) {
-    return objects(parent.get(field));
-  }
-
-  static List<JsonObject> objects(@Nullable JsonElement element) {
-    return element instanceof JsonArray list
-        ? list.asList().stream()
-            .filter(JsonElement::isJsonObject)
-            .map(JsonElement::getAsJsonObject)
-            .toList()
-        : List.of();
+    return JsonFile.splitNames(textIn(object, field)).stream().anyMatch(id::startsWith);
   }
 }

@@ -1,5 +1,8 @@
 package paxoslab.migration;
 
+import static paxoslab.config.JsonFile.objectsIn;
+import static paxoslab.config.JsonFile.textIn;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
@@ -51,7 +54,7 @@ final class RecordsMigration {
     Path file = folder.root().resolve(".scores.json");
     Path grades = folder.root().resolve("grades.csv");
     JsonElement saved = read(file);
-    List<JsonObject> scores = LabSettings.objects(saved);
+    List<JsonObject> scores = objectsIn(saved);
     if (scores.isEmpty()
         || scores.stream().anyMatch(score -> score.has("points"))
         || !Files.isRegularFile(grades)
@@ -64,7 +67,7 @@ final class RecordsMigration {
       maximums.put(table.cell(row, "submission"), table.cell(row, "points"));
     }
     for (JsonObject score : scores) {
-      String maximum = maximums.getOrDefault(LabSettings.text(score, "submission"), "");
+      String maximum = maximums.getOrDefault(textIn(score, "submission"), "");
       if (maximum.matches("\\d{1,9}")) {
         score.addProperty("points", Integer.valueOf(maximum));
       }
@@ -85,7 +88,7 @@ final class RecordsMigration {
   static Map<Path, byte[]> convertPeople(ResultFolder folder) throws IOException {
     Path file = folder.root().resolve(".people.json");
     if (!(read(file) instanceof JsonObject people)
-        || !List.of("1", "2").contains(LabSettings.text(people, "version"))) {
+        || !List.of("1", "2").contains(textIn(people, "version"))) {
       return Map.of();
     }
     people.addProperty("version", 3);

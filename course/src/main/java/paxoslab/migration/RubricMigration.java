@@ -1,6 +1,7 @@
 package paxoslab.migration;
 
-import static paxoslab.migration.LabSettings.objects;
+import static paxoslab.config.JsonFile.objectsIn;
+import static paxoslab.config.JsonFile.textIn;
 
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
@@ -106,11 +107,11 @@ final class RubricMigration {
   /** Moves the tests that are listed under topics into {@code lessons}. */
   private void unnestTests() {
     // The labs come first, because they inherit the course's fields as they were.
-    List<JsonObject> scopes = new ArrayList<>(objects(course, "labs"));
+    List<JsonObject> scopes = new ArrayList<>(objectsIn(course.get("labs")));
     scopes.add(course);
     boolean isNested =
         scopes.stream()
-            .flatMap(scope -> objects(scope, "topics").stream())
+            .flatMap(scope -> objectsIn(scope.get("topics")).stream())
             .anyMatch(topic -> topic.has("lessons") || topic.has("stage"));
     if (!isNested || !apply(Assumption.NESTED_TESTS)) {
       return;
@@ -119,16 +120,16 @@ final class RubricMigration {
     scopes.removeIf(scope -> !scope.has("lessons") && !scope.has("topics"));
     for (JsonObject scope : scopes) {
       JsonArray tests = new JsonArray();
-      objects(scope.has("lessons") ? scope : course, "lessons").forEach(tests::add);
-      for (JsonObject topic : objects(scope.has("topics") ? scope : course, "topics")) {
-        objects(topic, "lessons").forEach(tests::add);
+      objectsIn((scope.has("lessons") ? scope : course).get("lessons")).forEach(tests::add);
+      for (JsonObject topic : objectsIn((scope.has("topics") ? scope : course).get("topics"))) {
+        objectsIn(topic.get("lessons")).forEach(tests::add);
       }
       scope.add("lessons", tests.deepCopy());
     }
     for (JsonObject scope : scopes) {
       if (scope.get("topics") instanceof JsonArray topics) {
         topics.asList().removeIf(topic -> topic instanceof JsonObject each && !each.has("points"));
-        for (JsonObject topic : objects(scope, "topics")) {
+        for (JsonObject topic : objectsIn(scope.get("topics"))) {
           topic.keySet().removeAll(Set.of("lessons", "stage"));
         }
       }
@@ -178,8 +179,7 @@ final class RubricMigration {
     }
     for (String field : List.of("visibility", "secretVisibility")) {
       JsonObject ofOrigin = settings.entry(origin).orElseGet(JsonObject::new);
-      if (!LabSettings.text(ofOrigin, field).isEmpty()
-          && apply(new Assumption(lab, id, Kind.VISIBILITY))) {
+      if (!textIn(ofOrigin, field).isEmpty() && apply(new Assumption(lab, id, Kind.VISIBILITY))) {
         entry(settings, id).add(field, ofOrigin.get(field));
       }
     }
@@ -211,7 +211,11 @@ final class RubricMigration {
   private void makeRoomForAttestedTests(LabSettings settings) {
     long total = settings.suite().stream().mapToLong(settings::points).sum();
     long attested =
-        settings.suite().stream().filter(LessonMethod::attested).mapToLong(settings::points).sum();
+        settings.suite().stream()
+            .filter(LessonMethod::attested)
+            .filter(settings::counts)
+            .mapToLong(settings::points)
+            .sum();
     if (attested * 100 > settings.attestedShare() * total && apply(Assumption.UNATTESTED)) {
       JsonObject limit = new JsonObject();
       limit.addProperty("share", (attested * 100 + total - 1) / total);
@@ -232,6 +236,6 @@ final class RubricMigration {
   }
 
   private static void addName(JsonObject object, String field, String id) {
-    object.addProperty(field, LabSettings.text(object, field) + " " + id);
+    object.addProperty(field, textIn(object, field) + " " + id);
   }
 }

@@ -5,13 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.config.JsonFile;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.PartResult;
-import paxoslab.course.results.GradedPart;
 import paxoslab.migration.Assumption.Kind;
 
 /**
@@ -48,18 +46,14 @@ final class SplitTests {
    * What may have been assumed for results whose rubric is unknown: any split test followed its
    * origin, unless a result has points for it.
    */
-  static List<Assumption> possibleAssumptions(List<GradeResult> results) {
+  static List<Assumption> possibleAssumptions(List<GradeResult> results, Set<String> labs) {
     Set<String> priced =
         results.stream()
             .flatMap(result -> result.parts().stream())
             .filter(part -> part.points() > 0)
             .map(PartResult::lesson)
             .collect(Collectors.toSet());
-    Set<String> labs = new TreeSet<>();
-    for (GradeResult result : results) {
-      GradedPart graded = result.graded();
-      labs.addAll(graded == null ? List.of("A", "B") : List.of(graded.part()));
-    }
+
     List<Assumption> assumptions = new ArrayList<>();
     for (String lab : labs) {
       for (String test : originsIn(lab).keySet()) {

@@ -3,6 +3,7 @@
  * paxoslab.migration.FolderMigration}.
  *
  * <p>Imports {@code config}, {@code course}, {@code course.results}, {@code course.rubric}, {@code
- * course.versions}, {@code lab}, {@code os}, {@code runner}, {@code store}, {@code util.files}.
+ * course.versions}, {@code lab}, {@code os}, {@code report}, {@code runner}, {@code store}, {@code
+ * util.files}.
  */
 package paxoslab.migration;

@@ -2,7 +2,6 @@ package paxoslab.pipeline;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,11 +10,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.CourseException;
 import paxoslab.course.Student;
 import paxoslab.course.people.CanvasGroups;
 import paxoslab.course.people.CoursePeople;
@@ -33,7 +30,6 @@ import paxoslab.gradebook.CourseTotal;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
 import paxoslab.gradebook.MoodleGroups;
-import paxoslab.gradebook.StageSum;
 
 /**
  * Writes computed grades into the results folder as tables and pages, according to the command's
@@ -169,35 +165,6 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     if (publish && lab.isChosen() && isSubmitted) {
       lab.savedInputs().savePublished();
     }
-  }
-
-  private List<Path> earlierStages(Course course) throws IOException {
-    return stages.isEmpty() ? course.savedInputs().earlierStages() : stages;
-  }
-
-  /** Throws if the grades of an earlier stage are missing or unreadable. */
-  void checkStages(Course course) throws IOException {
-    for (Path stage : earlierStages(course)) {
-      if (stages.isEmpty() && !Files.isDirectory(stage)) {
-        throw new CourseException(
-            "the earlier stage %s is gone; name its folder with --after, or delete %s"
-                .formatted(
-                    stage,
-                    course.results().root().resolve(SavedGradingInputs.EARLIER_STAGES_FILE)));
-      }
-    }
-    var unused = StageSum.read(earlierStages(course));
-  }
-
-  /** Writes {@code sum.csv} if there are earlier stages. */
-  Optional<Path> writeStageSum(Course course, CoursePeople people) throws IOException {
-    List<Path> folders = new ArrayList<>(earlierStages(course));
-    if (folders.isEmpty()) {
-      return Optional.empty();
-    }
-    course.savedInputs().saveEarlierStages(folders);
-    folders.add(course.results().root());
-    return Optional.of(StageSum.write(course.results(), folders, people));
   }
 
   /** Adds up each student's labs. */

@@ -170,7 +170,7 @@ public final class GradingPipeline implements Closeable {
       repricings.put(lab, lab.repricing(lab.results()));
     }
     checkManualChanges();
-    export.checkStages(course);
+    new StageSums(course, export.stages()).check();
 
     for (CourseLab lab : activeLabs()) {
       if (course.hasTotal()) {
@@ -238,6 +238,7 @@ public final class GradingPipeline implements Closeable {
     for (CourseLab lab : activeLabs()) {
       LabOutcome outcome = Objects.requireNonNull(outcomes.get(lab.key()));
       contents.store(lab).makeCurrent(outcome.counting());
+      contents.store(lab).writeEarned(lab.rubric());
       LabGrades grades = export.writeLab(course, lab, outcome, contents, uploads);
       facts.recordVerdicts(outcome);
       listener.labWritten(grades, lab.isChosen() ? delivered.keySet() : Set.of());
@@ -250,7 +251,7 @@ public final class GradingPipeline implements Closeable {
       CourseBook.removeStaleUploads(course.results(), course.results(), uploads);
       listener.totalWritten(book, book.write());
     } else {
-      export.writeStageSum(course, facts.people).ifPresent(listener::stageSumWritten);
+      new StageSums(course, export.stages()).write(facts.people).forEach(listener::stageSumWritten);
     }
     facts.save(course.results());
     listener.datesUnused(unusedDates());

@@ -16,15 +16,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import paxoslab.course.grading.Repricing;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.scores.PointChange;
 import paxoslab.course.versions.CourseFacts;
 import paxoslab.course.versions.LabResults;
 import paxoslab.course.versions.ResultImporter;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.os.HeldFiles;
+import paxoslab.report.SafetyVerdict;
 import paxoslab.util.files.WrittenFiles;
 
 /**
@@ -279,6 +282,17 @@ final class ResultStore {
     }
     replaceCurrent(repricedCurrent);
     return !repriced.isEmpty();
+  }
+
+  /** Applies the limit for unsafe solutions to the totals in the results' files. */
+  void writeEarned(CourseRubric rubric) throws IOException {
+    for (StoredResult stored :
+        Stream.concat(current.values().stream(), resultsByVersion().values().stream()).toList()) {
+      SafetyVerdict safety = stored.result().safety(rubric);
+      if (safety.isUnsafe()) {
+        ResultFolder.writeEarned(ResultFolder.resultFileIn(stored.directory()), safety.earned());
+      }
+    }
   }
 
   /**

@@ -72,6 +72,21 @@ public final class JsonFile {
     return read(file, text, top -> top.json);
   }
 
+  /** A field's stripped text; empty if it is absent, a list or an object. */
+  public static String textIn(JsonObject object, String field) {
+    return object.get(field) instanceof JsonPrimitive value ? strip(value.getAsString()) : "";
+  }
+
+  /** The objects in a list, which may be absent, or end in the null of a trailing comma. */
+  public static List<JsonObject> objectsIn(@Nullable JsonElement element) {
+    return element instanceof JsonArray list
+        ? list.asList().stream()
+            .filter(JsonElement::isJsonObject)
+            .map(JsonElement::getAsJsonObject)
+            .toList()
+        : List.of();
+  }
+
   /** A value without the spaces around it. */
   public static String strip(String text) {
     return OUTER_SPACE.matcher(text).replaceAll("");

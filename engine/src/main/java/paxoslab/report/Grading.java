@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import paxoslab.rules.HostRules;
+import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.RunOptions;
 
@@ -20,7 +20,7 @@ import paxoslab.runner.RunOptions;
  * @param numbered the ids of the failed tests that were announced early. Their problems come first
  *     while the grading is incomplete, because the user is about to ask for them
  * @param debugged true if a debugger turned off some checks; see {@link RunOptions#debugged}
- * @param unsafeShare the percentage of the points that an unsafe solution can earn
+ * @param unsafeLimits gives the limit of a test's lab
  */
 public record Grading(
     String solution,
@@ -29,7 +29,14 @@ public record Grading(
     int notRun,
     List<String> numbered,
     boolean debugged,
-    int unsafeShare) {
+    Function<LessonMethod, LabLimit> unsafeLimits) {
+  /** The percentage of a lab's points that an unsafe solution can earn. */
+  public record LabLimit(String lab, int share) {}
+
+  /** For a sum that is no grade. */
+  public static final Function<LessonMethod, LabLimit> NO_LIMITS =
+      test -> new LabLimit("", SafetyVerdict.NO_LIMIT);
+
   public Grading {
     results = List.copyOf(results);
     numbered = List.copyOf(numbered);
@@ -37,7 +44,7 @@ public record Grading(
 
   /** A grading in which every selected test ran. */
   public Grading(String solution, String sha256, List<LessonResult> results) {
-    this(solution, sha256, results, 0, List.of(), /* debugged= */ false, SafetyVerdict.NO_LIMIT);
+    this(solution, sha256, results, 0, List.of(), /* debugged= */ false, NO_LIMITS);
   }
 
   public boolean isComplete() {
@@ -54,18 +61,25 @@ public record Grading(
   }
 
   public SafetyVerdict safety() {
-    Set<String> violatedRules = new TreeSet<>();
-    int earnedByTests = 0;
-    for (LessonResult result : results) {
-      earnedByTests += result.earned();
-      violatedRules.addAll(result.safetyViolations());
-    }
-    return new SafetyVerdict(List.copyOf(violatedRules), unsafeShare, earnedByTests, points());
+    return results.stream()
+        .collect(Collectors.groupingBy(result -> unsafeLimits.apply(result.lesson())))
+        .entrySet()
+        .stream()
+        .map(lab -> safety(lab.getValue(), lab.getKey().share()))
+        .reduce(safety(List.of(), SafetyVerdict.NO_LIMIT), SafetyVerdict::plus);
   }
 
-  /** This grading under a course's limit for unsafe solutions. */
-  public Grading withUnsafeShare(int share) {
-    return new Grading(solution, sha256, results, notRun, numbered, debugged, share);
+  private static SafetyVerdict safety(List<LessonResult> ofLab, int share) {
+    return SafetyVerdict.of(
+        ofLab.stream().flatMap(result -> result.safetyViolations().stream()).toList(),
+        share,
+        ofLab.stream().mapToInt(LessonResult::earned).sum(),
+        ofLab.stream().mapToInt(result -> result.lesson().points()).sum());
+  }
+
+  /** This grading under a course's limits for unsafe solutions. */
+  public Grading withUnsafeLimits(Function<LessonMethod, LabLimit> limits) {
+    return new Grading(solution, sha256, results, notRun, numbered, debugged, limits);
   }
 
   public int passed() {

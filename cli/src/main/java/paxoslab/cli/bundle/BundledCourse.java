@@ -84,7 +84,10 @@ public record BundledCourse(CourseFile course, Path root) {
       if (!lateWork.isEmpty()) {
         sentences.add(lateWork);
       }
-      course.describeUnsafeLimit(graded).ifPresent(sentences::add);
+      // The handouts state the default.
+      if (course.rubricOf(lab).unsafe().isStated()) {
+        sentences.add(course.describeUnsafeLimit(graded));
+      }
     }
     return sentences;
   }

@@ -289,7 +289,7 @@ public final class SubmitCommand extends ZipCommand {
           new Grader(submission, RunOptions.defaults(), hosts).score(lessons, progress);
       total =
           new Report(palette(), rerunCommands(solution), lesson -> Optional.empty())
-              .total(name, grading.withUnsafeShare(course.unsafeShare(lessons)));
+              .total(name, grading.withUnsafeLimits(course::unsafeLimit));
     }
     out().println(total.strip());
   }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
+import paxoslab.cli.common.LabVersion;
 import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.UserError;
 import paxoslab.course.grading.Shard;
@@ -159,9 +160,22 @@ public final class GradeCommand extends LabCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     CourseFile.rejectSuiteRubrics(surroundings().root());
-    try (FolderMigration migration = new FolderMigration(surroundings().root())) {
+    try (FolderMigration migration =
+        new FolderMigration(surroundings().root(), LabVersion.build(), this::printConversion)) {
       return grade(migration);
     }
+  }
+
+  private void printConversion(Path folder, List<String> labs) {
+    String rules =
+        labs.isEmpty()
+            ? ""
+            : "; in %s, unsafe solutions still have no limit unless the course sets \"unsafe\""
+                .formatted(String.join(", ", labs));
+    surroundings()
+        .tell(
+            "lab grade: converted %s to this release's format%s"
+                .formatted(surroundings().named(folder), rules));
   }
 
   private int grade(FolderMigration migration) throws IOException, InterruptedException {

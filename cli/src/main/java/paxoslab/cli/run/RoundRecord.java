@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.Interruption;
 import paxoslab.cli.common.Surroundings;
@@ -17,6 +18,7 @@ import paxoslab.report.FailedTests;
 import paxoslab.report.FirstFailure;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
+import paxoslab.report.Grading.LabLimit;
 import paxoslab.report.Report;
 import paxoslab.report.WhyFile;
 import paxoslab.runner.LessonMethod;
@@ -34,7 +36,7 @@ final class RoundRecord implements AutoCloseable {
   private final Solution solution;
   private final List<String> selectedIds;
   private final boolean debugged;
-  private final int unsafeShare;
+  private final Function<LessonMethod, LabLimit> unsafeLimits;
   private final Report report;
   private final FirstFailure firstFailure = new FirstFailure();
   private final Surroundings surroundings;
@@ -56,14 +58,14 @@ final class RoundRecord implements AutoCloseable {
       Solution solution,
       List<LessonMethod> selected,
       RunOptions options,
-      int unsafeShare,
+      Function<LessonMethod, LabLimit> unsafeLimits,
       Report report,
       Surroundings surroundings) {
     this.whyFiles = whyFiles;
     this.solution = solution;
     this.selectedIds = selected.stream().map(LessonMethod::id).toList();
     this.debugged = options.debugged();
-    this.unsafeShare = unsafeShare;
+    this.unsafeLimits = unsafeLimits;
     this.report = report;
     this.surroundings = surroundings;
   }
@@ -87,7 +89,7 @@ final class RoundRecord implements AutoCloseable {
         selectedIds.size() - results.size(),
         firstFailure.announcedTestIds(),
         debugged,
-        unsafeShare);
+        unsafeLimits);
   }
 
   /** Saves the results so far for {@code ./lab why}, with a note that more tests are running. */

@@ -1,10 +1,12 @@
 package paxoslab.cli.run;
 
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import paxoslab.child.Placement;
 import paxoslab.child.SandboxPolicy;
 import paxoslab.diagnose.Hints;
+import paxoslab.report.Grading.LabLimit;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.RunOptions;
 import paxoslab.store.Assignment;
@@ -15,7 +17,7 @@ import paxoslab.store.Part;
  *
  * @param labs all selected tests, in the order of the report
  * @param onlyFailed true to run only the tests that failed last time, if there are any
- * @param unsafeShare the percentage of the points that an unsafe solution can earn
+ * @param unsafeLimits gives the limit that a test's lab has for an unsafe solution
  * @param child true to run even trusted code in a child process
  * @param keepsReport true if {@code ./lab why} should still explain the previous round
  */
@@ -25,7 +27,7 @@ record TestRequest(
     boolean onlyFailed,
     RunOptions options,
     Hints hints,
-    int unsafeShare,
+    Function<LessonMethod, LabLimit> unsafeLimits,
     int jobs,
     SandboxPolicy sandbox,
     boolean child,

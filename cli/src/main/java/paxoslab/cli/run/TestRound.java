@@ -153,7 +153,7 @@ final class TestRound {
             solution,
             labs.tests(),
             options,
-            request.unsafeShare(),
+            request.unsafeLimits(),
             report,
             surroundings);
     Progress progress = new Progress(surroundings);

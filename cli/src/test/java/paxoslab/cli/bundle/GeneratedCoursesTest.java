@@ -157,7 +157,7 @@ class GeneratedCoursesTest {
       seen.counted().tests().forEach(test -> points.put(test.id(), test.points()));
       assertThat(points).as("%s%n%s", course.text(), copy).isEqualTo(model.shownPoints());
       assertThat(seen.maximum() + studentsCourse.hiddenPoints(lab)).isEqualTo(model.maximum());
-      assertThat(studentsCourse.describeUnsafeLimit(lab).orElseThrow())
+      assertThat(studentsCourse.describeUnsafeLimit(lab))
           .contains(model.maximum() * 70 / 100 + " of " + model.maximum());
       String page = Files.readString(ProjectRoot.ofProcess().resolve(contents.handout()));
       assertTableHas(

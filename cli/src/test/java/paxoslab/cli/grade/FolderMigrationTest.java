@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -146,7 +147,7 @@ class FolderMigrationTest {
   void nextCommandFinishesAnInterruptedMigration() throws IOException {
     Path results = root.resolve("results");
     Map<String, String> old = files(results);
-    try (FolderMigration migration = new FolderMigration(root)) {
+    try (FolderMigration migration = new FolderMigration(root, "today", (converted, labs) -> {})) {
       migration.migrate(new ResultFolder(results));
     }
     Map<String, String> converted = files(results);
@@ -169,6 +170,47 @@ class FolderMigrationTest {
       folder.grade(0, "--out results");
 
       assertThat(tables(results)).isEqualTo(grades);
+    }
+  }
+
+  /** The kill follows the first or a later write, but wherever it lands, the grades must stay. */
+  @ParameterizedTest
+  @ValueSource(strings = {".folder.json", "labs/A/.folder.json"})
+  void nextCommandFinishesAfterAKill(String written) throws Exception {
+    Path results = root.resolve("results");
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                Converter.class.getName(),
+                root.toString())
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    try {
+      while (!Files.exists(results.resolve(written))) {
+        assertThat(process.waitFor(100, TimeUnit.MICROSECONDS)).isFalse();
+      }
+    } finally {
+      process.destroyForcibly().waitFor();
+    }
+
+    folder.grade(0, "--out results");
+
+    assertThat(tables(results)).isEqualTo(grades);
+  }
+
+  /** Converts a project's folder, and then waits until its input is closed. */
+  public static final class Converter {
+    private Converter() {}
+
+    public static void main(String[] args) throws IOException {
+      Path project = Path.of(args[0]);
+      try (FolderMigration migration =
+          new FolderMigration(project, "today", (converted, labs) -> {})) {
+        migration.migrate(new ResultFolder(project.resolve("results")));
+      }
+      var unused = System.in.readAllBytes();
     }
   }
 
@@ -204,6 +246,12 @@ class FolderMigrationTest {
   private static Map<String, String> tables(Path results) throws IOException {
     Map<String, String> tables = files(results);
     tables.keySet().removeIf(name -> !name.matches("(labs/\\w+/)?(grades|moodle|canvas).*\\.csv"));
+    // The column "earned" of a lab's table has since come under the limit for unsafe solutions.
+    tables.replaceAll(
+        (name, table) ->
+            table.contains(",score,earned,")
+                ? table.replaceAll("(?m)(,graded,[^,]*,)\\d+", "$1")
+                : table);
     assertThat(tables).isNotEmpty();
     return tables;
   }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
+import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.gradebook.GradescopeFormat;
 
@@ -43,7 +44,7 @@ class UnsafeLimitTest {
 
   @Test
   void limitComesBeforePenaltyAndAppealAndCanChangeAfterGrading() throws IOException {
-    writeCourse("hints: full", "");
+    writeCourse("unsafe: {share: 100}", "");
     folder.table("roster.csv", "submission,name,submitted|ada,ada,@10-28|bob,bob,@10-30");
     assertThat(folder.grade(0, "--in in --out r --roster roster.csv"))
         .containsPattern("bob .*unsafe");
@@ -51,19 +52,24 @@ class UnsafeLimitTest {
     assertThat(folder.read("r/html/index.html")).contains("1 unsafe");
     folder.table("r/changes.csv", "student,points,reason|bob,+20,explained the bug");
 
-    writeCourse("unsafe: {share: 70}", "");
+    writeCourse("hints: full", "");
     folder.grade(0, "--out r");
     assertThat(folder.scores("r")).isEqualTo("ada 100, bob 83");
+    assertThat(folder.read("r/grades.csv")).contains(",83,70,100,");
+    assertThat(json(folder.read("r/submissions/bob/result.json")).get("earned").getAsInt())
+        .isEqualTo(70);
 
     writeCourse("unsafe: {share: 70}, labs: [{lab: A, unsafe: {}}]", "");
     folder.grade(0, "--out r");
     assertThat(folder.scores("r")).isEqualTo("ada 100, bob 101");
+    assertThat(json(folder.read("r/submissions/bob/result.json")).get("earned").getAsInt())
+        .isEqualTo(90);
     assertThat(folder.read("r/history.csv")).containsPattern("83,101,.*unsafe");
   }
 
   @Test
   void everyPlatformGetsTheLimitedScore() throws IOException {
-    writeCourse("unsafe: {share: 70}", "");
+    writeCourse("hints: full", "");
 
     folder.grade(0, "--in in --out r --format gradescope,classroom,autolab");
 
@@ -84,7 +90,7 @@ class UnsafeLimitTest {
 
   @Test
   void violationLimitsWhatStudentsSeeOnlyOnceItIsVisible() throws IOException {
-    writeCourse("unsafe: {share: 70}", ", visibility: after_published");
+    writeCourse("hints: full", ", visibility: after_published");
 
     folder.grade(0, "--in in --out r --format csv,html,gradescope");
     assertThat(folder.scores("r")).isEqualTo("ada 100, bob 70");
@@ -110,7 +116,7 @@ class UnsafeLimitTest {
 
   @Test
   void droppedTestLimitsNobody() throws IOException {
-    writeCourse("unsafe: {share: 70}", "");
+    writeCourse("hints: full", "");
     folder.grade(0, "--in in --out r");
 
     writeCourse("unsafe: {share: 70}, leaveOut: B05", "");
@@ -121,7 +127,7 @@ class UnsafeLimitTest {
 
   @Test
   void studentsOwnRunHasTheSameLimit() throws IOException {
-    writeCourse("unsafe: {share: 70}", "");
+    writeCourse("hints: full", "");
     Lab lab = new Lab(root);
 
     assertThat(lab.run("test", "--solution", root.resolve("in/bob.zip").toString()))
@@ -133,6 +139,39 @@ class UnsafeLimitTest {
     assertThat(results.get("earned").getAsInt()).isEqualTo(70);
     assertThat(results.get("unsafe"))
         .isEqualTo(json("{rules: [promise-kept], share: 70, earnedByTests: 90}"));
+  }
+
+  @Test
+  void runOfSeveralLabsLimitsEachOfThem() throws IOException {
+    folder.write("course.json", "{lessons: [{id: A01, points: 90}, {id: P01, points: 50}]}");
+    Lab lab = new Lab(root);
+
+    lab.run(
+        "test",
+        "--json",
+        "--only",
+        "A01,B05,P01",
+        "--solution",
+        root.resolve("in/bob.zip").toString());
+
+    JsonObject results = json(lab.out());
+    int byTests = results.getAsJsonObject("unsafe").get("earnedByTests").getAsInt();
+    assertThat(results.get("earned").getAsInt()).isEqualTo(byTests - 20);
+  }
+
+  @Test
+  void copyWithoutHiddenFilesAndRestoredResultsKeepTheLimit() throws IOException {
+    writeCourse("hints: full", "");
+    folder.grade(0, "--in in --out r");
+    VerdictWorkers.copy(root.resolve("r/submissions"), root.resolve("copy/submissions"));
+    folder.grade(0, "--out copy");
+    assertThat(folder.scores("copy")).isEqualTo("ada 100, bob 70");
+
+    writeCourse("leaveOut: B05", "");
+    folder.grade(0, "--out r");
+    writeCourse("hints: full", "");
+    folder.grade(0, "--out r --merge r/earlier/1");
+    assertThat(folder.scores("r")).isEqualTo("ada 100, bob 70");
   }
 
   @Test

@@ -18,6 +18,7 @@ import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
+import paxoslab.report.Grading;
 import paxoslab.report.Palette;
 import paxoslab.report.Report;
 import paxoslab.report.RunAgain;
@@ -54,7 +55,7 @@ class RoundRecordTest {
     List<LessonMethod> tests =
         Collections.nCopies(104, LessonMethod.in(List.of(Tiny.class)).get(1));
     return new RoundRecord(
-        List.of(file), peer, tests, RunOptions.defaults(), 100, report, surroundings);
+        List.of(file), peer, tests, RunOptions.defaults(), Grading.NO_LIMITS, report, surroundings);
   }
 
   private LessonResult runFailingTest() {

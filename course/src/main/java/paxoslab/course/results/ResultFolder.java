@@ -76,6 +76,20 @@ public record ResultFolder(Path root, UserFiles userFiles, @Nullable Path overla
         : root.resolve(name);
   }
 
+  /** The text of a saved choice; empty if there is none, or it is damaged. */
+  public Optional<String> readChoice(String name) throws IOException {
+    Path file = fileToRead(name);
+    if (!Files.isRegularFile(file)) {
+      return Optional.empty();
+    }
+    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    if (text.isEmpty() || text.contains("\0") || text.contains("\uFFFD")) {
+      userFiles.addDamaged(file);
+      return Optional.empty();
+    }
+    return Optional.of(text);
+  }
+
   /** True for the folder of a course, in which each lab has its own results folder. */
   public boolean hasLabs() {
     return Files.isDirectory(root.resolve(LABS));
@@ -229,8 +243,21 @@ public record ResultFolder(Path root, UserFiles userFiles, @Nullable Path overla
     json.addProperty("points", result.points());
     json.addProperty("earned", result.earned());
     json.asMap().putAll(ResultsFile.GSON.toJsonTree(result).getAsJsonObject().asMap());
+    write(file, json);
+  }
+
+  private static void write(Path file, JsonObject json) throws IOException {
     WholeFile.writeDurably(
         file, (ResultsFile.GSON.toJson(json) + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Updates a result's field {@code earned}, which depends on the limit for unsafe solutions. */
+  public static void writeEarned(Path file, int earned) throws IOException {
+    JsonObject json = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
+    if (!new JsonPrimitive(earned).equals(json.get("earned"))) {
+      json.addProperty("earned", earned);
+      write(file, json);
+    }
   }
 
   /**

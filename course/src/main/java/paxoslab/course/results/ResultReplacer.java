@@ -5,8 +5,8 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Arrays;
 import java.util.Collection;
+import java.util.Optional;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.os.HeldFiles;
 import paxoslab.util.files.Folders;
@@ -85,11 +85,9 @@ public final class ResultReplacer implements AutoCloseable {
   }
 
   private boolean isUnchanged(String submission) throws IOException {
-    Path old = results.resultFile(submission);
-    return Files.isRegularFile(old)
-        && Arrays.equals(
-            Files.readAllBytes(old),
-            Files.readAllBytes(ResultFolder.resultFileIn(stagingFolder.resolve(submission))));
+    Optional<GradeResult> old = results.read(submission);
+    Path staged = ResultFolder.resultFileIn(stagingFolder.resolve(submission));
+    return old.isPresent() && old.equals(ResultFolder.read(staged, submission));
   }
 
   /** Deletes the results that were started but not moved into place. */

@@ -96,7 +96,8 @@ public final class IdleSettings {
     if (reached.isEmpty()) {
       report(top, field, "the course's " + field, "each lab has its own; move it there");
     } else if (field.equals("unsafe") && !top.object(field).has("share")) {
-      report(top, field, field, "it has no share; write one, as in {\"share\": 70}");
+      report(
+          top, field, field, "it has no share; write one, such as {\"share\": 100} for no limit");
     } else {
       String absence =
           labsWithOwnField.isEmpty()

@@ -4,7 +4,10 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +21,7 @@ import paxoslab.course.Student;
  * @param percentPerDay the percentage of the earned points that each further day costs, 0 to 100
  * @param maxDays a submission that is more days late, including free days, earns nothing
  * @param graceMinutes minutes after the due date that don't count as late
+ * @param zone the zone whose clocks may change on a late day
  * @param ambiguities a message with location and remedy for each rubric field that leaves the
  *     policy or the due date ambiguous
  */
@@ -26,6 +30,7 @@ public record LatePolicy(
     BigDecimal percentPerDay,
     int maxDays,
     int graceMinutes,
+    ZoneId zone,
     List<String> ambiguities) {
   /** Lateness costs nothing. */
   public static final LatePolicy NONE = new LatePolicy(0, 0, Integer.MAX_VALUE, 0);
@@ -38,7 +43,17 @@ public record LatePolicy(
   }
 
   public LatePolicy(int freeDays, int percentPerDay, int mostDays, int graceMinutes) {
-    this(freeDays, BigDecimal.valueOf(percentPerDay), mostDays, graceMinutes, List.of());
+    this(
+        freeDays,
+        BigDecimal.valueOf(percentPerDay),
+        mostDays,
+        graceMinutes,
+        ZoneOffset.UTC,
+        List.of());
+  }
+
+  public LatePolicy inZone(ZoneId other) {
+    return new LatePolicy(freeDays, percentPerDay, maxDays, graceMinutes, other, ambiguities);
   }
 
   /** True if lateness can cost points. */
@@ -70,7 +85,20 @@ public record LatePolicy(
       return 0;
     }
     long seconds = Duration.between(due, submitted).toSeconds();
-    return seconds <= graceMinutes * 60L ? 0 : (int) ((seconds + DAY_SECONDS - 1) / DAY_SECONDS);
+    if (seconds <= graceMinutes * 60L) {
+      return 0;
+    }
+    int days = (int) ((seconds + DAY_SECONDS - 1) / DAY_SECONDS);
+    return Duration.between(endOfDay(due, days - 1), submitted).toSeconds() > 0 ? days : days - 1;
+  }
+
+  /**
+   * The end of a late day. If the clocks have changed, it is the deadline's time of day, or a
+   * multiple of 24 hours, whichever is later.
+   */
+  private Instant endOfDay(Instant due, long day) {
+    return Collections.max(
+        List.of(due.plusSeconds(day * DAY_SECONDS), due.atZone(zone).plusDays(day).toInstant()));
   }
 
   public int freeDaysOf(Student student) {
@@ -90,7 +118,7 @@ public record LatePolicy(
       lastEarningDay = maxDays == NONE.maxDays ? studentFreeDays : maxDays;
     }
     long days = Math.min(maxDays, lastEarningDay);
-    return due.plusSeconds(Math.max(days * DAY_SECONDS, graceMinutes * 60L));
+    return Collections.max(List.of(endOfDay(due, days), due.plusSeconds(graceMinutes * 60L)));
   }
 
   /** The points that remain after the penalty, with at most two decimals. */

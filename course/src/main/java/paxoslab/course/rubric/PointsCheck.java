@@ -102,7 +102,7 @@ record PointsCheck(Fields settings, CourseRubric rubric, LabPoints points) {
   /**
    * Checks that attested tests have at most the rubric's percentage of all points. They rely on the
    * student's process to report its own violations, so a student could cheat in them. Tests that
-   * are left out are included, so that a course can teach any one topic.
+   * don't count still add to the total, so that a course can teach any one topic.
    */
   private void checkAttestedShare() {
     int maxPercent = rubric.attestedShare();
@@ -113,7 +113,7 @@ record PointsCheck(Fields settings, CourseRubric rubric, LabPoints points) {
     List<String> attestedIds = new ArrayList<>();
     for (TestPoints test : points.tests()) {
       totalPoints += test.points();
-      if (test.test().attested() && test.points() > 0) {
+      if (test.counts() && test.test().attested() && test.points() > 0) {
         attestedPoints += test.points();
         attestedIds.add(test.id());
       }

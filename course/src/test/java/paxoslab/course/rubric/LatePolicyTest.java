@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
 import paxoslab.course.Student;
 
@@ -19,6 +20,20 @@ class LatePolicyTest {
     assertThat(policy.daysLate(DUE.plusSeconds(15 * 60 + 1), DUE)).isEqualTo(1);
     assertThat(policy.daysLate(DUE.plusSeconds(86_400), DUE)).isEqualTo(1);
     assertThat(policy.daysLate(DUE.plusSeconds(86_401), DUE)).isEqualTo(2);
+  }
+
+  @Test
+  void changeOfClocksCostsNoDay() {
+    LatePolicy local = policy.inZone(ZoneId.of("America/New_York"));
+    Instant autumn = Instant.parse("2026-10-31T23:59:00-04:00");
+    assertThat(local.daysLate(Instant.parse("2026-11-01T23:59:00-05:00"), autumn)).isEqualTo(1);
+    assertThat(local.daysLate(Instant.parse("2026-11-01T23:59:01-05:00"), autumn)).isEqualTo(2);
+    assertThat(local.daysLate(Instant.parse("2026-11-03T23:30:00-05:00"), autumn)).isEqualTo(3);
+    assertThat(local.closingTime(autumn, 0)).isEqualTo("2026-11-06T04:59:00Z");
+
+    Instant spring = Instant.parse("2026-03-07T23:59:00-05:00");
+    assertThat(local.daysLate(spring.plusSeconds(86_400), spring)).isEqualTo(1);
+    assertThat(local.daysLate(spring.plusSeconds(86_401), spring)).isEqualTo(2);
   }
 
   @Test

@@ -37,7 +37,7 @@ final class ChecksPage {
       - **advice**: a warning about legal but slow or fragile behaviour; it costs no points.
 
       A hard rule that is also marked **safety** protects decisions and clients' results. A solution that
-      violates one is *unsafe*, and your course may limit its points.
+      violates one is *unsafe*, and by default earns at most 70 % of the points.
 
       **Doubts count in your favour.** A peer may call its own acceptor without a message, as the peers
       in the diagrams do. The simulator can't see such a *vote*, and assumes whatever favours the peer.

@@ -1,0 +1,61 @@
+package paxoslab.pipeline;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import paxoslab.course.CourseException;
+import paxoslab.course.people.CoursePeople;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.course.results.StageLinks;
+import paxoslab.gradebook.StageSum;
+
+/**
+ * Writes every {@code sum.csv} that includes a stage's grades: its own, and those of later stages.
+ *
+ * @param named the earlier stages that the command names; empty to use the remembered ones
+ */
+record StageSums(Course course, List<Path> named) {
+  private List<Path> earlier() throws IOException {
+    return named.isEmpty() ? new StageLinks(course.results()).earlier() : named;
+  }
+
+  /** Throws if the grades of an earlier stage are missing or unreadable. */
+  void check() throws IOException {
+    for (Path stage : earlier()) {
+      if (named.isEmpty() && !Files.isDirectory(stage)) {
+        throw new CourseException(
+            "the earlier stage %s is gone; name its folder with --after, or delete %s"
+                .formatted(stage, course.results().root().resolve(StageLinks.EARLIER)));
+      }
+    }
+    var unused = StageSum.read(earlier());
+  }
+
+  /** Returns the files that it wrote. Call it after the stage's grades are exported. */
+  List<Path> write(CoursePeople people) throws IOException {
+    List<Path> files = new ArrayList<>();
+    StageLinks links = new StageLinks(course.results());
+    if (!earlier().isEmpty()) {
+      links.saveEarlier(earlier());
+      files.add(writeSum(course.results(), people));
+    }
+    for (ResultFolder later : links.later()) {
+      if (Files.exists(later.root().resolve("sum.csv"))) {
+        course.migration().migrateOther(later);
+        try (Closeable lock = later.lock()) {
+          files.add(writeSum(later, course.loadPeople(later)));
+        }
+      }
+    }
+    return files;
+  }
+
+  private static Path writeSum(ResultFolder stage, CoursePeople people) throws IOException {
+    List<Path> folders = new ArrayList<>(new StageLinks(stage).earlier());
+    folders.add(stage.root());
+    return StageSum.write(stage, folders, people);
+  }
+}
