@@ -193,7 +193,7 @@ public final class GradeCommand extends LabCommand {
     migration.migrate(results);
     List<ResultFolder> mergeSources = foldersToMerge(results, migration);
     // Check this first, because resolving the course sets a default rubric.
-    boolean isRubricNamed = options.hasRubric();
+    boolean isRubricNamed = options.rubricSource().path() != null;
     // The secret is no option, because other users of the machine can see a command line.
     String secret = surroundings().environment().get("LAB_SECRET_SEED");
     Course course =

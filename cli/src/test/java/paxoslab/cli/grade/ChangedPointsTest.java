@@ -22,6 +22,8 @@ class ChangedPointsTest {
   @BeforeEach
   void gradeNamesakes() throws IOException {
     folder = new GradingFolder(root);
+    folder.write(
+        "course.json", folder.read("course.json").replace("60,", "60, unsafe: {share: 100},"));
     folder.handIn("in", "right");
     HandedIn.promiseBreaker(root.resolve("in"), "wrong");
     folder.table("roster.csv", "submission,name,login|right,Kim Lee,kim1|wrong,Kim Lee,kim2");

@@ -462,7 +462,7 @@ class CourseGradingTest {
     lab.run("grade", "--in", "one", "--out", "r");
 
     assertThat(lab.out()).contains("no test is run again", "2 of 2 are already graded");
-    assertThat(text("r/grades.csv")).contains("bob,,45,,45\n");
+    assertThat(text("r/grades.csv")).contains("bob,,42,,42\n");
   }
 
   @Test

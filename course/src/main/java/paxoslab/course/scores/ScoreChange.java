@@ -62,14 +62,8 @@ public record ScoreChange(
       return -1;
     }
     Maximums scale = Objects.requireNonNullElse(maximums, new Maximums(1, 1));
-    try {
-      BigDecimal oldScore = new BigDecimal(before.replace(',', '.'));
-      return new BigDecimal(after)
-          .multiply(BigDecimal.valueOf(Math.max(1, scale.before)))
-          .compareTo(oldScore.multiply(BigDecimal.valueOf(Math.max(1, scale.after))));
-    } catch (NumberFormatException e) {
-      // The staff typed text into an earlier version's table, so show them that it is replaced.
-      return -1;
-    }
+    return new BigDecimal(after)
+        .multiply(BigDecimal.valueOf(Math.max(1, scale.before)))
+        .compareTo(new BigDecimal(before).multiply(BigDecimal.valueOf(Math.max(1, scale.after))));
   }
 }

@@ -44,6 +44,11 @@ record WrittenScore(
     @SerializedName("who") @Nullable Integer personNumber,
     @SerializedName("basis") @Nullable ResultInputs inputs,
     boolean isGone) {
+  WrittenScore {
+    // A spreadsheet may have saved a decimal comma. Text that the staff typed is no score.
+    score = score != null && score.matches("\\d+([.,]\\d+)?") ? score.replace(',', '.') : "";
+  }
+
   static WrittenScore of(Grade grade) {
     Student student = grade.student();
     return new WrittenScore(
