@@ -34,7 +34,9 @@ public record Hold(Reason reason, String detail) {
     /** The result has changed since the staff changed its points by hand. */
     CHANGED_RESULT,
     /** The platform has a grade that the grader didn't write. */
-    CHANGED_ON_PLATFORM
+    CHANGED_ON_PLATFORM,
+    /** Canvas would give one grade to a whole group, whose members have different ones. */
+    UNEQUAL_GROUP
   }
 
   public Hold(Reason reason) {

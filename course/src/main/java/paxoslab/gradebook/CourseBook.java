@@ -305,10 +305,13 @@ public record CourseBook(
     for (RosterRow student : sheet.people()) {
       Row row = rowsByPerson.get(personLookup.applyAsInt(student));
       if (row != null && !row.isEmpty() && row.isFinal()) {
+        graded.put(student, row);
+        if (sheet.isChecked() && awaitsPublication(row)) {
+          continue;
+        }
         entries.put(
             student.id(),
             new FilledWorksheet.Entry(total.total(row), total.maxPoints(), worksheetComment(row)));
-        graded.put(student, row);
       }
     }
     List<Path> written =
@@ -322,6 +325,16 @@ public record CourseBook(
       feedback.write(files, upload.file() + "-feedback.zip").ifPresent(written::add);
     }
     return written;
+  }
+
+  private boolean awaitsPublication(Row row) {
+    return IntStream.range(0, total.labs().size())
+        .anyMatch(
+            lab -> {
+              Grade grade = row.grades().get(lab);
+              Gradebook book = labBooks.get(total.labs().get(lab).name());
+              return grade != null && book != null && book.awaitsPublication(grade);
+            });
   }
 
   private FeedbackZip personalFeedback(Map<RosterRow, Row> graded) throws IOException {

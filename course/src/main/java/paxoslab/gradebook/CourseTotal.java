@@ -59,7 +59,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
   }
 
   /** This table with only the named labs. */
-  CourseTotal restrictedTo(List<String> names) {
+  public CourseTotal restrictedTo(List<String> names) {
     List<Integer> indices =
         IntStream.range(0, labs.size())
             .filter(i -> names.contains(labs.get(i).name))

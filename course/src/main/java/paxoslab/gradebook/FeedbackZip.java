@@ -63,12 +63,15 @@ public final class FeedbackZip {
     }
   }
 
-  /** Canvas finds a student by a file that they submitted, and gives the page to their group. */
+  /**
+   * Canvas finds a student by a file that they submitted, and gives the page to their group, even
+   * if it grades the members individually. Their files then have different names, but one number.
+   */
   void addForCanvas(List<Grade> grades, Predicate<Student> isShared, StudentPage renderer)
       throws IOException {
-    Map<String, List<Grade>> byPrefix =
-        grades.stream().collect(Collectors.groupingBy(grade -> grade.student().replyTo()));
-    for (List<Grade> members : byPrefix.values()) {
+    Map<String, List<Grade>> byAttachment =
+        grades.stream().collect(Collectors.groupingBy(grade -> grade.student().canvasAttachment()));
+    for (List<Grade> members : byAttachment.values()) {
       Student first = members.get(0).student();
       if (!first.replyTo().isEmpty() && canShareAPage(members)) {
         boolean isGroup = members.size() > 1 || isShared.test(first);
@@ -93,8 +96,8 @@ public final class FeedbackZip {
   }
 
   private static boolean canShareAPage(List<Grade> members) {
-    return members.stream()
-        .allMatch(member -> member.isFinal() && member.name().equals(members.get(0).name()));
+    return members.stream().allMatch(Grade::isFinal)
+        && members.stream().map(Grade::resultKey).distinct().count() == 1;
   }
 
   /** Writes the zip. Without pages it removes the last one, which could reach the wrong people. */

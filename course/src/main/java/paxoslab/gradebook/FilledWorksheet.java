@@ -1,7 +1,6 @@
 package paxoslab.gradebook;
 
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +30,7 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
     Map<String, Entry> entries = new HashMap<>();
     for (Grade grade : grades) {
       String id = grade.student().idNumber();
-      if (!id.isEmpty() && grade.isFinal()) {
+      if (!id.isEmpty()) {
         BigDecimal points = BigDecimal.valueOf(grade.result().points());
         entries.put(id, new Entry(grade.score(), points, comment.apply(grade)));
       }
@@ -47,8 +46,10 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
     for (Row row : sheet.table().rows()) {
       List<String> cells = new ArrayList<>(row.cells());
       Entry entry = entries.get(sheet.id(row));
-      if (entry != null) {
-        cells.set(sheet.gradeColumn(), score(entry));
+      boolean isExcused =
+          sheet.isChecked() && sheet.isExcuse(cells.get(sheet.gradeColumn()).strip());
+      if (entry != null && !isExcused) {
+        cells.set(sheet.gradeColumn(), sheet.cellFor(entry.score(), entry.maxPoints()));
         if (commentColumn >= 0) {
           cells.set(commentColumn, MoodleComment.merge(cells.get(commentColumn), entry.comment()));
         }
@@ -63,25 +64,5 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
           column -> commentColumn >= 0 && column >= commentColumn);
     }
     return table.bytes();
-  }
-
-  /**
-   * The score, scaled to the platform's maximum if the worksheet requires it or that maximum is
-   * lower.
-   */
-  private String score(Entry entry) {
-    BigDecimal platformMax = sheet.maximum();
-    if (platformMax.signum() == 0) {
-      return CourseTotal.formatPoints(entry.score());
-    }
-    BigDecimal scaled =
-        entry.maxPoints().compareTo(platformMax) <= 0 && !sheet.isScaled()
-            ? entry.score()
-            : entry
-                .score()
-                .multiply(platformMax)
-                .divide(entry.maxPoints(), 2, RoundingMode.HALF_UP);
-    // Platforms skip a grade above the maximum, which a bonus can cause.
-    return CourseTotal.formatPoints(scaled.min(platformMax));
   }
 }

@@ -17,10 +17,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Student;
+import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseRubric;
+import paxoslab.course.rubric.Visibility;
 import paxoslab.course.scores.Grade;
 
 /**
@@ -56,6 +58,24 @@ public record Gradebook(
         == grade.result().parts().size();
   }
 
+  /** See {@link Worksheet#isChecked}. */
+  public boolean areUploadsChecked() {
+    return worksheets.isEmpty()
+        ? new SavedWorksheets(results).areOtherUploadsChecked()
+        : worksheets.stream().anyMatch(Worksheet::isChecked);
+  }
+
+  /**
+   * True if a grade includes results that students will see later, so that an upload would give
+   * them away.
+   */
+  public boolean awaitsPublication(Grade grade) {
+    return grade.result().parts().stream()
+        .map(part -> rubric.visibility(part.lesson(), part.part()))
+        .anyMatch(
+            visibility -> visibility != Visibility.HIDDEN && !studentAudience().sees(visibility));
+  }
+
   /**
    * The formats already exported to a folder. They would go stale unless they are exported again.
    */
@@ -73,10 +93,13 @@ public record Gradebook(
    * Exports the grades.
    *
    * @param grades one per student, with those who share a submission adjacent
+   * @param deducted the people who get no row for Canvas, which has their grade less its own late
+   *     penalty
    * @return the paths written in the results folder: a file or folder for each format
    * @throws IOException if a file can't be written; the old one is then unchanged
    */
-  public List<Path> write(Set<ExportFormat> formats, List<Grade> grades) throws IOException {
+  public List<Path> write(Set<ExportFormat> formats, List<Grade> grades, Set<Integer> deducted)
+      throws IOException {
     List<Path> written = new ArrayList<>();
     for (ExportFormat format : formats) {
       switch (format) {
@@ -89,8 +112,8 @@ public record Gradebook(
                 files()
                     .writeTable(
                         format.target(), new GradesCsv(rubric).fullTable(grades).bytesForExcel()));
-        case CANVAS -> written.addAll(writeUpload(format, Platform.CANVAS, grades));
-        case MOODLE -> written.addAll(writeUpload(format, Platform.MOODLE, grades));
+        case CANVAS -> written.addAll(writeUpload(format, Platform.CANVAS, grades, deducted));
+        case MOODLE -> written.addAll(writeUpload(format, Platform.MOODLE, grades, Set.of()));
         default -> written.add(files().writeFolder(format.target(), renderFolder(format, grades)));
       }
     }
@@ -100,9 +123,16 @@ public record Gradebook(
   /**
    * Writes the files to upload to Moodle or Canvas: a table of grades, and a zip of feedback pages.
    */
-  private List<Path> writeUpload(ExportFormat format, Platform platform, List<Grade> grades)
+  private List<Path> writeUpload(
+      ExportFormat format, Platform platform, List<Grade> grades, Set<Integer> deducted)
       throws IOException {
-    byte[] table = uploadTable(platform, grades);
+    boolean isChecked = areUploadsChecked();
+    Predicate<Grade> hasRow =
+        grade ->
+            grade.isFinal()
+                && !(isChecked && awaitsPublication(grade))
+                && !deducted.contains(grade.student().person());
+    byte[] table = uploadTable(platform, grades, hasRow);
     List<Path> written = new ArrayList<>(files().writeTable(format.target(), table));
     FeedbackZip feedback = new FeedbackZip();
     if (platform == Platform.CANVAS) {
@@ -138,16 +168,20 @@ public record Gradebook(
   /**
    * The platform's own worksheet filled in, or a new table in its format if there is no worksheet.
    */
-  private byte[] uploadTable(Platform platform, List<Grade> grades) {
+  private byte[] uploadTable(Platform platform, List<Grade> grades, Predicate<Grade> hasRow) {
+    // A row without a score would remove a grade in Canvas, and replace a comment in Moodle.
+    List<Grade> rows = grades.stream().filter(hasRow).toList();
     for (Worksheet sheet : worksheets) {
       if (sheet.platform() == platform) {
         Function<Grade, String> comment =
             grade -> studentAudience().visibleGrade(grade, rubric).comment();
-        return FilledWorksheet.of(sheet, grades, comment).bytes();
+        return FilledWorksheet.of(sheet, rows, comment).bytes();
       }
     }
     GradesCsv csv = new GradesCsv(rubric);
-    return platform == Platform.MOODLE ? csv.moodle(grades, studentAudience()) : csv.canvas(grades);
+    return platform == Platform.MOODLE
+        ? csv.moodle(rows, studentAudience())
+        : csv.canvas(rows, grades.isEmpty() ? 0 : grades.get(0).result().points());
   }
 
   StudentPage studentPage() {

@@ -71,19 +71,13 @@ record GradesCsv(CourseRubric rubric) {
     return grade.isFinal() ? grade.scoreText() : "";
   }
 
-  /** A row without a score would remove a grade in Canvas, and replace a comment in Moodle. */
-  private static List<Grade> finalGrades(List<Grade> grades) {
-    return grades.stream().filter(Grade::isFinal).toList();
-  }
-
   /** A table for importing into Canvas's gradebook. */
-  byte[] canvas(List<Grade> grades) {
-    String points = grades.isEmpty() ? "0" : String.valueOf(grades.get(0).result().points());
+  byte[] canvas(List<Grade> grades, int maxPoints) {
     CsvTable table = new CsvTable();
     table.row(
         List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section", rubric.assignment()));
-    table.row(List.of("    Points Possible", "", "", "", "", points));
-    for (Grade grade : finalGrades(grades)) {
+    table.row(List.of("    Points Possible", "", "", "", "", String.valueOf(maxPoints)));
+    for (Grade grade : grades) {
       Student student = grade.student();
       table.row(
           List.of(
@@ -107,7 +101,7 @@ record GradesCsv(CourseRubric rubric) {
         "Identifier,Full name,Email address,Status,Grade,Maximum Grade,Grade can be changed,"
             + "Last modified (submission),Last modified (grade),Feedback comments";
     CsvTable table = new CsvTable().row(List.of(header.split(",")));
-    for (Grade grade : finalGrades(grades)) {
+    for (Grade grade : grades) {
       Student student = grade.student();
       table.row(
           List.of(

@@ -48,7 +48,10 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
   String renderForGroup(List<Grade> members) throws IOException {
     boolean isPersonal =
         members.stream().anyMatch(member -> member.daysLate() > 0 || !member.changes().isEmpty());
-    return isPersonal ? renderTestsOnly(members) : render(members);
+    // Each member may have their own copy of the result.
+    List<Grade> team =
+        members.stream().map(member -> members.get(0).withStudent(member.student())).toList();
+    return isPersonal ? renderTestsOnly(team) : render(team);
   }
 
   /** Renders what a team has in common, without anybody's late days or manual changes. */

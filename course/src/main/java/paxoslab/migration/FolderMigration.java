@@ -264,6 +264,9 @@ public final class FolderMigration implements Closeable {
         planSteps(folder, saved.version(), conversion);
       }
     }
+    if (conversion.outdated.contains(top) && FolderVersion.of(top).version() < 2) {
+      conversion.files.putAll(UploadsMigration.convert(top, folders));
+    }
     // The staff may have taken this file from a backup of any age.
     conversion.files.putAll(RecordsMigration.convertPeople(top));
     if (conversion.outdated.contains(top)

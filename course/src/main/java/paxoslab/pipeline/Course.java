@@ -113,6 +113,13 @@ public record Course(
     return InspectedSubmission.inspectAll(detectors, submissions);
   }
 
+  /** Selects the column of the only lab. A stage's isn't the one that is named after its lab. */
+  Worksheet withColumn(Worksheet sheet) {
+    CourseLab lab = labs.get(0);
+    return sheet.forAssignment(
+        rubric.assignment(), lab.rubric().stages().isEmpty() ? lab.name() : null);
+  }
+
   /**
    * Matches each assignment in the saved Moodle and Canvas worksheets to the labs whose points it
    * gets.
@@ -123,10 +130,7 @@ public record Course(
       Map<Worksheet.Platform, Worksheet> newest = new LinkedHashMap<>();
       sheets.forEach(sheet -> newest.putIfAbsent(sheet.platform(), sheet));
       return newest.values().stream()
-          .map(
-              sheet ->
-                  new Upload(
-                      sheet.forAssignment(rubric.assignment()), List.of(CourseLab.SINGLE_LAB_KEY)))
+          .map(sheet -> new Upload(withColumn(sheet), List.of(CourseLab.SINGLE_LAB_KEY)))
           .toList();
     }
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import paxoslab.course.people.WrittenGrades;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ChangesFile;
 import paxoslab.course.scores.PointChange;
@@ -24,6 +25,8 @@ final class FolderContents {
   /** The students, the versions that they submitted, and their personal deadlines. */
   final CourseFacts facts;
 
+  final WrittenGrades writtenGrades;
+
   /** The test results, by lab key. */
   private final Map<String, ResultStore> stores = new HashMap<>();
 
@@ -37,6 +40,15 @@ final class FolderContents {
       stores.put(lab.key(), new ResultStore(lab.folderIn(top), facts, lab.key()));
       changes.put(lab.key(), new ChangesFile(lab.folderIn(top)));
     }
+    writtenGrades = new WrittenGrades(top);
+    if (changes.values().stream().anyMatch(ChangesFile::hasNewRows)) {
+      // A new row corrects the result that the staff have seen, not one that this command brings.
+      computeOutcomes(Map.of())
+          .forEach(
+              (lab, outcome) ->
+                  Objects.requireNonNull(changes.get(lab))
+                      .check(outcome.grades(), facts.people, lab));
+    }
   }
 
   ResultStore store(CourseLab lab) {
@@ -49,12 +61,18 @@ final class FolderContents {
 
   /** Computes the grades from the current contents, and returns them by lab key. */
   Map<String, LabOutcome> computeOutcomes() throws IOException {
+    Map<String, List<PointChange.Row>> changeRows = new HashMap<>();
+    changes.forEach((lab, file) -> changeRows.put(lab, file.rows()));
+    return computeOutcomes(changeRows);
+  }
+
+  private Map<String, LabOutcome> computeOutcomes(Map<String, List<PointChange.Row>> rows)
+      throws IOException {
     Map<String, LabResults> results = new HashMap<>();
     for (Map.Entry<String, ResultStore> store : stores.entrySet()) {
       results.put(store.getKey(), store.getValue().results());
     }
-    Map<String, List<PointChange.Row>> rows = new HashMap<>();
-    changes.forEach((lab, file) -> rows.put(lab, file.rows()));
+
     return GradeCalculator.calculate(facts, results, rows);
   }
 

@@ -13,12 +13,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.Hold;
 import paxoslab.course.Student;
 import paxoslab.course.people.CanvasGroups;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Roster;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.scores.CorrectedResults;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreHistory;
@@ -67,14 +69,30 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
             .toList();
     Set<ExportFormat> allFormats = formatsToWrite(course, folder, sheets);
     Roster roster = withPlatformIds(outcome.roster(), sheets, contents.facts.people);
-    List<Grade> grades = withIdsFromRoster(outcome.grades(), roster);
+    CoursePeople people = contents.facts.people;
+    CanvasGroups canvasGroups = people.canvasGroups(lab.key());
+    CorrectedResults.Checked changed =
+        contents.changes(lab).check(withIdsFromRoster(outcome.grades(), roster), people, lab.key());
+    List<Grade> grades = changed.grades();
+    Set<Integer> deducted = new HashSet<>();
+    UploadGuard guard = new UploadGuard(contents.writtenGrades, people, changed.confirmed());
+    for (Worksheet sheet : sheets) {
+      UploadGuard.Checked checked =
+          guard.check(
+              sheet,
+              grades,
+              lab.rubric().late().hasPenalty() ? Set.of() : outcome.peopleMarkedLate());
+      grades = checked.grades();
+      deducted.addAll(checked.deducted());
+    }
+    contents.changes(lab).saveCorrectedResults();
     rememberPublication(course, lab, outcome);
     boolean isPublished = publish || lab.savedInputs().isPublished();
 
     Instant now = Instant.now();
     List<ResultFolder> backups = folder.earlier().recent();
     ScoreHistory history = ScoreHistory.open(folder, backups.isEmpty() ? null : backups.get(0));
-    CanvasGroups canvasGroups = contents.facts.people.canvasGroups(lab.key());
+
     Gradebook book =
         new Gradebook(
             folder,
@@ -85,7 +103,11 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
             sheets,
             moodleGroups(lab, sheets, roster, contents.facts.people),
             canvasGroups::isShared);
-    List<Path> files = book.write(allFormats, grades);
+    if (allFormats.contains(ExportFormat.CANVAS) && book.areUploadsChecked()) {
+      grades = UploadGuard.holdUnequalGroups(grades, canvasGroups);
+    }
+    List<Path> files = book.write(allFormats, grades, deducted);
+    contents.writtenGrades.addUploads(files).save();
     List<ScoreChange> scoreChanges =
         history.append(
             grades,
@@ -169,7 +191,8 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
 
   /** Adds up each student's labs. */
   CourseBook buildCourseBook(
-      Course course, List<LabGrades> labs, CoursePeople people, List<Upload> uploads) {
+      Course course, List<LabGrades> labs, FolderContents contents, List<Upload> uploads) {
+    CoursePeople people = contents.facts.people;
     Map<Integer, Map<String, Grade>> byPerson = new LinkedHashMap<>();
     Set<Grade> partlyHidden = new HashSet<>();
     for (LabGrades lab : labs) {
@@ -201,11 +224,35 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     return new CourseBook(
         course.results(),
         course.rubric().assignment(),
-        new CourseTotal(columns, rows),
+        withPlatformHolds(new CourseTotal(columns, rows), uploads, contents),
         partlyHidden,
         uploads,
         people::findPerson,
         sheet -> MoodleGroups.of(sheet, people),
         labs.stream().collect(Collectors.toMap(lab -> lab.lab().name(), LabGrades::book)));
+  }
+
+  /**
+   * Holds the totals that a teacher has changed. No row of {@code changes.csv} is about a total, so
+   * none overrules that.
+   */
+  private static CourseTotal withPlatformHolds(
+      CourseTotal total, List<Upload> uploads, FolderContents contents) {
+    UploadGuard guard =
+        new UploadGuard(contents.writtenGrades, contents.facts.people, /* confirmed= */ Set.of());
+    List<CourseTotal.Row> rows = new ArrayList<>(total.rows());
+    for (Upload upload : uploads) {
+      if (upload.labs().size() != 1) {
+        Map<Integer, List<Hold>> holds =
+            guard.check(
+                upload.sheet(), upload.isTotal() ? total : total.restrictedTo(upload.labs()));
+        rows.replaceAll(
+            row ->
+                new CourseTotal.Row(
+                    row.student().withHolds(holds.getOrDefault(row.student().person(), List.of())),
+                    row.grades()));
+      }
+    }
+    return new CourseTotal(total.labs(), rows);
   }
 }

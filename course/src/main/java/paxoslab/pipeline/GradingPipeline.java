@@ -125,9 +125,7 @@ public final class GradingPipeline implements Closeable {
       // The roster may be a platform's worksheet. For a single lab, select its assignment now,
       // because that throws if the worksheet has no suitable one.
       Worksheet.read(file)
-          .map(
-              sheet ->
-                  course.hasTotal() ? sheet : sheet.forAssignment(course.rubric().assignment()))
+          .map(sheet -> course.hasTotal() ? sheet : course.withColumn(sheet))
           .ifPresent(worksheets::add);
     }
     notices.addAll(
@@ -247,9 +245,11 @@ public final class GradingPipeline implements Closeable {
     }
     listener.notGraded(List.copyOf(notGraded.values()));
     if (course.hasTotal()) {
-      CourseBook book = export.buildCourseBook(course, labs, facts.people, uploads);
+      CourseBook book = export.buildCourseBook(course, labs, contents, uploads);
       CourseBook.removeStaleUploads(course.results(), course.results(), uploads);
-      listener.totalWritten(book, book.write());
+      List<Path> files = book.write();
+      contents.writtenGrades.addUploads(files).save();
+      listener.totalWritten(book, files);
     } else {
       new StageSums(course, export.stages()).write(facts.people).forEach(listener::stageSumWritten);
     }

@@ -9,14 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.PointChange;
 import paxoslab.diagnose.Hints;
-import paxoslab.gradebook.FilledWorksheet.Entry;
 
 /** Tables as Moodle and Canvas export them, with the grade of participant 17: 4.5 of 20 points. */
 class FilledWorksheetTest {
@@ -51,7 +49,7 @@ class FilledWorksheetTest {
                         + "Teilnehmer/in18,Bob,Keine Abgabe,,\"100,00\",Ja,-,-,\n")))
         .containsExactly(
             head + times,
-            "Teilnehmer/in17,Ada,Abgegeben,4.5,\"100,00\",Ja,\"2. Mai 2026, 23:59\",-,<p>Paxos Lab: \u201cWell done\u201d</p>");
+            "Teilnehmer/in17,Ada,Abgegeben,22.5,\"100,00\",Ja,\"2. Mai 2026, 23:59\",-,<p>Paxos Lab: \u201cWell done\u201d</p>");
   }
 
   @Test
@@ -146,29 +144,6 @@ class FilledWorksheetTest {
         .isEqualTo("<p>Paxos Lab: \u201cList&lt;String&gt; &amp; more\u201d</p>");
   }
 
-  @Test
-  void zerosThatMoodleMayLeaveOutAreNamed() throws IOException {
-    String head = "Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,";
-    Worksheet sheet =
-        sheet(
-            head
-                + "Last modified (submission),Last modified (grade)\n"
-                + "Participant 17,Ada,Submitted,,20.00,Yes,-,-\n"
-                + "Participant 18,Bob,Submitted,0.00,20.00,Yes,-,-\n"
-                + "Participant 19,Cy,Submitted,4.00,20.00,Yes,-,-\n"
-                + "Participant 20,Di,Submitted,,20.00,Yes,-,-\n");
-    Entry none = new Entry(BigDecimal.ZERO, BigDecimal.TEN, "");
-    Entry some = new Entry(BigDecimal.ONE, BigDecimal.TEN, "");
-    Map<String, Entry> entries = Map.of("17", none, "18", none, "19", none, "20", some);
-    Path filled = folder.resolve("filled.csv");
-    Files.write(filled, new FilledWorksheet(sheet, entries).bytes());
-
-    assertThat(sheet.newZeros(Worksheet.read(filled).orElseThrow()))
-        .containsExactly("Ada (17)", "Cy (19), who has 4");
-    assertThat(sheet.overwrittenGrades(Worksheet.read(filled).orElseThrow()))
-        .containsExactly("Cy (19), who has 4");
-  }
-
   private static final String CANVAS =
       """
       Student,ID,SIS User ID,SIS Login ID,Section,Quiz (1),Paxos (4711),Current Score
@@ -180,7 +155,7 @@ class FilledWorksheetTest {
 
   @Test
   void canvasGetsOnlyTheColumnOfTheAssignment() throws IOException {
-    assertThat(filled(sheet(CANVAS).forAssignment("Paxos")))
+    assertThat(filled(sheet(CANVAS).forAssignment("Paxos", null)))
         .containsExactly(
             "Student,ID,SIS User ID,SIS Login ID,Section,Paxos (4711)",
             "\"\",,,,,Manual Posting",
@@ -192,14 +167,30 @@ class FilledWorksheetTest {
   void canvasTableWithMovedColumnsKeepsItsMaximum() throws IOException {
     String moved = "Paxos (4711),Section,ID,Student\n10,,,Points\u00a0Possible\n,B,17,Ada\n";
 
-    assertThat(filled(sheet(moved).forAssignment("Paxos"))).endsWith("Ada,17,B,2.25");
+    assertThat(filled(sheet(moved).forAssignment("Paxos", null))).endsWith("Ada,17,B,2.25");
+  }
+
+  @Test
+  void maximumMayHaveAThousandsSeparator() throws IOException {
+    for (String maximum : List.of("\"2,000.00\"", "\"2.000,00\"", "\"2\u00a0000,00\"")) {
+      Worksheet sheet = sheet(CANVAS.replace("10,20,", "10," + maximum + ","));
+      assertThat(filled(sheet.forAssignment("Paxos", null))).last().asString().endsWith(",450");
+    }
+  }
+
+  @Test
+  void onlyAssignmentIsFilledInOnlyIfItIsNamedAfterTheLab() throws IOException {
+    Worksheet sheet = sheet("Student,ID,Section,Lab 1: Counter (7)\nAda,17,B,\n");
+    assertThat(filled(sheet.forAssignment("Paxos", "counter"))).endsWith("Ada,17,B,4.5");
+    assertThatThrownBy(() -> sheet.forAssignment("Paxos", "raft"))
+        .hasMessageContaining("Counter (7)");
   }
 
   @Test
   void gradesOfAnotherAssignmentAreNotReplaced() throws IOException {
     Worksheet sheet = sheet(CANVAS.replace("Paxos (4711)", "Raft (4711)"));
 
-    assertThatThrownBy(() -> sheet.forAssignment("Paxos"))
+    assertThatThrownBy(() -> sheet.forAssignment("Paxos", null))
         .hasMessageContaining("no column is clearly that of \"Paxos\"")
         .hasMessageEndingWith("in the rubric: Quiz (1), Raft (4711)");
   }

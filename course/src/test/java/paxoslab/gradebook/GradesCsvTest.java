@@ -45,7 +45,8 @@ class GradesCsvTest {
   void everyCellThatComesFromAStudentIsHarmless() throws IOException {
     GradesCsv csv = new GradesCsv(RUBRIC);
     for (byte[] file :
-        List.of(csv.fullTable(GRADES).bytes(), csv.canvas(GRADES), csv.moodle(GRADES, STUDENTS))) {
+        List.of(
+            csv.fullTable(GRADES).bytes(), csv.canvas(GRADES, 20), csv.moodle(GRADES, STUDENTS))) {
       for (CSVRecord row : rows(file)) {
         assertThat(row.toList()).noneMatch(cell -> cell.matches("(?s)\\s*[=+@-].*"));
       }
@@ -69,7 +70,7 @@ class GradesCsvTest {
 
   @Test
   void canvasGetsItsColumnsAndThePointsPossible() throws IOException {
-    List<CSVRecord> rows = rows(new GradesCsv(RUBRIC).canvas(GRADES));
+    List<CSVRecord> rows = rows(new GradesCsv(RUBRIC).canvas(GRADES, 20));
 
     assertThat(rows.get(0).toList())
         .containsExactly("Student", "ID", "SIS User ID", "SIS Login ID", "Section", "Paxos (4711)");

@@ -60,7 +60,7 @@ class PagesOfGradesTest {
             List.of(),
             MoodleGroups.NONE,
             student -> false)
-        .write(Set.of(ExportFormat.HTML), grades);
+        .write(Set.of(ExportFormat.HTML), grades, Set.of());
   }
 
   private String page(String folder, String name) throws IOException {
@@ -121,7 +121,7 @@ class PagesOfGradesTest {
             List.of(),
             MoodleGroups.NONE,
             student -> false)
-        .write(Set.of(ExportFormat.HTML), grades);
+        .write(Set.of(ExportFormat.HTML), grades, Set.of());
 
     for (String name : List.of(NAME, "zoe", "bob")) {
       for (String page : List.of(page("students", name), page("staff", name))) {
@@ -174,7 +174,10 @@ class PagesOfGradesTest {
             file, GradedSuite.lessons(), GradedSuite.lessons(), ProjectRoot.ofProcess());
     new Gradebook(
             results, rubric, before(), false, null, List.of(), MoodleGroups.NONE, student -> false)
-        .write(Set.of(ExportFormat.HTML), List.of(Graded.grade(Graded.alike(NAME), rubric, null)));
+        .write(
+            Set.of(ExportFormat.HTML),
+            List.of(Graded.grade(Graded.alike(NAME), rubric, null)),
+            Set.of());
 
     assertThat(page("students", NAME))
         .contains("1 problem costs 10 of 10 points in 2 tests.", "It failed B06, B07.")
@@ -275,7 +278,7 @@ class PagesOfGradesTest {
     List<Grade> grades = List.of(Graded.grade(Graded.attested("eve"), rubric, null));
     new Gradebook(
             results, rubric, before(), false, null, List.of(), MoodleGroups.NONE, student -> false)
-        .write(Set.of(ExportFormat.HTML), grades);
+        .write(Set.of(ExportFormat.HTML), grades, Set.of());
 
     for (String page : List.of(page("students", "eve"), page("staff", "eve"))) {
       assertThat(page).containsSubsequence("id=\"mistake-1\"", "the grader can't verify it");
@@ -311,7 +314,7 @@ class PagesOfGradesTest {
     }
     new Gradebook(
             results, rubric, before(), true, null, List.of(), MoodleGroups.NONE, student -> false)
-        .write(Set.of(ExportFormat.HTML), grades);
+        .write(Set.of(ExportFormat.HTML), grades, Set.of());
 
     assertThat(page("students/" + NAME, "Free 0"))
         .contains("<h1>4.5 of 20")
@@ -348,7 +351,7 @@ class PagesOfGradesTest {
     assertThat(Grade.median(List.of(some, other))).contains("12.5 % of the possible points");
     new Gradebook(
             results, rubric, before(), false, null, List.of(), MoodleGroups.NONE, student -> false)
-        .write(Set.of(ExportFormat.HTML), List.of(some, other));
+        .write(Set.of(ExportFormat.HTML), List.of(some, other), Set.of());
     assertThat(Files.readString(root.resolve("html/index.html")))
         .contains("median 12.5 % of the possible points");
   }

@@ -20,6 +20,7 @@ import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.ScoreComparison;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.RecordingNotice;
@@ -204,6 +205,10 @@ final class GradeConsole implements PipelineListener {
     int labStatus =
         report.print(versions.deliveredResults(), oldScoresByLab.get(grades.lab().key()));
     status = Math.max(status, labStatus);
+    if (UploadHoldReport.print(
+        surroundings.out(), grades.grades().stream().map(Grade::student).toList())) {
+      status = ExitStatus.FAILED;
+    }
   }
 
   @Override
@@ -239,6 +244,10 @@ final class GradeConsole implements PipelineListener {
     }
     new UploadReport(surroundings, course.results(), book.total(), book.uploads())
         .print(new SavedWorksheets(course.results()).all());
+    if (UploadHoldReport.print(
+        surroundings.out(), book.total().rows().stream().map(CourseTotal.Row::student).toList())) {
+      status = ExitStatus.FAILED;
+    }
     List<String> withoutResults =
         book.total().rows().stream()
             .filter(CourseTotal.Row::isEmpty)

@@ -79,8 +79,6 @@ record GradeReport(
             surroundings,
             book.rubric(),
             lab.formats(),
-            book.now(),
-            book.published(),
             lab.canvasGroups(),
             lab.outcome().peopleMarkedLate());
     if (!inCourse) {
@@ -88,16 +86,13 @@ record GradeReport(
       if (!isShard) {
         warnings.warnAboutMissingSubmissions(lab.outcome(), allGrades);
       }
-      warnings.print(lab.grades(), book.worksheets(), book.closes());
+      warnings.print(lab.grades(), book.worksheets());
       printExportedFiles();
     } else if (!newGrades.isEmpty()) {
       // Don't repeat this lab's warnings when only other labs were graded.
-      warnings.print(lab.grades(), book.worksheets(), book.closes());
+      warnings.print(lab.grades(), book.worksheets());
     }
-    if (lab.formats().contains(ExportFormat.CANVAS)
-        && !(newGrades.isEmpty() && lab.scoreChanges().isEmpty())) {
-      warnings.warnAboutUnequalMembers(lab.grades());
-    }
+    warnings.warnAboutWithheldRows(book, lab.grades());
     for (ResultFolder backup : lab.backups()) {
       String folder = surroundings.named(backup.root());
       note(folder + "  the replaced results; --compare " + folder);
@@ -146,8 +141,7 @@ record GradeReport(
       note(surroundings.named(path));
       UploadAdvice.menuFor(path).ifPresent(menu -> note("  " + menu));
       for (Worksheet sheet : lab.book().worksheets()) {
-        UploadAdvice.thingsToCheck(sheet, path, /* isTotal= */ false)
-            .forEach(line -> note("  " + line));
+        UploadAdvice.thingsToCheck(sheet, path).forEach(line -> note("  " + line));
       }
       if (path.endsWith("grades.csv")
           && !lab.formats().contains(ExportFormat.EXCEL)

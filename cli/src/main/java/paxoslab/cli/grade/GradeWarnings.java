@@ -6,21 +6,18 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.Student;
 import paxoslab.course.people.CanvasGroups;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
 import paxoslab.course.rubric.CourseRubric;
-import paxoslab.course.rubric.Visibility;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.versions.LabOutcome;
 import paxoslab.gradebook.ExportFormat;
+import paxoslab.gradebook.Gradebook;
 
 /**
  * Warns the staff about one lab's grades that would be wrong or missing after an upload to Moodle
@@ -28,15 +25,12 @@ import paxoslab.gradebook.ExportFormat;
  * {@code warnAbout} method checks for one kind of problem, and prints nothing if it is absent.
  *
  * @param formats the formats in which the grades were exported
- * @param isPublished true if the staff have released the results that the rubric hides at first
  * @param peopleMarkedLate those whose files Canvas marks as late
  */
 record GradeWarnings(
     Surroundings surroundings,
     CourseRubric rubric,
     Set<ExportFormat> formats,
-    Instant now,
-    boolean isPublished,
     CanvasGroups canvasGroups,
     Set<Integer> peopleMarkedLate) {
   /**
@@ -44,9 +38,8 @@ record GradeWarnings(
    *
    * @param grades one per student
    * @param worksheets the tables exported from the platforms
-   * @param closes the time after which nobody can submit, or null if unknown
    */
-  void print(List<Grade> grades, List<Worksheet> worksheets, @Nullable Instant closes) {
+  void print(List<Grade> grades, List<Worksheet> worksheets) {
     warnAboutAnonymous(grades);
     // Skip students whose identity the staff must confirm first.
     List<Grade> confirmed =
@@ -56,9 +49,8 @@ record GradeWarnings(
     warnAboutGroups(confirmed);
     for (Worksheet sheet : worksheets) {
       warnAboutMissingRows(sheet, confirmed);
-      warnAboutMaximum(sheet, confirmed);
+      warnAboutCappedBonus(sheet, confirmed);
     }
-    warnAboutHiddenResults(grades, closes);
   }
 
   private static boolean isIdentityClear(Student student) {
@@ -104,55 +96,17 @@ record GradeWarnings(
     }
   }
 
-  /**
-   * Warns if a bonus exceeds the lab's maximum, or the platform's maximum differs from the lab's.
-   */
-  private void warnAboutMaximum(Worksheet sheet, List<Grade> grades) {
-    String platform = sheet.platform().title();
-    // A result's points() are those that could be earned.
-    int labMax = grades.stream().mapToInt(grade -> grade.result().points()).max().orElse(0);
-    String platformMax = sheet.maximum().stripTrailingZeros().toPlainString();
+  private void warnAboutCappedBonus(Worksheet sheet, List<Grade> grades) {
     List<String> aboveMax =
         grades.stream()
-            .filter(grade -> grade.score().compareTo(BigDecimal.valueOf(labMax)) > 0)
+            .filter(
+                grade -> grade.score().compareTo(BigDecimal.valueOf(grade.result().points())) > 0)
             .map(grade -> grade.student().name())
             .toList();
     if (!aboveMax.isEmpty()) {
       warn(
           "%s caps grades at its maximum, but feedback pages and totals include the whole bonus of %s",
-          platform, PrintableNames.firstFew(aboveMax));
-    }
-
-    boolean isScaledOnPurpose = sheet.isScaled();
-    boolean statesMaximum = sheet.maximum().signum() > 0;
-    if (isScaledOnPurpose || !statesMaximum || grades.isEmpty()) {
-      return;
-    }
-    int comparison = sheet.maximum().compareTo(BigDecimal.valueOf(labMax));
-    if (comparison < 0) {
-      warn("%s's maximum is %s, so %d points are written as %2$s", platform, platformMax, labMax);
-    } else if (comparison > 0) {
-      warn(
-          "%s's maximum is %s, but only %d points can be earned here",
-          platform, platformMax, labMax);
-    }
-  }
-
-  /** Canvas copies one member's grade to the whole group by default. */
-  void warnAboutUnequalMembers(List<Grade> grades) {
-    Map<String, Set<String>> scoresByGroup = new TreeMap<>();
-    for (Grade grade : grades) {
-      if (!grade.student().replyTo().isEmpty()) {
-        scoresByGroup
-            .computeIfAbsent(grade.name(), group -> new HashSet<>())
-            .add(grade.isFinal() ? grade.scoreText() : "");
-      }
-    }
-    scoresByGroup.values().removeIf(scores -> scores.size() == 1);
-    if (!scoresByGroup.isEmpty()) {
-      warn(
-          "the members of %s have different grades; in Canvas, tick \"Assign Grades to Each Student Individually\" before you import",
-          PrintableNames.firstFew(List.copyOf(scoresByGroup.keySet())));
+          sheet.platform().title(), PrintableNames.firstFew(aboveMax));
     }
   }
 
@@ -268,22 +222,20 @@ record GradeWarnings(
     }
   }
 
-  /** Warns that the uploaded scores include test results that students can't see yet. */
-  private void warnAboutHiddenResults(List<Grade> grades, @Nullable Instant closes) {
-    boolean acceptsSubmissions = closes == null || !now.isAfter(closes);
-    // A result has a part for each test and kind of seeds (visible or secret).
-    boolean hasHiddenResults =
-        grades.stream()
-            .flatMap(grade -> grade.result().parts().stream())
-            .map(part -> rubric.visibility(part.lesson(), part.part()))
-            .anyMatch(
-                visibility ->
-                    visibility == Visibility.AFTER_PUBLISHED
-                        || (visibility == Visibility.AFTER_DUE_DATE && acceptsSubmissions));
-    if (hasHiddenResults
-        && !isPublished
+  /** Says when the uploads get the grades that include results which students can't see yet. */
+  void warnAboutWithheldRows(Gradebook book, List<Grade> grades) {
+    long withheld = grades.stream().filter(Grade::isFinal).filter(book::awaitsPublication).count();
+    if (withheld > 0
+        && book.areUploadsChecked()
         && (formats.contains(ExportFormat.CANVAS) || formats.contains(ExportFormat.MOODLE))) {
-      warn("scores for Canvas and Moodle include results that students can't see yet");
+      Instant closes = book.closes();
+      warn(
+          "the uploads lack %d of %d grades and their totals, which include results that students can't see yet; to release them, add --publish%s",
+          withheld,
+          grades.size(),
+          closes == null || book.now().isAfter(closes)
+              ? ""
+              : ". Submissions close at " + rubric.zone().format(closes));
     }
   }
 

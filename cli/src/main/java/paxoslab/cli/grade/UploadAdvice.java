@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import paxoslab.course.RosterRow;
 import paxoslab.course.people.Worksheet;
 import paxoslab.gradebook.FeedbackZip;
@@ -34,37 +36,38 @@ final class UploadAdvice {
   }
 
   /**
-   * Compares an exported table with the worksheet that it was made from, and warns about zeros,
-   * overwritten grades and missing feedback pages. Returns no lines for any other file.
-   *
-   * @param isTotal true for a course total, which is expected to change with each lab
+   * Compares an exported table with the worksheet that it was made from, and names its column, the
+   * grades that it leaves alone, zeros and missing feedback pages. Returns no lines for any other
+   * file.
    */
-  static List<String> thingsToCheck(Worksheet sheet, Path file, boolean isTotal)
-      throws IOException {
+  static List<String> thingsToCheck(Worksheet sheet, Path file) throws IOException {
     boolean isTable = menuFor(file).isPresent() && file.toString().endsWith(".csv");
     Worksheet filled = isTable ? Worksheet.read(file).orElse(null) : null;
     if (filled == null || filled.platform() != sheet.platform()) {
       return List.of();
     }
     List<String> lines = new ArrayList<>();
-    List<String> zeros = sheet.newZeros(filled);
-    if (!zeros.isEmpty()) {
-      lines.add("Moodle can skip a grade of 0, so check there: " + String.join("; ", zeros));
+    if (!sheet.isFromMoodle()) {
+      lines.add("for the column " + sheet.gradeColumnName());
     }
-    List<String> replaced = sheet.overwrittenGrades(filled);
-    if (!replaced.isEmpty() && !isTotal) {
-      lines.add("it replaces the grade of " + String.join("; ", replaced));
-      lines.add("to keep a grade that a teacher gave, write the difference into changes.csv");
-      if (!sheet.isFromMoodle()) {
-        lines.add("a deduction by Canvas's late policy looks the same, and needs no change");
-      }
+    if (!sheet.isChecked()) {
+      lines.add(
+          "it may replace teachers' grades or have another maximum; to check that, export the table again and give it as --roster");
     }
-    List<String> excused = sheet.overwrittenExcuses(filled);
-    if (!excused.isEmpty()) {
-      lines.add("it ends the excuse of " + String.join("; ", excused));
-      lines.add("to keep an excuse, delete the student's row before you import");
+    Map<String, String> before = sheet.grades();
+    Map<String, String> after =
+        (sheet.isFromMoodle() ? filled : filled.withGradeColumn(sheet.gradeColumnName())).grades();
+    List<String> kept = names(sheet, id -> before.containsKey(id) && !after.containsKey(id));
+    if (!kept.isEmpty()) {
+      lines.add("it leaves the platform's grade of " + PrintableNames.firstFew(kept));
     }
     if (sheet.isFromMoodle()) {
+      // Current versions always skip a 0, and earlier ones if there was a comment and no grade.
+      List<String> zeros =
+          names(sheet, id -> "0".equals(after.get(id)) && !"0".equals(before.get(id)));
+      if (!zeros.isEmpty()) {
+        lines.add("Moodle can skip a grade of 0, so check there: " + String.join("; ", zeros));
+      }
       Path zip =
           file.resolveSibling(file.getFileName().toString().replace(".csv", "-feedback.zip"));
       List<String> withoutPage =
@@ -77,5 +80,12 @@ final class UploadAdvice {
       }
     }
     return lines.stream().map(PrintableNames::sanitize).toList();
+  }
+
+  private static List<String> names(Worksheet sheet, Predicate<String> hasId) {
+    return sheet.people().stream()
+        .filter(row -> hasId.test(row.id()))
+        .map(RosterRow::distinguishingName)
+        .toList();
   }
 }

@@ -36,13 +36,8 @@ record UploadReport(
         if (Files.exists(file)) {
           String menu = UploadAdvice.menuFor(file).orElseThrow();
           List<String> lines = linesByMenu.computeIfAbsent(menu, key -> new ArrayList<>());
-          boolean hasColumn = !upload.sheet().isFromMoodle() && ending.equals(".csv");
-          String column =
-              hasColumn
-                  ? ", for the column " + PrintableNames.sanitize(upload.sheet().gradeColumnName())
-                  : "";
-          lines.add("  %-9s  %s%s".formatted(upload.purpose(), surroundings.named(file), column));
-          UploadAdvice.thingsToCheck(upload.sheet(), file, upload.isTotal())
+          lines.add("  %-9s  %s".formatted(upload.purpose(), surroundings.named(file)));
+          UploadAdvice.thingsToCheck(upload.sheet(), file)
               .forEach(line -> lines.add(" ".repeat(13) + line));
         }
       }

@@ -123,9 +123,7 @@ class AuthorsTest {
     folder.table("r/labs/A/changes.csv", "student,points,reason|Cyd,+3,Appeal");
     folder.upload("t2/", 1000);
 
-    assertThat(folder.grade(0, "--out r --lab A t2"))
-        .contains("changes.csv")
-        .containsPattern("Cyd.*1003");
+    assertThat(folder.grade(1, "--out r --lab A t2")).containsPattern("Cyd.*changes.csv:2");
   }
 
   @Test

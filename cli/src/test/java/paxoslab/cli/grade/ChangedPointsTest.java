@@ -30,16 +30,16 @@ class ChangedPointsTest {
     folder.grade(0, "--out r --in in --roster roster.csv");
   }
 
-  private String setPointsOfFailedTest(int points) throws IOException {
+  private String setPointsOfFailedTest(int points, int status) throws IOException {
     String setting = "\"lessons\": [{\"id\": \"B05\", \"points\": %d}],".formatted(points);
     folder.write("course.json", folder.read("course.json").replace("60,", "60, " + setting));
-    return folder.grade(0, "--out r");
+    return folder.grade(status, "--out r");
   }
 
   @ParameterizedTest
   @CsvSource({"0, 5, false", "20, 25, true"})
   void onlyTheChangedShareIsListed(int points, int maximum, boolean isLoss) throws IOException {
-    String output = setPointsOfFailedTest(points);
+    String output = setPointsOfFailedTest(points, 0);
 
     assertThat(output)
         .containsPattern("kim2.*5 of 15.*5 of " + maximum)
@@ -49,12 +49,12 @@ class ChangedPointsTest {
   }
 
   @Test
-  void appealIsListedAlthoughItsScoreStays() throws IOException {
+  void appealIsHeldAlthoughItsScoreStays() throws IOException {
     folder.table("r/labs/A/changes.csv", "student,points,reason|kim2,+10,B05 was unclear");
     folder.grade(0, "--out r");
 
-    assertThat(setPointsOfFailedTest(0))
+    assertThat(setPointsOfFailedTest(0, 1))
         .contains("changes.csv")
-        .containsPattern("kim2.*\\+10.*15 of 5");
+        .containsPattern("kim2.*\\+10.*5 of 5");
   }
 }

@@ -49,6 +49,9 @@ class GeneratedGroupTermsTest {
   private Path labFolder;
   private int attachment = 9000;
 
+  /** Canvas writes the same name into its tables and file names. */
+  private boolean hasMiddleNames;
+
   static IntStream seeds() {
     return IntStream.range(0, TERMS);
   }
@@ -204,7 +207,7 @@ class GeneratedGroupTermsTest {
   private void writeCanvasTables() throws IOException {
     // Each member needs their own row.
     canvas.gradesIndividually = true;
-    boolean hasMiddleNames = random.nextBoolean();
+    hasMiddleNames = random.nextBoolean();
     List<List<String>> students =
         new ArrayList<>(List.of(List.of("Points Possible", "", "", "1000")));
     List<List<String>> members = new ArrayList<>();
@@ -224,7 +227,7 @@ class GeneratedGroupTermsTest {
   }
 
   private void submitToCanvas(Team team, Member uploader) {
-    String name = team.name.isEmpty() ? uploader.sortableName(random.nextBoolean()) : team.name;
+    String name = team.name.isEmpty() ? uploader.sortableName(hasMiddleNames) : team.name;
     attachment += 2;
     canvasFiles.put(
         team, DownloadNames.canvas(name, team.daysLate > 0, uploader.id()) + "_" + attachment);

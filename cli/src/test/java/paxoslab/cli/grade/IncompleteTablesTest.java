@@ -96,14 +96,16 @@ class IncompleteTablesTest {
   }
 
   @Test
-  void changeForASubmissionStaysWhenAnotherMemberResubmits() throws IOException {
+  void changeForASubmissionFindsItWhenAnotherMemberResubmits() throws IOException {
     folder.upload("one/red_101_9001_", 200);
     folder.upload("two/red_102_9002_", 900);
     folder.grade(0, GRADE_A + "--in one --roster groups.csv");
     folder.table("r/labs/A/changes.csv", "student,points,reason,by|red_101,50,A talk,Ray");
 
-    assertThat(folder.grade(0, GRADE_A + "--in two --roster gradebook.csv"))
+    assertThat(folder.grade(1, GRADE_A + "--in two --roster gradebook.csv"))
         .doesNotContain("earlier result");
+    folder.table("r/labs/A/changes.csv", "student,points,reason,by|red_101,50,A talk,Kim");
+    folder.grade(0, "--out r");
     assertThat(folder.scores("r/labs/A")).isEqualTo("Ada Ash 950, Bob Birch 950");
     assertThat(root.resolve("r/labs/A/submissions/red_102")).isDirectory();
   }
@@ -267,13 +269,13 @@ class IncompleteTablesTest {
   }
 
   @Test
-  void excusedStudentIsNotToldToUseAChange() throws IOException {
+  void excusedStudentIsNamedAndGetsNoRow() throws IOException {
     folder.upload("in/ashada_101_9001_", 200);
     folder.table(
         "sheet.csv", "Student,ID,Section,Part A (1)|Points Possible,,,1000|Ada Ash,101,,EX");
 
     assertThat(folder.grade(0, GRADE_A + "--in in --roster sheet.csv"))
-        .containsPattern("excuse.*Ada Ash")
-        .doesNotContain("changes.csv");
+        .containsPattern("leaves.*Ada Ash");
+    assertThat(folder.read("r/labs/A/canvas.csv")).doesNotContain("Ada");
   }
 }

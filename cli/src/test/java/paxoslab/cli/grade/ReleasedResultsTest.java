@@ -100,9 +100,9 @@ class ReleasedResultsTest {
         .isEqualTo("Ada Ash 8, Bob Birch 8, Cy Cole 9, Di Dunn 9");
 
     folder.write("halved.json", folder.read("rubric.json").replace(": 6}", ": 1}"));
-    assertThat(folder.grade(0, "--out copy --rubric halved.json"))
-        .containsPattern("Cy Cole.*9 of 10.*5 of 5")
-        .doesNotContain("lowered");
+    assertThat(folder.grade(1, "--out copy --rubric halved.json"))
+        .containsPattern("Cy Cole.*changes.csv");
+    assertThat(folder.read("copy/labs/counter/history.csv")).contains("maximum 5, before: 10");
   }
 
   @Test

@@ -25,7 +25,7 @@ public final class CanvasUploaders {
     List<PersonMention> rows = rowsById.getOrDefault(uploader.id(), List.of());
     boolean isNameKnown =
         !rowsByGroup.find(uploader.name()).isEmpty()
-            || rows.stream().anyMatch(row -> PersonName.consistsOf(uploader.name(), row.name()));
+            || rows.stream().anyMatch(row -> PersonName.areAlike(uploader.name(), row.name()));
     return (rows.isEmpty() ? 0 : 1) + (isNameKnown ? 1 : 0);
   }
 }

@@ -234,7 +234,7 @@ public final class CoursePeople {
 
   /** The groups among a lab's submissions from Canvas. */
   public CanvasGroups canvasGroups(String lab) {
-    return new CanvasGroups(known, submissions, lab, peopleOnClassList());
+    return new CanvasGroups(known, submissions, lab);
   }
 
   /** See {@link KnownPeople#teamNames}. */

@@ -5,10 +5,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import paxoslab.course.RosterColumn;
@@ -37,57 +35,6 @@ public final class PersonName {
   /** True for {@code Jane Doe}, {@code DOE, Jane} and {@code doejane}, with or without accents. */
   public static boolean areAlike(String first, String second) {
     return !Collections.disjoint(normalizedForms(first), normalizedForms(second));
-  }
-
-  /**
-   * True if a text is a name's words joined in any order, as in Canvas's {@code doejane}. Of more
-   * than two words, some may be missing.
-   */
-  static boolean consistsOf(String text, String name) {
-    String joined = String.join("", plainWords(text));
-    for (List<String> words : spellings(name)) {
-      if (!joined.isEmpty()
-          && countJoinedWords(joined, words) >= Math.max(1, Math.min(2, words.size()))) {
-        return true;
-      }
-    }
-    return areAlike(text, name);
-  }
-
-  /** The number of these words that make up a text, or a negative number if they can't. */
-  private static int countJoinedWords(String text, List<String> words) {
-    int most = text.isEmpty() ? 0 : Integer.MIN_VALUE;
-    for (String word : new TreeSet<>(words)) {
-      if (text.startsWith(word)) {
-        List<String> others = new ArrayList<>(words);
-        others.remove(word);
-        most = Math.max(most, 1 + countJoinedWords(text.substring(word.length()), others));
-      }
-    }
-    return most;
-  }
-
-  /** The letters that {@code doejanemary} or {@code janemarydoe} adds to the name Jane Doe. */
-  static Optional<String> addedMiddleName(String text, String name) {
-    String joined = String.join("", plainWords(text));
-    List<String> words = plainWords(name);
-    for (int split = 1; split < words.size(); split++) {
-      String front = String.join("", words.subList(0, split));
-      String back = String.join("", words.subList(split, words.size()));
-      // The words have only letters and digits, so they need no quoting.
-      for (String form : List.of(back + front + "%s", front + back + "%s", front + "%s" + back)) {
-        Matcher match = Pattern.compile(form.formatted("(\\p{L}+)")).matcher(joined);
-        if (match.matches()) {
-          return Optional.of(match.group(1));
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** A name's words in lower case and without accents. */
-  static List<String> plainWords(String name) {
-    return spellings(name).get(0);
   }
 
   /** A name's normalized forms. Two names are {@link #areAlike} if they share one. */

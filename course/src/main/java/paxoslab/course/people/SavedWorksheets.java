@@ -1,6 +1,7 @@
 package paxoslab.course.people;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.os.HeldFiles;
 import paxoslab.util.files.Folders;
@@ -18,11 +20,35 @@ import paxoslab.util.files.WholeFile;
  * them in again.
  */
 public record SavedWorksheets(ResultFolder results) {
+  /**
+   * A file with this ending marks the worksheet beside it as neither scaled up nor {@linkplain
+   * Worksheet#isChecked checked}. It may name a Canvas column. Without a worksheet's name, it marks
+   * the uploads of its folder that have no worksheet.
+   */
+  public static final String UNCHECKED = ".unchecked";
+
+  public boolean areOtherUploadsChecked() {
+    return !Files.exists(results.fileToRead(UNCHECKED));
+  }
+
   /** The worksheets, newest first. */
   public List<Worksheet> all() throws IOException {
     List<Worksheet> sheets = new ArrayList<>();
     for (Path file : files()) {
-      Worksheet.read(file).ifPresent(sheets::add);
+      Path mark = results.fileToRead(file.getFileName() + UNCHECKED);
+      Optional<Worksheet> sheet = Worksheet.read(file);
+      if (Files.exists(mark)) {
+        String column = new String(Files.readAllBytes(mark), StandardCharsets.UTF_8);
+        sheet =
+            sheet
+                .map(Worksheet::unscaledAndUnchecked)
+                .map(
+                    marked ->
+                        marked.assignments().contains(column)
+                            ? marked.withGradeColumn(column)
+                            : marked);
+      }
+      sheet.ifPresent(sheets::add);
     }
     return sheets;
   }
@@ -30,15 +56,24 @@ public record SavedWorksheets(ResultFolder results) {
   /** Stores a worksheet, replacing earlier exports of the same assignments. */
   public void save(Worksheet sheet) throws IOException {
     List<Worksheet> earlier = all();
-    if (!earlier.isEmpty() && Files.mismatch(file(earlier.get(0)), file(sheet)) < 0) {
+    if (!earlier.isEmpty()
+        && earlier.get(0).isChecked()
+        && Files.mismatch(file(earlier.get(0)), file(sheet)) < 0) {
       return;
     }
     int number = files().stream().mapToInt(SavedWorksheets::sequenceNumber).max().orElse(0) + 1;
     String name = ".%s-%d.csv".formatted(sheet.platform().name().toLowerCase(Locale.ROOT), number);
+    Path mark = results.root().resolve(name + UNCHECKED);
+    if (sheet.isChecked()) {
+      Files.deleteIfExists(mark);
+    } else {
+      WholeFile.writeDurably(mark, sheet.gradeColumnName().getBytes(StandardCharsets.UTF_8));
+    }
     WholeFile.writeDurably(results.root().resolve(name), Files.readAllBytes(file(sheet)));
     for (Worksheet old : earlier) {
       if (supersedes(sheet, old)) {
         HeldFiles.delete(file(old));
+        Files.deleteIfExists(Path.of(file(old) + UNCHECKED));
       }
     }
   }

@@ -2,15 +2,16 @@ package paxoslab.course.people;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,16 +32,23 @@ import paxoslab.course.RosterTable.Row;
  *
  * <p>Moodle exports one table per assignment. Its headers are in the user's language, so columns
  * often have to be found by position (see {@link MoodleLayout}). Canvas exports the whole gradebook
- * with one column per assignment, of which {@link #forAssignment(String)} or {@link
- * #withGradeColumn} selects one.
+ * with one column per assignment, of which {@link #forAssignment} or {@link #withGradeColumn}
+ * selects one.
  *
  * @param gradeColumn the index of the grade column; for Canvas, valid only once the assignment is
  *     chosen
- * @param isScaled true if grades are scaled to the platform's maximum, whatever the lab's points
+ * @param isScaled false if grades are only scaled down to the platform's maximum, and not up
+ * @param isChecked false if every final grade is filled in, whatever the platform has or students
+ *     may see
  */
-public record Worksheet(Platform platform, RosterTable table, int gradeColumn, boolean isScaled) {
+public record Worksheet(
+    Platform platform, RosterTable table, int gradeColumn, boolean isScaled, boolean isChecked) {
   /** A student's id with an optional prefix, such as {@code Participant 17}. */
   private static final Pattern LAST_NUMBER = Pattern.compile("^\\D*(\\d+)$");
+
+  /** Words in an assignment's name that don't identify a lab. */
+  private static final String FILLERS =
+      "\\b(lab|part|assignment|project|homework|paxos)\\d*\\b|\\d";
 
   /** A Canvas assignment's column name, such as {@code Paxos (4711)}. */
   private static final Pattern ASSIGNMENT = Pattern.compile("(.+) \\(\\d+\\)");
@@ -103,11 +111,19 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
         && (header.contains("Student") || header.contains("LastName"))) {
       RosterTable exact = new RosterTable(table.file(), header, table.rows());
       return Optional.of(
-          new Worksheet(Platform.CANVAS, exact, /* gradeColumn= */ 0, /* isScaled= */ false));
+          new Worksheet(
+              Platform.CANVAS,
+              exact,
+              /* gradeColumn= */ 0,
+              /* isScaled= */ true,
+              /* isChecked= */ true));
     }
     RosterTable reordered = MoodleLayout.asExported(table);
     return MoodleLayout.findGradeColumn(reordered).stream()
-        .mapToObj(grade -> new Worksheet(Platform.MOODLE, reordered, grade, /* isScaled= */ false))
+        .mapToObj(
+            grade ->
+                new Worksheet(
+                    Platform.MOODLE, reordered, grade, /* isScaled= */ true, /* isChecked= */ true))
         .findFirst();
   }
 
@@ -119,14 +135,18 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
    * Selects the grade column for an assignment.
    *
    * @param assignment its name in the rubric, which may be part of the column's name
+   * @param lab the lab after which the column may be named instead; null if there is none
    * @throws CourseException if no single column matches
    */
-  public Worksheet forAssignment(String assignment) {
+  public Worksheet forAssignment(String assignment, @Nullable String lab) {
     if (isFromMoodle()) {
       return this;
     }
     List<String> columns = assignments();
-    Optional<String> column = columnNamed(assignment).or(() -> guessColumn(assignment));
+    Optional<String> column =
+        columnNamed(assignment)
+            .or(() -> columnContaining(assignment))
+            .or(() -> Optional.ofNullable(lab).flatMap(this::columnNamedAfter));
     if (column.isPresent()) {
       return withGradeColumn(column.get());
     }
@@ -142,7 +162,7 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
 
   /** Selects one of Canvas's grade columns. */
   public Worksheet withGradeColumn(String column) {
-    return new Worksheet(platform, table, table.header().indexOf(column), isScaled);
+    return new Worksheet(platform, table, table.header().indexOf(column), isScaled, isChecked);
   }
 
   /** The name of the grade column. */
@@ -150,12 +170,14 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
     return table.header().get(gradeColumn);
   }
 
-  /**
-   * This worksheet, marked so that grades are scaled to the platform's maximum. A course with
-   * several labs needs that, because a lab's weight may differ from its points.
-   */
+  /** This worksheet, marked so that grades are also scaled up to the platform's maximum. */
   public Worksheet withScaling() {
-    return new Worksheet(platform, table, gradeColumn, /* isScaled= */ true);
+    return new Worksheet(platform, table, gradeColumn, /* isScaled= */ true, isChecked);
+  }
+
+  Worksheet unscaledAndUnchecked() {
+    return new Worksheet(
+        platform, table, gradeColumn, /* isScaled= */ false, /* isChecked= */ false);
   }
 
   /** The Canvas column with exactly this name, with or without its number. */
@@ -166,24 +188,32 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
   }
 
   /**
-   * Guesses an assignment's Canvas column: the only one whose name contains the assignment's, or
-   * else the gradebook's only assignment if it has no grades yet.
+   * The only Canvas column whose name contains the assignment's, or else the one that is selected.
    */
-  public Optional<String> guessColumn(String assignment) {
+  public Optional<String> columnContaining(String assignment) {
     return uniqueColumn(
             name -> RosterColumn.normalize(name).contains(RosterColumn.normalize(assignment)))
-        // Another assignment's grades must not be replaced.
-        .or(() -> uniqueColumn(name -> true).filter(this::hasNoGrades));
+        .or(() -> uniqueColumn(gradeColumnName()::equals));
   }
 
-  /** The Canvas column that matches the predicate, if exactly one does. */
-  public Optional<String> uniqueColumn(Predicate<String> condition) {
+  /**
+   * The only Canvas column that names a lab, as {@code Lab 1: Counter (12)} or {@code Paxos, part A
+   * (13)} do.
+   */
+  public Optional<String> columnNamedAfter(String lab) {
+    return uniqueColumn(
+        column ->
+            RosterColumn.normalize(title(column).toLowerCase(Locale.ROOT).replaceAll(FILLERS, ""))
+                .equals(RosterColumn.normalize(lab)));
+  }
+
+  private Optional<String> uniqueColumn(Predicate<String> condition) {
     List<String> found = assignments().stream().filter(condition).toList();
     return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
   }
 
   /** The name of an assignment without Canvas's number. */
-  public static String title(String column) {
+  static String title(String column) {
     return ASSIGNMENT.matcher(column).replaceFirst("$1");
   }
 
@@ -192,12 +222,6 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
     return table.header().stream()
         .filter(name -> ASSIGNMENT.matcher(name).matches() && !TOTAL.matcher(name).find())
         .toList();
-  }
-
-  private boolean hasNoGrades(String column) {
-    return table.rows().stream()
-        .filter(row -> !id(row).isEmpty())
-        .allMatch(row -> table.cell(row, column).isEmpty());
   }
 
   /**
@@ -220,58 +244,45 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
     return gradingTime < 0 || gradingTime + 1 == table.header().size() ? -1 : gradingTime + 1;
   }
 
-  /**
-   * The students whose grade changes to 0 in {@code filled}, the copy of this table for upload.
-   * Moodle's import skips such a grade: always in current versions, and in earlier ones if there
-   * was a comment and no grade.
-   */
-  public List<String> newZeros(Worksheet filled) {
-    return studentsWithChangedGrade(filled, (before, after) -> isFromMoodle() && after.equals("0"));
-  }
-
-  /** The students whose existing grade the filled table changes. */
-  public List<String> overwrittenGrades(Worksheet filled) {
-    return studentsWithChangedGrade(
-        filled, (before, after) -> !before.isEmpty() && !isExcuse(before));
-  }
-
-  /**
-   * The students whom Canvas has excused from the assignment, and who have a grade in the filled
-   * table.
-   */
-  public List<String> overwrittenExcuses(Worksheet filled) {
-    return studentsWithChangedGrade(filled, (before, after) -> isExcuse(before));
-  }
-
-  private boolean isExcuse(String grade) {
-    return !isFromMoodle() && grade.equalsIgnoreCase("EX");
-  }
-
-  /** Describes each student whose grade changes, if the old and new grade satisfy the predicate. */
-  private List<String> studentsWithChangedGrade(
-      Worksheet filled, BiPredicate<String, String> isReported) {
-    Map<String, String> before = grades();
-    Map<String, String> after =
-        (isFromMoodle() ? filled : filled.withGradeColumn(gradeColumnName())).grades();
-    List<String> names = new ArrayList<>();
-    for (RosterRow student : people()) {
-      String old = before.getOrDefault(student.id(), "");
-      String written = after.getOrDefault(student.id(), old);
-      if (!written.equals(old) && isReported.test(old, written)) {
-        names.add(student.distinguishingName() + (old.isEmpty() ? "" : ", who has " + old));
-      }
-    }
-    return names;
-  }
-
-  /** The grades by student id, without trailing zeros. */
-  private Map<String, String> grades() {
+  /** The grades that the table has, by student id. Numbers are written as in an upload. */
+  public Map<String, String> grades() {
     Map<String, String> grades = new HashMap<>();
     for (Row row : table.rows()) {
-      String cell = row.cells().get(gradeColumn).strip().replace(',', '.');
-      grades.put(id(row), cell.contains(".") ? cell.replaceFirst("\\.?0*$", "") : cell);
+      String cell = row.cells().get(gradeColumn).strip();
+      if (!id(row).isEmpty() && !cell.isEmpty() && !cell.equals("-")) {
+        grades.put(id(row), number(cell).map(BigDecimal::toPlainString).orElse(cell));
+      }
     }
     return grades;
+  }
+
+  /** True for Canvas's marks of a student who is excused, or to whom the work isn't assigned. */
+  public boolean isExcuse(String grade) {
+    return !isFromMoodle() && (grade.equalsIgnoreCase("EX") || grade.equals("N/A"));
+  }
+
+  /** Reads a number in any locale. Canvas groups thousands, and always writes decimals. */
+  public static Optional<BigDecimal> number(String cell) {
+    String plain = cell.replaceAll("[\\h'\u2019]|[.,](?=.*[.,])", "").replace(',', '.');
+    return NUMBER.matcher(plain).matches()
+        ? Optional.of(new BigDecimal(plain).stripTrailingZeros())
+        : Optional.empty();
+  }
+
+  /**
+   * The cell to upload for a score. Platforms skip a grade above their maximum, which a bonus can
+   * cause.
+   */
+  public String cellFor(BigDecimal score, BigDecimal maxPoints) {
+    BigDecimal platformMax = maximum();
+    BigDecimal points = score;
+    if (platformMax.signum() > 0) {
+      if (maxPoints.signum() > 0 && (isScaled || maxPoints.compareTo(platformMax) > 0)) {
+        points = score.multiply(platformMax).divide(maxPoints, 2, RoundingMode.HALF_UP);
+      }
+      points = points.min(platformMax);
+    }
+    return points.stripTrailingZeros().toPlainString();
   }
 
   /** True if the worksheet has a submission time for anyone. */
@@ -295,8 +306,7 @@ public record Worksheet(Platform platform, RosterTable table, int gradeColumn, b
   public BigDecimal maximum() {
     String cell =
         isFromMoodle() ? table.rows().get(0).cells().get(gradeColumn + 1) : canvasMaximumCell();
-    String number = cell.strip().replace(',', '.');
-    return NUMBER.matcher(number).matches() ? new BigDecimal(number) : BigDecimal.ZERO;
+    return number(cell).orElse(BigDecimal.ZERO);
   }
 
   /** Canvas gives the maximums in an extra row, labelled "Points Possible". */

@@ -13,6 +13,7 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 import paxoslab.course.CourseException;
 import paxoslab.course.RosterTable;
+import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.util.files.WholeFile;
 
@@ -25,11 +26,13 @@ public final class ChangesFile {
 
   private final Path file;
   private final RosterTable table;
+  private final CorrectedResults corrected;
   private final List<PointChange.Row> rows = new ArrayList<>();
 
   /** Reads and checks the file, which may be missing. */
   public ChangesFile(ResultFolder results) throws IOException {
     file = results.root().resolve(ResultFolder.CHANGES);
+    corrected = new CorrectedResults(results);
     table =
         Files.isRegularFile(file)
             ? RosterTable.readHandEdited(file, name -> COLUMNS.contains(normalizeColumn(name)))
@@ -45,12 +48,29 @@ public final class ChangesFile {
     for (RosterTable.Row row : table.rows()) {
       String location = file + ":" + row.line();
       PointChange change = parseChange(normalized, row, location + ": ");
-      rows.add(new PointChange.Row(normalized.cell(row, "student"), change, location));
+      rows.add(
+          corrected.withSavedReading(
+              new PointChange.Row(
+                  normalized.cell(row, "student"), change, location, /* mayBeAmbiguous= */ false)));
     }
   }
 
   public List<PointChange.Row> rows() {
     return List.copyOf(rows);
+  }
+
+  /** True if a row belongs to no result yet. */
+  public boolean hasNewRows() {
+    return !rows.stream().allMatch(corrected::has);
+  }
+
+  /** See {@link CorrectedResults#check}. */
+  public CorrectedResults.Checked check(List<Grade> grades, CoursePeople people, String lab) {
+    return corrected.check(rows, grades, people, lab);
+  }
+
+  public void saveCorrectedResults() throws IOException {
+    corrected.save(rows);
   }
 
   /** The rows that were added since the file was read. */
@@ -75,7 +95,11 @@ public final class ChangesFile {
                       other.student().equalsIgnoreCase(row.student())
                           && other.change().reason().equals(row.change().reason()))
               .findFirst();
-      existing.ifPresentOrElse(unmatched::remove, () -> rows.add(row));
+      if (existing.isEmpty()) {
+        rows.add(row);
+        corrected.copy(row, merged.corrected);
+      }
+      existing.ifPresent(unmatched::remove);
       if (existing.isPresent()
           && existing.get().change().points().compareTo(row.change().points()) != 0) {
         conflicting.add(row);
@@ -86,6 +110,7 @@ public final class ChangesFile {
 
   /** Creates the file, or writes it with the added rows. The staff's own columns stay. */
   public void save() throws IOException {
+    saveCorrectedResults();
     if (Files.isRegularFile(file) && added().isEmpty()) {
       return;
     }

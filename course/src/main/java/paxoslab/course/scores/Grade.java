@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DateNotes;
+import paxoslab.course.Hold;
 import paxoslab.course.Student;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.PartResult;
@@ -79,6 +80,10 @@ public record Grade(
         result, safety, other, due, daysLate, pointsAfterPenalty, changes, unreadableDates);
   }
 
+  public Grade withHolds(List<Hold> added) {
+    return withStudent(student.withHolds(added));
+  }
+
   public Grade withoutLateDays() {
     return new Grade(
         result,
@@ -109,6 +114,16 @@ public record Grade(
 
   public String name() {
     return result.submission();
+  }
+
+  /** A string that is equal for two grades only if the same files have earned the same. */
+  public String resultKey() {
+    return "%s %s %d/%d"
+        .formatted(
+            result.inputs().submission(),
+            result.status().name(),
+            result.parts().stream().mapToInt(PartResult::earned).sum(),
+            result.points());
   }
 
   /** The final score, which is never negative. */

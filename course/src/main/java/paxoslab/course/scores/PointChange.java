@@ -6,13 +6,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import paxoslab.course.CourseException;
 import paxoslab.course.Hold;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.GroupSpellings;
+import paxoslab.course.people.PersonName;
 import paxoslab.course.people.Roster;
 import paxoslab.course.people.SubmissionIndex;
 
@@ -32,8 +36,24 @@ public record PointChange(BigDecimal points, String reason, String by) {
    */
   public static final String SPLIT_TEAM_SEPARATOR = "~";
 
-  /** A row of {@link ChangesFile}, with its file and line as {@code location}. */
-  public record Row(String student, PointChange change, String location) {}
+  /**
+   * A row of {@link ChangesFile}.
+   *
+   * @param location its file and line
+   * @param mayBeAmbiguous true if {@code student} means the submission even if a person has that
+   *     name too
+   */
+  public record Row(String student, PointChange change, String location, boolean mayBeAmbiguous) {
+    /** Identifies the row until the staff edit it. */
+    String key() {
+      return String.join("\n", student, change.signedPoints(), change.reason, change.by);
+    }
+
+    /** The students whom the row most likely names, without any check. */
+    List<Student> students(Roster roster, CoursePeople people, String lab) {
+      return Readings.of(student, roster, people, lab).likeliest();
+    }
+  }
 
   /** The difference with its sign, such as {@code +15} or {@code −2.5}. */
   public String signedPoints() {
@@ -52,7 +72,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
       List<Row> rows, Roster roster, CoursePeople people, String lab) {
     Map<Student, List<PointChange>> changes = new HashMap<>();
     for (Row row : rows) {
-      for (Student student : findStudents(row.student, roster, people, lab, row.location + ": ")) {
+      for (Student student : findStudents(row, roster, people, lab)) {
         changes.computeIfAbsent(student, key -> new ArrayList<>()).add(row.change);
       }
     }
@@ -61,10 +81,13 @@ public record PointChange(BigDecimal points, String reason, String by) {
 
   /** The students that a row refers to: all authors of a submission, or one person. */
   private static List<Student> findStudents(
-      String reference, Roster roster, CoursePeople people, String lab, String location) {
+      Row row, Roster roster, CoursePeople people, String lab) {
+    String reference = row.student;
+    String location = row.location + ": ";
     Set<Integer> team = people.submissions().authorPeople(lab, reference);
     Set<Integer> namedPeople = people.findByNameOrId(reference);
-    List<Student> found = bestMatches(reference, roster, team, namedPeople);
+    Readings readings = Readings.of(reference, roster, people, lab);
+    List<Student> found = readings.likeliest();
     if (found.isEmpty() && people.isMixedUp(lab, reference)) {
       return found;
     } else if (found.isEmpty()) {
@@ -87,46 +110,85 @@ public record PointChange(BigDecimal points, String reason, String by) {
     boolean hasNamesakes =
         found.stream().filter(student -> namedPeople.contains(student.person())).count() > 1;
     if (team.isEmpty() && !areAllInDoubt && (!isOneSubmission || hasNamesakes)) {
-      List<String> names = found.stream().map(Student::distinguishingName).toList();
       throw new CourseException(
           "%s%s may be %s; write an id or address that is unique"
-              .formatted(location, reference, String.join(" or ", names)));
+              .formatted(location, reference, names(found, " or ")));
+    } else if (readings.disagree() && !areAllInDoubt && !row.mayBeAmbiguous) {
+      throw new CourseException(
+          "%s%s may be %s, or the submission of %s; write a row for each student whom you mean, with a full name, id or address that is only theirs"
+              .formatted(
+                  location,
+                  reference,
+                  names(readings.named, " or "),
+                  names(readings.authors(), " and ")));
     }
     return found;
   }
 
-  /**
-   * Tries several readings of a row's student cell, from the most exact on, and returns the
-   * students of the first that matches anyone.
-   *
-   * @param team the authors of the submission with exactly this name
-   * @param namedPeople the people with this name, email, login or id
-   */
-  private static List<Student> bestMatches(
-      String reference, Roster roster, Set<Integer> team, Set<Integer> namedPeople) {
-    String normalized = RosterColumn.normalize(reference);
-    Predicate<Student> isInTeam = student -> team.contains(student.person());
-    Predicate<Student> hasExactResult =
-        student ->
-            student.submission().equals(reference)
-                || (student.submission().startsWith(reference + SPLIT_TEAM_SEPARATOR)
-                    && isInTeam.test(student));
-    Predicate<Student> hasSimilarResult =
-        student -> RosterColumn.normalize(student.submission()).equals(normalized);
-    Predicate<Student> isNamed = student -> namedPeople.contains(student.person());
-    Set<String> groupSpellings = GroupSpellings.normalized(reference);
-    Predicate<Student> isInGroup =
-        student -> groupSpellings.contains(SubmissionIndex.normalizedGroup(student.submission()));
+  private static String names(List<Student> students, String separator) {
+    return students.stream()
+        .map(Student::distinguishingName)
+        .collect(Collectors.joining(separator));
+  }
 
-    List<Student> graded =
-        roster.students().stream().filter(student -> !student.submission().isEmpty()).toList();
-    for (Predicate<Student> reading :
-        List.of(hasExactResult, isInTeam, hasSimilarResult, isNamed, isInGroup)) {
-      List<Student> matches = graded.stream().filter(reading).toList();
-      if (!matches.isEmpty()) {
-        return matches;
-      }
+  /**
+   * The students with a result whom a row's cell may mean.
+   *
+   * @param ofSubmission the authors of the submission with this name
+   * @param named those with this name, email, login or id
+   * @param ofGroup the members of the group with this name
+   */
+  private record Readings(List<Student> ofSubmission, List<Student> named, List<Student> ofGroup) {
+    static Readings of(String reference, Roster roster, CoursePeople people, String lab) {
+      Set<Integer> team = people.submissions().authorPeople(lab, reference);
+      Set<Integer> namedPeople = people.findByNameOrId(reference);
+      String normalized = RosterColumn.normalize(reference);
+      Set<String> groupSpellings = GroupSpellings.normalized(reference);
+      Predicate<Student> isInTeam = student -> team.contains(student.person());
+      Predicate<Student> hasExactResult =
+          student ->
+              student.submission().equals(reference)
+                  || (student.submission().startsWith(reference + SPLIT_TEAM_SEPARATOR)
+                      && isInTeam.test(student));
+      Predicate<Student> hasSimilarResult =
+          student -> RosterColumn.normalize(student.submission()).equals(normalized);
+      Function<Predicate<Student>, List<Student>> select =
+          reading ->
+              roster.students().stream()
+                  .filter(student -> !student.submission().isEmpty())
+                  .filter(reading)
+                  .toList();
+      return new Readings(
+          firstMatch(Stream.of(hasExactResult, isInTeam, hasSimilarResult).map(select)),
+          select.apply(student -> namedPeople.contains(student.person())),
+          select.apply(
+              student ->
+                  groupSpellings.contains(SubmissionIndex.normalizedGroup(student.submission()))));
     }
-    return List.of();
+
+    private static List<Student> firstMatch(Stream<List<Student>> readings) {
+      return readings.filter(students -> !students.isEmpty()).findFirst().orElse(List.of());
+    }
+
+    List<Student> likeliest() {
+      return firstMatch(Stream.of(ofSubmission, named, ofGroup));
+    }
+
+    /** A platform's {@code Jane Doe_12345} is named after a student, and not after a group. */
+    List<Student> authors() {
+      boolean isStudentsName =
+          named.stream()
+              .anyMatch(
+                  student ->
+                      ofGroup.contains(student)
+                          && PersonName.areAlike(
+                              SubmissionIndex.inferEntry(student.submission()).name(),
+                              student.name()));
+      return ofSubmission.isEmpty() && !isStudentsName ? ofGroup : ofSubmission;
+    }
+
+    boolean disagree() {
+      return !named.isEmpty() && !authors().isEmpty() && !named.equals(authors());
+    }
   }
 }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import paxoslab.course.RosterColumn;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
 import paxoslab.course.people.Worksheet;
@@ -30,9 +29,6 @@ import paxoslab.course.rubric.CourseRubric;
  */
 public record UploadPlanner(
     CoursePeople people, String course, Map<String, CourseRubric> labs, BigDecimal maxTotal) {
-  /** Words in an assignment's name that don't identify a lab. */
-  private static final String FILLERS =
-      "\\b(lab|part|assignment|project|homework|paxos)\\d*\\b|\\d";
 
   /**
    * A platform assignment to fill in.
@@ -154,7 +150,7 @@ public record UploadPlanner(
       Optional<String> column =
           assignment.equals(course) ? Optional.empty() : sheet.columnNamed(assignment);
       if (column.isEmpty()) {
-        column = sheet.uniqueColumn(name -> isNamedAfter(name, lab));
+        column = sheet.columnNamedAfter(lab);
       }
       if (column.isPresent()) {
         uploads.add(new Upload(sheet.withGradeColumn(column.get()).withScaling(), List.of(lab)));
@@ -162,11 +158,11 @@ public record UploadPlanner(
     }
     sheet
         .columnNamed(course)
-        .or(() -> sheet.uniqueColumn(column -> isNamedAfter(column, "total")))
+        .or(() -> sheet.columnNamedAfter("total"))
         .or(
             () ->
                 sheet
-                    .guessColumn(course)
+                    .columnContaining(course)
                     .filter(
                         column -> sheet.withGradeColumn(column).maximum().compareTo(maxTotal) == 0))
         .filter(
@@ -174,13 +170,5 @@ public record UploadPlanner(
                 uploads.stream().noneMatch(upload -> upload.sheet.gradeColumnName().equals(column)))
         .ifPresent(column -> uploads.add(new Upload(sheet.withGradeColumn(column), List.of())));
     return uploads;
-  }
-
-  /**
-   * True if a column names a lab, as {@code Lab 1: Counter (12)} or {@code Paxos, part A (13)} do.
-   */
-  private static boolean isNamedAfter(String column, String lab) {
-    String rest = Worksheet.title(column).toLowerCase(Locale.ROOT).replaceAll(FILLERS, "");
-    return RosterColumn.normalize(rest).equals(RosterColumn.normalize(lab));
   }
 }

@@ -1,0 +1,44 @@
+package paxoslab.course.results;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import paxoslab.util.files.WholeFile;
+
+/** A hidden JSON file in a results folder, which the grader can do without if it is damaged. */
+public record JsonRecord<T>(ResultFolder folder, String name, Class<T> type) {
+  /** Empty if the file is missing, or damaged, which the command then reports. */
+  public Optional<T> read() throws IOException {
+    Path file = folder.fileToRead(name);
+    if (!Files.isRegularFile(file)) {
+      return Optional.empty();
+    }
+    T content;
+    try {
+      content = new Gson().fromJson(Files.readString(file), type);
+    } catch (JsonParseException | CharacterCodingException e) {
+      content = null;
+    }
+    if (content == null) {
+      folder.userFiles().addDamaged(file);
+    }
+    return Optional.ofNullable(content);
+  }
+
+  public Path path() {
+    return folder.root().resolve(name);
+  }
+
+  public byte[] bytes(T content) {
+    return (new Gson().toJson(content) + "\n").getBytes(StandardCharsets.UTF_8);
+  }
+
+  public void write(T content) throws IOException {
+    WholeFile.writeDurably(path(), bytes(content));
+  }
+}

@@ -1,0 +1,54 @@
+package paxoslab.migration;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import paxoslab.course.people.SavedWorksheets;
+import paxoslab.course.people.Worksheet;
+import paxoslab.course.people.WrittenGrades;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.course.scores.CorrectedResults;
+import paxoslab.util.files.Folders;
+
+/**
+ * Keeps the uploads of a folder of version 1 as they are. That version scaled only the labs of a
+ * course up, gave every final grade a row, and took a name in {@code changes.csv} for a
+ * submission's if it could. This class returns the new contents by file, and writes nothing.
+ */
+final class UploadsMigration {
+  private UploadsMigration() {}
+
+  /** Converts {@code folders}, which are a course's top folder and those of its labs. */
+  static Map<Path, byte[]> convert(ResultFolder top, List<ResultFolder> folders)
+      throws IOException {
+    Map<Path, byte[]> files = new HashMap<>();
+    WrittenGrades written = new WrittenGrades(top);
+    for (ResultFolder folder : folders) {
+      written.addUploads(Folders.entries(folder.root(), "*.csv"));
+      files.putAll(CorrectedResults.acceptAmbiguousRows(folder));
+      if (Files.exists(folder.root().resolve("canvas.csv"))
+          || Files.exists(folder.root().resolve("moodle.csv"))) {
+        files.put(folder.root().resolve(SavedWorksheets.UNCHECKED), new byte[0]);
+      }
+    }
+    files.putAll(written.contents());
+    for (Worksheet sheet : new SavedWorksheets(top).all()) {
+      files.put(
+          Path.of(sheet.table().file() + SavedWorksheets.UNCHECKED),
+          defaultColumn(sheet).getBytes(StandardCharsets.UTF_8));
+    }
+    return files;
+  }
+
+  /** A gradebook's only assignment was filled in whatever its name, if it had no grades. */
+  private static String defaultColumn(Worksheet sheet) {
+    List<String> columns = sheet.assignments();
+    return columns.size() == 1 && sheet.withGradeColumn(columns.get(0)).grades().isEmpty()
+        ? columns.get(0)
+        : "";
+  }
+}

@@ -1,0 +1,143 @@
+package paxoslab.pipeline;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import paxoslab.course.Hold;
+import paxoslab.course.RosterRow;
+import paxoslab.course.people.CanvasGroups;
+import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.Worksheet;
+import paxoslab.course.people.WrittenGrades;
+import paxoslab.course.scores.Grade;
+import paxoslab.gradebook.CourseTotal;
+
+/**
+ * Holds the grades and totals whose upload would replace a grade that it must not replace: a
+ * teacher's, or on Canvas a partner's.
+ *
+ * @param confirmed the people who have a new or edited row in {@code changes.csv}
+ */
+record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> confirmed) {
+  /**
+   * A lab's grades after the check.
+   *
+   * @param deducted the students whose lower grade on Canvas stays, without a hold
+   */
+  record Checked(List<Grade> grades, Set<Integer> deducted) {}
+
+  /**
+   * Checks a lab's grades against one worksheet.
+   *
+   * <p>Canvas's late policy deducts from an imported grade, which looks like a teacher's change.
+   * The difference doesn't matter while there is nothing new to upload.
+   *
+   * @param mayBeDeducted the people whose late work only Canvas can have penalized
+   */
+  Checked check(Worksheet sheet, List<Grade> grades, Set<Integer> mayBeDeducted) {
+    Map<Integer, Cell> cells = foreignCells(sheet);
+    List<Grade> checked = new ArrayList<>();
+    Set<Integer> deducted = new HashSet<>();
+    for (Grade grade : grades) {
+      int person = grade.student().person();
+      Cell cell = cells.get(person);
+      List<Hold> holds = List.of();
+      if (cell != null && grade.isFinal()) {
+        String own = sheet.cellFor(grade.score(), BigDecimal.valueOf(grade.result().points()));
+        boolean isLower =
+            Worksheet.number(cell.grade)
+                .filter(number -> number.compareTo(new BigDecimal(own)) < 0)
+                .isPresent();
+        if (isLower
+            && !sheet.isFromMoodle()
+            && mayBeDeducted.contains(person)
+            && written.replaceable(sheet, cell.id).equals(Set.of(own))) {
+          deducted.add(person);
+        } else {
+          holds = holds(sheet, cell, own, person);
+        }
+      }
+      checked.add(grade.withHolds(holds));
+    }
+    return new Checked(checked, deducted);
+  }
+
+  /** By person, the holds of the sums that a worksheet is to get. */
+  Map<Integer, List<Hold>> check(Worksheet sheet, CourseTotal sums) {
+    Map<Integer, Cell> cells = foreignCells(sheet);
+    Map<Integer, List<Hold>> holds = new HashMap<>();
+    for (CourseTotal.Row row : sums.rows()) {
+      int person = row.student().person();
+      Cell cell = cells.get(person);
+      if (cell != null && !row.isEmpty() && row.isFinal()) {
+        holds.put(
+            person, holds(sheet, cell, sheet.cellFor(sums.total(row), sums.maxPoints()), person));
+      }
+    }
+    return holds;
+  }
+
+  private record Cell(String id, String grade) {}
+
+  /** By person, the grades in a worksheet that are neither an excuse nor from an upload. */
+  private Map<Integer, Cell> foreignCells(Worksheet sheet) {
+    Map<String, String> grades = sheet.isChecked() ? sheet.grades() : Map.of();
+    Map<Integer, Cell> cells = new HashMap<>();
+    for (RosterRow row : sheet.people()) {
+      String grade = grades.get(row.id());
+      if (grade != null
+          && !sheet.isExcuse(grade)
+          && !written.replaceable(sheet, row.id()).contains(grade)) {
+        cells.put(people.findPerson(row), new Cell(row.id(), grade));
+      }
+    }
+    return cells;
+  }
+
+  private List<Hold> holds(Worksheet sheet, Cell cell, String own, int person) {
+    if (cell.grade.equals(own)
+        || written.overrule(sheet, cell.id, cell.grade, confirmed.contains(person))) {
+      return List.of();
+    }
+    String place = sheet.isFromMoodle() ? "Moodle" : sheet.gradeColumnName();
+    return List.of(
+        new Hold(
+            Hold.Reason.CHANGED_ON_PLATFORM,
+            "%s has %s, not %s".formatted(place, cell.grade, own)));
+  }
+
+  /**
+   * Canvas gives an imported grade to the student's whole group, unless the assignment grades the
+   * members individually. In that case, the download names the files after the members.
+   */
+  static List<Grade> holdUnequalGroups(List<Grade> grades, CanvasGroups groups) {
+    Map<String, List<Grade>> byUpload =
+        grades.stream().collect(Collectors.groupingBy(grade -> grade.student().replyTo()));
+    byUpload.remove("");
+    byUpload
+        .values()
+        .removeIf(
+            members ->
+                members.stream()
+                            .map(member -> member.isFinal() ? member.scoreText() : "")
+                            .distinct()
+                            .count()
+                        == 1
+                    || members.stream().map(Grade::student).anyMatch(groups::isNamedAfter));
+    return grades.stream()
+        .map(
+            grade ->
+                grade.isFinal() && byUpload.containsKey(grade.student().replyTo())
+                    ? grade.withHolds(
+                        List.of(
+                            new Hold(
+                                Hold.Reason.UNEQUAL_GROUP, grade.student().canvasSubmission())))
+                    : grade)
+        .toList();
+  }
+}
