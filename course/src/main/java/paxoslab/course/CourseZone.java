@@ -34,18 +34,6 @@ public record CourseZone(@Nullable ZoneId zoneId, List<OffsetDateTime> dueDates)
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH);
 
-  /** A note for the staff on how times are interpreted; empty if the rubric names a zone. */
-  public Optional<String> assumedZoneNotice() {
-    if (zoneId != null) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        dueDates.isEmpty()
-            ? "times without a zone are read in this machine's, " + RegionalSettings.USER_ZONE
-            : "times without a zone have the offset of the nearest due date;"
-                + " course.json can name your \"zone\": \"Europe/Berlin\"");
-  }
-
   /** True for one of the course's due dates. Ignores their seconds, because platforms omit them. */
   public boolean isDueDate(Instant moment) {
     return dueDates.stream()

@@ -4,7 +4,6 @@ import com.google.gson.annotations.SerializedName;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import paxoslab.course.RosterTable.Row;
 
 /**
@@ -16,24 +15,26 @@ import paxoslab.course.RosterTable.Row;
  * @param unreadableTime the location and text of an unreadable submission time
  * @param unreadableDue the location and text of an unreadable due date
  * @param platformTime the submission time as a platform gave it; empty for a time from the staff
+ * @param lacksZone true if the platform wrote its dates without an offset
  */
 public record DateNotes(
     boolean isExtension,
     @SerializedName("unreadTime") String unreadableTime,
     @SerializedName("unreadDue") String unreadableDue,
-    @SerializedName("delivered") String platformTime) {
-  public static final DateNotes NONE = new DateNotes(false, "", "", "");
+    @SerializedName("delivered") String platformTime,
+    boolean lacksZone) {
+  public static final DateNotes NONE = new DateNotes(false, "", "", "", false);
 
   /** The columns that hold these notes in a results folder's saved roster. */
   public static final List<String> COLUMNS =
       List.of("is_extension", "unread_time", "unread_due", "delivered");
 
-  static DateNotes forPlatformTime(Instant time) {
-    return new DateNotes(false, "", "", time.toString());
+  static DateNotes forPlatformTime(Instant time, boolean lacksZone) {
+    return new DateNotes(false, "", "", time.toString(), lacksZone);
   }
 
   static DateNotes forUnreadablePlatformTime(String cell) {
-    return new DateNotes(false, cell, "", cell);
+    return new DateNotes(false, cell, "", cell, false);
   }
 
   /** Describes a cell's location and content for a message to the staff. */
@@ -49,15 +50,14 @@ public record DateNotes(
   public static DateNotes read(UnaryOperator<String> cellOfColumn) {
     List<String> cells = COLUMNS.stream().map(cellOfColumn).toList();
     return new DateNotes(
-        Boolean.parseBoolean(cells.get(0)), cells.get(1), cells.get(2), cells.get(3));
+        Boolean.parseBoolean(cells.get(0)),
+        cells.get(1),
+        cells.get(2),
+        cells.get(3),
+        /* lacksZone= */ false);
   }
 
   public List<String> cells() {
     return List.of(String.valueOf(isExtension), unreadableTime, unreadableDue, platformTime);
-  }
-
-  /** Descriptions of the unreadable cells. */
-  public List<String> unreadableCells() {
-    return Stream.of(unreadableTime, unreadableDue).filter(cell -> !cell.isEmpty()).toList();
   }
 }

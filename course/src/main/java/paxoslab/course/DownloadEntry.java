@@ -45,9 +45,11 @@ public record DownloadEntry(
    * @param time null if it is unreadable
    * @param cell the location and text of that time
    */
-  public DownloadEntry withPlatformTime(@Nullable Instant time, String cell) {
+  public DownloadEntry withPlatformTime(@Nullable Instant time, String cell, boolean lacksZone) {
     DateNotes notes =
-        time == null ? DateNotes.forUnreadablePlatformTime(cell) : DateNotes.forPlatformTime(time);
+        time == null
+            ? DateNotes.forUnreadablePlatformTime(cell)
+            : DateNotes.forPlatformTime(time, lacksZone);
     return new DownloadEntry(submission, name, email, id, sisId, login, time, replyTo, notes);
   }
 }

@@ -42,4 +42,17 @@ public record Hold(Reason reason, String detail) {
   public Hold(Reason reason) {
     this(reason, "");
   }
+
+  public boolean isAboutDates() {
+    return switch (reason) {
+      case NO_TIME,
+          NO_DEADLINE,
+          UNREADABLE_DEADLINE,
+          NO_ZONE,
+          UNCLEAR_PENALTY,
+          EXTENDED_ON_PLATFORM ->
+          true;
+      default -> false;
+    };
+  }
 }

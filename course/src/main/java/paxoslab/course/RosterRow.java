@@ -2,7 +2,6 @@ package paxoslab.course;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +56,12 @@ public record RosterRow(
   }
 
   public boolean hasDates() {
-    return submitted != null || due != null || lateDays != null;
+    return submitted != null || hasLabDates();
+  }
+
+  /** True if it has a deadline or free days, which unlike a time are about only one lab. */
+  public boolean hasLabDates() {
+    return due != null || lateDays != null;
   }
 
   /** This row's dates, for all authors of a submission. */
@@ -110,57 +114,5 @@ public record RosterRow(
         Student.NOBODY,
         List.of(),
         dateNotes);
-  }
-
-  /**
-   * Returns this row with missing dates, late days and feedback prefix filled in from {@code
-   * other}, an earlier row about the same student.
-   *
-   * @param givenColumns the columns of this row's table. An empty cell in one of them is deliberate
-   *     and stays empty, unless {@code other} has a platform's extension or an unreadable date
-   *     there
-   */
-  public RosterRow withMissingDatesFrom(RosterRow other, Set<RosterColumn> givenColumns) {
-    RosterRow timeSource = overridesTimeOf(other, givenColumns) ? this : other;
-    RosterRow dueSource = overridesDueOf(other, givenColumns) ? this : other;
-    boolean overridesLateDays = lateDays != null || givenColumns.contains(RosterColumn.LATE_DAYS);
-    return new RosterRow(
-        submission,
-        name,
-        email,
-        id,
-        sisId,
-        login,
-        section,
-        timeSource.submitted,
-        dueSource.due,
-        overridesLateDays ? lateDays : other.lateDays,
-        replyTo.isEmpty() ? other.replyTo : replyTo,
-        new DateNotes(
-            dueSource.dateNotes.isExtension(),
-            timeSource.dateNotes.unreadableTime(),
-            dueSource.dateNotes.unreadableDue(),
-            timeSource.dateNotes.platformTime()));
-  }
-
-  private boolean overridesTimeOf(RosterRow other, Set<RosterColumn> givenColumns) {
-    if (submitted != null || !dateNotes.unreadableTime().isEmpty()) {
-      return true;
-    }
-    return givenColumns.contains(RosterColumn.SUBMITTED)
-        && other.dateNotes.unreadableTime().isEmpty();
-  }
-
-  private boolean overridesDueOf(RosterRow other, Set<RosterColumn> givenColumns) {
-    if (due != null) {
-      // A platform's extension must not shorten a deadline that the staff have set.
-      boolean otherHasFixedDue = other.due != null && !other.dateNotes.isExtension();
-      return !otherHasFixedDue || !dateNotes.isExtension() || !due.isBefore(other.due);
-    }
-    boolean clearsDue =
-        givenColumns.contains(RosterColumn.DUE)
-            && !other.dateNotes.isExtension()
-            && other.dateNotes.unreadableDue().isEmpty();
-    return clearsDue || !dateNotes.unreadableDue().isEmpty();
   }
 }

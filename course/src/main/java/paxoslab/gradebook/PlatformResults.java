@@ -43,10 +43,7 @@ record PlatformResults(CourseRubric rubric, Audience students) {
    * @see <a href="https://gradescope-autograders.readthedocs.io/en/latest/specs/">the
    *     specification</a>
    */
-  String gradescope(Grade original) {
-    // An unreadable date normally puts a grade on hold. Gradescope requires a score, so waive the
-    // late penalty instead.
-    Grade grade = original.unreadableDates().isEmpty() ? original : original.withoutLateDays();
+  String gradescope(Grade grade) {
     Grade visible = visibleParts(grade);
     JsonObject json = new JsonObject();
     // Parse the text so that JSON has 10, not 1E+1.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import paxoslab.course.Hold;
 import paxoslab.course.Student;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.PartResult;
@@ -138,7 +139,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
   }
 
   private static String onHoldNotice(List<Grade> members) {
-    if (members.stream().anyMatch(member -> !member.unreadableDates().isEmpty())) {
+    if (members.stream().anyMatch(member -> member.holds().stream().anyMatch(Hold::isAboutDates))) {
       return "<p><b>This is not a grade yet: the staff must first check its dates.</b></p>\n";
     }
     return members.stream().allMatch(member -> member.student().holds().isEmpty())

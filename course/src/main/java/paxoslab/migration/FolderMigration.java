@@ -269,6 +269,7 @@ public final class FolderMigration implements Closeable {
     }
     // The staff may have taken this file from a backup of any age.
     conversion.files.putAll(RecordsMigration.convertPeople(top));
+    conversion.files.putAll(RecordsMigration.convertPartRecord(top));
     if (conversion.outdated.contains(top)
         && FolderVersion.of(top).version() < 1
         && !Files.exists(top.root().resolve(".lock"))

@@ -3,6 +3,7 @@ package paxoslab.migration;
 import static paxoslab.config.JsonFile.objectsIn;
 import static paxoslab.config.JsonFile.textIn;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
@@ -15,13 +16,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import paxoslab.course.RosterTable;
+import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.course.versions.FactsMigration;
 
 /**
  * Adds what the hidden files of a folder of version 0 may lack. It returns the new contents by
@@ -33,7 +37,7 @@ final class RecordsMigration {
   static Map<Path, byte[]> convertAll(ResultFolder folder) throws IOException {
     Map<Path, byte[]> files = new HashMap<>(convertBase(folder));
     files.putAll(convertScores(folder));
-    files.putAll(convertPartRecord(folder));
+
     return files;
   }
 
@@ -75,35 +79,69 @@ final class RecordsMigration {
     return content(file, saved.toString());
   }
 
-  private static Map<Path, byte[]> convertPartRecord(ResultFolder folder) throws IOException {
+  /** Converts a shard's record from version 1, which had one roster and the digests of each lab. */
+  static Map<Path, byte[]> convertPartRecord(ResultFolder folder) throws IOException {
     Path file = folder.root().resolve(".part.json");
-    if (!(read(file) instanceof JsonObject part) || part.has("origins")) {
+    if (!(read(file) instanceof JsonObject part) || !textIn(part, "version").equals("1")) {
       return Map.of();
     }
-    part.add("origins", new JsonObject());
+    part.addProperty("version", 2);
+    String roster = textIn(part, "roster");
+    part.add("rosters", new Gson().toJsonTree(roster.isEmpty() ? List.of() : List.of(roster)));
+    JsonObject origins = part.get("origins") instanceof JsonObject saved ? saved : new JsonObject();
+    part.add("origins", origins);
+    for (JsonObject submission : objectsIn(part.get("submissions"))) {
+      if (submission.get("labs") instanceof JsonObject labs) {
+        submission.add("labs", new Gson().toJsonTree(labs.keySet()));
+      }
+      origins
+          .asMap()
+          .computeIfAbsent(textIn(submission, "name"), name -> new JsonObject())
+          .getAsJsonObject()
+          .addProperty("isExempt", true);
+    }
     return content(file, part.toString());
   }
 
-  /** Converts versions 1 and 2 of the list of people to version 3, which has all of its lists. */
-  static Map<Path, byte[]> convertPeople(ResultFolder folder) throws IOException {
-    Path file = folder.root().resolve(".people.json");
-    if (!(read(file) instanceof JsonObject people)
-        || !List.of("1", "2").contains(textIn(people, "version"))) {
+  /** Converts versions 1 to 3 of the list of people, with the facts of each lab. */
+  static Map<Path, byte[]> convertPeople(ResultFolder top) throws IOException {
+    Path file = top.root().resolve(".people.json");
+    if (!(read(file) instanceof JsonObject saved)
+        || !List.of("1", "2", "3").contains(textIn(saved, "version"))) {
       return Map.of();
     }
-    people.addProperty("version", 3);
-    addLists(people, "listed", "pending");
-    if (people.get("facts") instanceof JsonObject labs) {
-      for (JsonElement lab : labs.asMap().values()) {
-        FactsMigration.migrate(lab.getAsJsonObject());
-        addLists(lab.getAsJsonObject(), "teamDeadlines", "freeDays");
+    saved.addProperty("version", 4);
+    saved.asMap().putIfAbsent("listed", new JsonArray());
+    CoursePeople people = CoursePeople.of(saved);
+    saved.addProperty(
+        "hasClassList", people.peopleOnClassList().stream().anyMatch(people::identifiesPerson));
+
+    WaitingDates waiting = new WaitingDates(saved, people);
+    if (saved.get("facts") instanceof JsonObject labs) {
+      for (Map.Entry<String, JsonElement> lab : labs.entrySet()) {
+        ResultFolder folder = lab.getKey().isEmpty() ? top : top.lab(lab.getKey());
+        new FactsMigration(lab.getValue().getAsJsonObject(), people, peopleWithOpenGrade(folder))
+            .migrate(waiting.entries);
       }
     }
-    return content(file, people.toString());
+    saved.remove("pending");
+
+    // The table is written first, because the converted list no longer has its dates.
+    Map<Path, byte[]> files = new LinkedHashMap<>();
+    waiting.csv().ifPresent(csv -> files.put(top.root().resolve(WaitingDates.FILE), csv));
+    files.putAll(content(file, saved.toString()));
+    return files;
   }
 
-  private static void addLists(JsonObject object, String... fields) {
-    List.of(fields).forEach(field -> object.asMap().putIfAbsent(field, new JsonArray()));
+  private static Set<Integer> peopleWithOpenGrade(ResultFolder folder) throws IOException {
+    return objectsIn(read(folder.root().resolve(".scores.json"))).stream()
+        .filter(
+            score ->
+                score.has("who")
+                    && textIn(score, "score").isEmpty()
+                    && !textIn(score, "isGone").equals("true"))
+        .map(score -> score.get("who").getAsInt())
+        .collect(Collectors.toSet());
   }
 
   private static JsonElement read(Path file) throws IOException {

@@ -83,7 +83,7 @@ public record CourseLab(
   /** Selects the submissions that contain this lab; none if the command doesn't grade this lab. */
   List<SubmissionId> selectSubmissions(List<InspectedSubmission> submissions) {
     return submissions.stream()
-        .filter(submission -> isChosen && submission.labs().containsKey(key))
+        .filter(submission -> isChosen && submission.labs().contains(key))
         .map(InspectedSubmission::id)
         .toList();
   }

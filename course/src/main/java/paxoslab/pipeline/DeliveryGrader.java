@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,9 +17,7 @@ import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.results.ResultInputs;
 import paxoslab.course.versions.Delivery;
-import paxoslab.course.versions.LabOutcome;
 import paxoslab.course.versions.SubmissionId;
-import paxoslab.course.versions.VersionVerdict;
 import paxoslab.pipeline.ResultStore.Slot;
 
 /**
@@ -60,26 +57,16 @@ record DeliveryGrader(
     return true;
   }
 
-  /**
-   * Grades only the submitted versions that may count for a grade, and late ones, which an
-   * extension could make count.
-   */
+  /** Skips the versions that the staff have overruled. */
   boolean gradeNeeded() throws IOException, InterruptedException {
     for (CourseLab lab : pipeline.activeLabs()) {
-      Set<SubmissionId> remaining =
-          new LinkedHashSet<>(lab.selectSubmissions(delivery.submissions()));
-      // A new result can make another version relevant, so recompute the grades after each batch.
-      while (!remaining.isEmpty()) {
-        LabOutcome outcome = pipeline.contents.computeOutcome(lab);
-        Set<SubmissionId> needed = outcome.relevantFiles();
-        outcome.decisions(VersionVerdict.LATE).forEach(late -> needed.add(late.files()));
-        List<SubmissionId> batch = remaining.stream().filter(needed::contains).toList();
-        if (batch.isEmpty()) {
-          break;
-        } else if (!grade(lab, batch)) {
-          return false;
-        }
-        remaining.removeAll(needed);
+      Set<SubmissionId> needed = pipeline.contents.computeOutcome(lab).relevantFiles();
+      if (!grade(
+          lab,
+          lab.selectSubmissions(delivery.submissions()).stream()
+              .filter(needed::contains)
+              .toList())) {
+        return false;
       }
     }
     return true;

@@ -13,7 +13,6 @@ import paxoslab.course.versions.CourseFacts;
 import paxoslab.course.versions.GradeCalculator;
 import paxoslab.course.versions.LabOutcome;
 import paxoslab.course.versions.LabResults;
-import paxoslab.course.versions.LabSchedule;
 
 /**
  * Everything in a results folder that the grades are computed from. Loading it changes nothing on
@@ -33,9 +32,9 @@ final class FolderContents {
   /** The staff's manual changes to points, by lab key. */
   private final Map<String, ChangesFile> changes = new HashMap<>();
 
-  FolderContents(Course course, ResultFolder top) throws IOException {
+  FolderContents(Course course, ResultFolder top, boolean holdsOnlyForResults) throws IOException {
     this.topFolder = top;
-    facts = new CourseFacts(course.loadPeople(top), new LabSchedule(course.rubrics()));
+    facts = new CourseFacts(course.loadPeople(top), course.rubrics(), holdsOnlyForResults);
     for (CourseLab lab : course.labs()) {
       stores.put(lab.key(), new ResultStore(lab.folderIn(top), facts, lab.key()));
       changes.put(lab.key(), new ChangesFile(lab.folderIn(top)));

@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ import paxoslab.course.Student;
 import paxoslab.course.people.CanvasGroups;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Roster;
+import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.CorrectedResults;
@@ -57,7 +59,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
       throws IOException {
     ResultFolder folder = lab.results();
     lab.savedInputs().saveRoster(outcome.roster());
-    new UngradedList(folder).write(outcome.decisions(VersionVerdict.UNGRADED), lab.rubric().zone());
+    new UngradedList(folder).write(outcome.decisions(VersionVerdict.UNGRADED));
     if (course.hasTotal()) {
       CourseBook.removeStaleUploads(course.results(), folder, uploads);
     }
@@ -86,7 +88,9 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
       deducted.addAll(checked.deducted());
     }
     contents.changes(lab).saveCorrectedResults();
-    rememberPublication(course, lab, outcome);
+    if (publish && lab.isChosen()) {
+      lab.savedInputs().savePublished();
+    }
     boolean isPublished = publish || lab.savedInputs().isPublished();
 
     Instant now = Instant.now();
@@ -124,8 +128,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
         allFormats,
         files,
         scoreChanges,
-        backups,
-        canvasGroups);
+        backups);
   }
 
   private static MoodleGroups moodleGroups(
@@ -176,17 +179,15 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
   }
 
   /**
-   * Saves {@code --publish} for later commands, unless {@code --lab} names another lab. Without
-   * {@code --lab}, it also skips a lab that has only drafts that came with an earlier lab, because
-   * students have yet to submit it.
+   * True if the folder is an autograder's: it has such a format, and nothing for Moodle or Canvas.
    */
-  private void rememberPublication(Course course, CourseLab lab, LabOutcome outcome)
-      throws IOException {
-    boolean isSubmitted =
-        course.isLabNamed() || outcome.decisions().stream().anyMatch(version -> !version.isDraft);
-    if (publish && lab.isChosen() && isSubmitted) {
-      lab.savedInputs().savePublished();
-    }
+  boolean isForAutograder(Course course) throws IOException {
+    Set<ExportFormat> all = course.savedInputs().formats();
+    all.addAll(formats);
+    return !Collections.disjoint(
+            all, Set.of(ExportFormat.GRADESCOPE, ExportFormat.AUTOLAB, ExportFormat.CLASSROOM))
+        && Collections.disjoint(all, Set.of(ExportFormat.MOODLE, ExportFormat.CANVAS))
+        && new SavedWorksheets(course.results()).all().isEmpty();
   }
 
   /** Adds up each student's labs. */
@@ -195,7 +196,12 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     CoursePeople people = contents.facts.people;
     Map<Integer, Map<String, Grade>> byPerson = new LinkedHashMap<>();
     Set<Grade> partlyHidden = new HashSet<>();
+    Map<Integer, List<Hold>> holds = new HashMap<>();
     for (LabGrades lab : labs) {
+      for (Student student : lab.outcome().heldWithoutGrade()) {
+        byPerson.computeIfAbsent(student.person(), person -> new HashMap<>());
+        holds.put(student.person(), student.holds());
+      }
       for (Grade grade : lab.grades()) {
         byPerson
             .computeIfAbsent(grade.student().person(), person -> new HashMap<>())
@@ -210,7 +216,9 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
       Map<String, Grade> byLab = byPerson.getOrDefault(student.person(), Map.of());
       List<@Nullable Grade> row = new ArrayList<>();
       course.labs().forEach(lab -> row.add(byLab.get(lab.key())));
-      rows.add(new CourseTotal.Row(student, row));
+      rows.add(
+          new CourseTotal.Row(
+              student.withHolds(holds.getOrDefault(student.person(), List.of())), row));
     }
     List<CourseTotal.Lab> columns = new ArrayList<>();
     for (CourseLab lab : course.labs()) {

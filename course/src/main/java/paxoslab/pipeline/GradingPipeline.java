@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +18,6 @@ import paxoslab.course.Digests;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.download.HandedInFolder;
 import paxoslab.course.grading.Repricing;
-import paxoslab.course.people.CoursePeople;
-import paxoslab.course.people.MistypedColumnCheck;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
@@ -31,9 +29,12 @@ import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.DeliveryRecorder;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.LabOutcome;
+import paxoslab.course.versions.LabUndo;
 import paxoslab.course.versions.RecordingNotice;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.course.versions.UploadPlanner.Upload;
+import paxoslab.course.versions.VersionDecision;
+import paxoslab.course.versions.VersionVerdict;
 import paxoslab.gradebook.CourseBook;
 
 /**
@@ -77,8 +78,16 @@ public final class GradingPipeline implements Closeable {
   /** What {@link #commit} will report about the recorded authors and dates. */
   private final List<RecordingNotice> notices = new ArrayList<>();
 
-  /** Locks and reads the course's results folder. */
-  public GradingPipeline(Course course, GradeExport export, PipelineListener listener)
+  /** By lab key, the facts before this command, or before the interrupted one that it continues. */
+  private final Map<String, LabUndo.Snapshot> factsBefore = new HashMap<>();
+
+  /** Locks and reads the course's results folder. The rosters are those on the command line. */
+  public GradingPipeline(
+      Course course,
+      GradeExport export,
+      List<Path> rosters,
+      boolean isShard,
+      PipelineListener listener)
       throws IOException {
     this.course = course;
     this.export = export;
@@ -86,12 +95,22 @@ public final class GradingPipeline implements Closeable {
     handedIn = new HandedInFolder(course.results(), this::isRepairOfIncoming);
     locks.add(course.results().lock());
     try {
-      contents = new FolderContents(course, course.results());
+      boolean isAutograder = export.isForAutograder(course);
+      for (Path roster : rosters) {
+        isAutograder =
+            isAutograder && !(Files.isRegularFile(roster) && Worksheet.read(roster).isPresent());
+      }
+      contents = new FolderContents(course, course.results(), isShard || isAutograder);
       for (CourseLab lab : course.labs()) {
         // The staff delete this file to discard the versions that still lack a result.
         if (!Files.exists(new UngradedList(lab.results()).file())) {
           contents.facts.forgetUngraded(lab.key(), contents.store(lab).results());
         }
+        factsBefore.put(
+            lab.key(),
+            LabUndo.read(lab.results())
+                .map(LabUndo::before)
+                .orElseGet(() -> new LabUndo.Snapshot(contents.facts, lab.key())));
       }
     } catch (IOException | RuntimeException e) {
       close();
@@ -114,14 +133,25 @@ public final class GradingPipeline implements Closeable {
             && !lab.equals(course.lastLabIn(beside)));
   }
 
-  /** Records a batch of submissions and the roster that came with it. Either may be absent. */
+  /** Throws if files come without their lab, and could replace a submission that is here. */
+  void requireLab(Delivery delivery) {
+    if (course.namedLab() == null
+        && !contents.facts.holdsOnlyForResults
+        && contents.facts.hasOtherSubmissionsThan(delivery)) {
+      throw new CourseException(
+          "%s has other submissions; name the lab of these files with --lab (%s)"
+              .formatted(course.results().root(), String.join(", ", course.rubrics().keySet())));
+    }
+  }
+
+  /** Records a batch of submissions and the rosters that came with it. Either may be absent. */
   void add(Delivery delivery) throws IOException {
-    Path file = delivery.roster();
-    RosterFile roster = null;
-    if (file != null) {
-      roster = RosterFile.read(file, submissionNames(delivery), course.rubric().zone());
-      MistypedColumnCheck.check(file, roster, contents.facts.people, delivery.students().isEmpty());
+    List<RosterFile> rosters = new ArrayList<>();
+    for (Path file : delivery.rosters()) {
+      RosterFile roster = RosterFile.read(file, submissionNames(delivery), course.rubric().zone());
+      rosters.add(roster);
       listener.rosterRead(file, roster, delivery.students());
+
       // The roster may be a platform's worksheet. For a single lab, select its assignment now,
       // because that throws if the worksheet has no suitable one.
       Worksheet.read(file)
@@ -129,12 +159,7 @@ public final class GradingPipeline implements Closeable {
           .ifPresent(worksheets::add);
     }
     notices.addAll(
-        new DeliveryRecorder(
-                contents.facts,
-                delivery.seenFrom(course.results().root()),
-                roster,
-                course.namedLab())
-            .record());
+        new DeliveryRecorder(contents.facts, delivery, course.namedLab()).record(rosters));
     delivery.submissions().forEach(submission -> delivered.put(submission.id(), submission));
   }
 
@@ -179,6 +204,14 @@ public final class GradingPipeline implements Closeable {
     }
     course.migration().saveVersion(course.results());
     handedIn.commit(listener::note);
+    for (CourseLab lab : activeLabs()) {
+      if (!lab.selectSubmissions(List.copyOf(delivered.values())).isEmpty()) {
+        new LabUndo(
+                Objects.requireNonNull(factsBefore.get(lab.key())),
+                new LabUndo.Snapshot(contents.facts, lab.key()))
+            .save(lab.results());
+      }
+    }
     contents.facts.save(course.results());
     course.savedInputs().saveFormats(export.formats());
     listener.recorded(notices);
@@ -237,6 +270,7 @@ public final class GradingPipeline implements Closeable {
       LabOutcome outcome = Objects.requireNonNull(outcomes.get(lab.key()));
       contents.store(lab).makeCurrent(outcome.counting());
       contents.store(lab).writeEarned(lab.rubric());
+      allowUndo(lab, outcome);
       LabGrades grades = export.writeLab(course, lab, outcome, contents, uploads);
       facts.recordVerdicts(outcome);
       listener.labWritten(grades, lab.isChosen() ? delivered.keySet() : Set.of());
@@ -254,7 +288,7 @@ public final class GradingPipeline implements Closeable {
       new StageSums(course, export.stages()).write(facts.people).forEach(listener::stageSumWritten);
     }
     facts.save(course.results());
-    listener.datesUnused(unusedDates());
+
     listener.finished(facts.people, labs);
     for (LabGrades grades : labs) {
       warnAboutOldPoints(grades);
@@ -262,17 +296,28 @@ public final class GradingPipeline implements Closeable {
     return labs;
   }
 
-  private List<String> unusedDates() {
-    CoursePeople people = contents.facts.people;
-    List<String> names = new ArrayList<>(people.pendingDates.describeWaiting(people.submissions()));
-    for (CourseLab lab : course.labs()) {
-      if (lab.isChosen()) {
-        String suffix = course.isLabNamed() ? "" : ", " + lab.name();
-        contents.facts.unusedDeadlines(lab.key()).forEach(name -> names.add(name + suffix));
+  /** A download with the wrong {@code --lab} may replace no result, and must still be undone. */
+  private void allowUndo(CourseLab lab, LabOutcome outcome) throws IOException {
+    List<VersionDecision> decisions = outcome.decisions();
+    boolean hasNewVersions =
+        decisions.stream()
+            .anyMatch(
+                version ->
+                    version.verdict == VersionVerdict.COUNTS
+                        && version.previousVerdict != version.verdict
+                        && delivered.containsKey(version.files()));
+    if (hasNewVersions && course.hasTotal() && course.isLabNamed()) {
+      boolean isFirst =
+          decisions.stream().noneMatch(version -> version.previousVerdict == VersionVerdict.COUNTS);
+      if (isFirst
+          || decisions.stream()
+              .anyMatch(
+                  version ->
+                      version.previousVerdict == VersionVerdict.COUNTS
+                          && version.verdict != VersionVerdict.COUNTS)) {
+        lab.results().earlier().openIfNone(isFirst);
       }
     }
-    Collections.reverse(names);
-    return names.stream().distinct().toList();
   }
 
   /** Warns about results whose points couldn't be converted to the current rubric. */

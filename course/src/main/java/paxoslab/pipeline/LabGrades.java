@@ -3,7 +3,6 @@ package paxoslab.pipeline;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import paxoslab.course.people.CanvasGroups;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
@@ -31,5 +30,4 @@ public record LabGrades(
     Set<ExportFormat> formats,
     List<Path> files,
     List<ScoreChange> scoreChanges,
-    List<ResultFolder> backups,
-    CanvasGroups canvasGroups) {}
+    List<ResultFolder> backups) {}

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.results.ResultFolder;
 
@@ -35,7 +34,7 @@ public final class MergedFolders {
   private final PipelineListener listener;
 
   public MergedFolders(
-      Course course, List<ResultFolder> folders, @Nullable Path roster, PipelineListener listener)
+      Course course, List<ResultFolder> folders, List<Path> rosters, PipelineListener listener)
       throws IOException {
     this.course = course;
     this.listener = listener;
@@ -60,7 +59,7 @@ public final class MergedFolders {
     for (ResultFolder folder : unrecorded) {
       hasResults |= course.hasResults(folder);
     }
-    startsCourse = !hasResults && folders.isEmpty() && roster != null && course.hasTotal();
+    startsCourse = !hasResults && folders.isEmpty() && !rosters.isEmpty() && course.hasTotal();
     if (!hasResults && !startsCourse) {
       throw folders.isEmpty()
           ? new CourseException(

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
@@ -20,6 +20,7 @@ import paxoslab.course.scores.PointChange;
 import paxoslab.course.scores.ScoreHistory;
 import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.InspectedSubmission;
+import paxoslab.course.versions.LabUndo;
 import paxoslab.course.versions.ResultImporter;
 import paxoslab.course.versions.SubmissionId;
 
@@ -61,19 +62,16 @@ public final class PartMerge {
     this.folders = folders;
   }
 
-  /**
-   * Merges the folders and exports the grades. If {@code roster} is null, the parts' own rosters
-   * apply.
-   */
-  public void run(@Nullable Path roster) throws IOException {
+  /** Merges the folders and exports the grades. Without rosters, the parts' own apply. */
+  public void run(List<Path> rosters) throws IOException {
     // Collect and check everything in memory first, so that a rejected merge changes nothing.
     boolean isNewFolder = !course.hasResults(course.results());
     if (!folders.unrecorded.isEmpty()) {
-      addUnrecordedParts(roster);
-    } else if (folders.shards.isEmpty() && roster != null) {
-      addRoster(roster);
+      addUnrecordedParts(rosters);
+    } else if (folders.shards.isEmpty() && !rosters.isEmpty()) {
+      addRosters(rosters);
     }
-    List<MergedDownload> downloads = addShards(roster);
+    List<MergedDownload> downloads = addShards(rosters);
     checkIncoming();
 
     pipeline.commit(/* runsTests= */ false);
@@ -99,12 +97,12 @@ public final class PartMerge {
   }
 
   /**
-   * Applies a roster that comes without submissions, and reports the students who are new in it.
+   * Applies rosters that come without submissions, and reports the students who are new in them.
    */
-  private void addRoster(Path roster) throws IOException {
+  private void addRosters(List<Path> rosters) throws IOException {
     CoursePeople people = pipeline.contents.facts.people;
     int mentionsBefore = people.mentionCount();
-    pipeline.add(Delivery.rosterOnly(roster));
+    pipeline.add(Delivery.withoutFiles(rosters));
     if (folders.startsCourse) {
       listener.note("The folder is ready for all labs; grade each download with its --lab.");
       return;
@@ -116,13 +114,13 @@ public final class PartMerge {
             .map(person -> people.student(person).name())
             .toList();
     if (!newNames.isEmpty()) {
-      listener.newStudents(roster, newNames);
+      listener.newStudents(newNames);
     }
   }
 
-  private void addUnrecordedParts(@Nullable Path roster) throws IOException {
+  private void addUnrecordedParts(List<Path> rosters) throws IOException {
     List<FolderContents> parts = loadParts(folders.unrecorded);
-    List<InspectedSubmission> submissions = new UnrecordedParts(parts).addTo(pipeline, roster);
+    List<InspectedSubmission> submissions = new UnrecordedParts(parts).addTo(pipeline, rosters);
     for (PartResults results : collectResults(parts, submissions)) {
       for (FolderContents part : parts) {
         results.addRemaining(part);
@@ -132,24 +130,26 @@ public final class PartMerge {
   }
 
   /** Adds the shards' downloads to the pipeline, oldest first, and collects their results. */
-  private List<MergedDownload> addShards(@Nullable Path roster) throws IOException {
+  private List<MergedDownload> addShards(List<Path> rosters) throws IOException {
     List<MergedDownload> merged = new ArrayList<>();
     Deque<ShardedDownload> newerDownloads = new ArrayDeque<>(ShardedDownload.group(folders.shards));
     while (!newerDownloads.isEmpty()) {
       ShardedDownload download = newerDownloads.removeFirst();
-      Delivery delivery = download.toDelivery(pipeline, roster);
+      Delivery delivery = download.toDelivery(pipeline, rosters);
+      pipeline.requireLab(delivery);
       // A delivery is the pipeline's input: submissions with the roster that dates them.
       // The user's roster has one submission time per name, which must be that of the newest files.
       // So files that were resubmitted later keep the roster that their shards were given.
-      Set<String> resubmitted = roster == null ? Set.of() : download.namesReusedIn(newerDownloads);
+      Set<String> resubmitted =
+          rosters.isEmpty() ? Set.of() : download.namesReusedIn(newerDownloads);
       if (!resubmitted.isEmpty()) {
         pipeline.add(
             delivery.subset(
-                submission -> resubmitted.contains(submission.name()), download.roster()));
+                submission -> resubmitted.contains(submission.name()), download.rosters()));
       }
       pipeline.add(
           delivery.subset(
-              submission -> !resubmitted.contains(submission.name()), delivery.roster()));
+              submission -> !resubmitted.contains(submission.name()), delivery.rosters()));
       merged.add(
           new MergedDownload(
               download,
@@ -162,7 +162,7 @@ public final class PartMerge {
   private List<FolderContents> loadParts(List<ResultFolder> parts) throws IOException {
     List<FolderContents> contents = new ArrayList<>();
     for (ResultFolder part : parts) {
-      contents.add(new FolderContents(course, part));
+      contents.add(new FolderContents(course, part, /* holdsOnlyForResults= */ true));
     }
     return contents;
   }
@@ -214,12 +214,19 @@ public final class PartMerge {
   }
 
   /**
-   * Copies a lab's backed-up results back unchanged, and makes them count for their students'
-   * grades. If several backups have a result of the same name, the first one wins.
+   * Undoes the commands that made a lab's backups. Their results come back unchanged, and count for
+   * their students' grades. If several backups have a result of the same name, the first one wins.
    */
   private void restoreBackups(CourseLab lab) throws IOException {
     Map<String, StoredResult> restored = new TreeMap<>();
     List<ResultImporter> importers = new ArrayList<>();
+    List<ResultFolder> lastFirst = new ArrayList<>(folders.backups);
+    Collections.reverse(lastFirst);
+    for (ResultFolder backup : lastFirst) {
+      if (lab.results().earlier().contains(backup)) {
+        LabUndo.read(backup).ifPresent(undo -> undo.applyTo(pipeline.contents.facts, lab.key()));
+      }
+    }
     for (ResultFolder backup : folders.backups) {
       if (lab.results().earlier().contains(backup)) {
         Map<String, String> digests = new HashMap<>();

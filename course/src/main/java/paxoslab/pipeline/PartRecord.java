@@ -15,8 +15,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.InstantJson;
@@ -43,8 +43,7 @@ import paxoslab.util.files.WholeFile;
  * @param submissions all submissions in the download, including the other shards' shares
  * @param students their authors, as the download names them
  * @param share the names of the submissions that this shard grades
- * @param roster the file name of the roster's copy in {@value #ROSTER_FOLDER}; empty if the shard
- *     had no roster
+ * @param rosters the paths of the rosters' copies in {@value #ROSTER_FOLDER}
  * @param origins by submission name
  */
 public record PartRecord(
@@ -57,35 +56,39 @@ public record PartRecord(
     List<InspectedSubmission> submissions,
     List<DownloadEntry> students,
     Set<String> share,
-    String roster,
+    List<String> rosters,
     Map<String, SubmissionOrigin> origins) {
   private static final String FILE = ".part.json";
   private static final String ROSTER_FOLDER = ".part-roster";
-  private static final int VERSION = 1;
+  private static final int VERSION = 2;
 
   /** Creates the record for a shard that starts or resumes, without writing it. */
   static PartRecord plan(Course course, Shard shard, Delivery whole) throws IOException {
     List<InspectedSubmission> submissions = whole.submissions();
     List<DownloadEntry> students = whole.students();
-    Path roster = whole.roster();
+
     Set<String> share = new TreeSet<>();
     shard.select(submissions).forEach(submission -> share.add(submission.name()));
     Instant listed = Instant.now();
-    String rosterName = "";
+    List<String> rosters = List.of();
     boolean isReused = course.hasResults(course.results());
     PartRecord previous = read(course.results()).orElse(null);
     if (previous != null && previous.shard.equals(shard) && previous.isSameDownload(submissions)) {
       // The shard resumes. A newly arrived submission shifts all shares, so keep the old share too:
       // the shards that have already finished won't grade it.
       share.addAll(previous.share);
-      rosterName = previous.roster;
+      rosters = previous.rosters;
       isReused = previous.isReused;
       if (previous.submissions.equals(submissions) && previous.students.equals(students)) {
         listed = previous.listed;
       }
     }
-    if (roster != null && Files.isRegularFile(roster)) {
-      rosterName = roster.getFileName().toString();
+    if (!whole.rosters().isEmpty()) {
+      // Two rosters may have the same file name.
+      rosters =
+          IntStream.range(0, whole.rosters().size())
+              .mapToObj(i -> i + "/" + whole.rosters().get(i).getFileName())
+              .toList();
     }
     String lab = course.hasTotal() ? "" : course.labs().get(0).name();
     return new PartRecord(
@@ -98,7 +101,7 @@ public record PartRecord(
         submissions,
         students,
         share,
-        rosterName,
+        rosters,
         whole.origins());
   }
 
@@ -106,11 +109,12 @@ public record PartRecord(
     return !lab.isEmpty();
   }
 
-  /** Writes the record, and a copy of the shard's roster. */
-  void begin(ResultFolder folder, @Nullable Path rosterFile) throws IOException {
-    if (rosterFile != null) {
+  /** Writes the record, and copies of the shard's rosters. */
+  void begin(ResultFolder folder, List<Path> rosterFiles) throws IOException {
+    for (int i = 0; i < rosterFiles.size(); i++) {
       WholeFile.writeDurably(
-          folder.root().resolve(ROSTER_FOLDER).resolve(roster), Files.readAllBytes(rosterFile));
+          folder.root().resolve(ROSTER_FOLDER).resolve(rosters.get(i)),
+          Files.readAllBytes(rosterFiles.get(i)));
     }
     write(folder);
   }
@@ -143,7 +147,7 @@ public record PartRecord(
             submissions,
             students,
             share,
-            roster,
+            rosters,
             origins)
         .write(folder);
   }
@@ -181,13 +185,15 @@ public record PartRecord(
   }
 
   private boolean hasAllFields() {
-    return Stream.of(lab, shard, listed, submissions, students, share, roster, origins)
+    return Stream.of(lab, shard, listed, submissions, students, share, rosters, origins)
         .allMatch(Objects::nonNull);
   }
 
-  Optional<Path> rosterIn(ResultFolder folder) {
-    return Optional.of(folder.root().resolve(ROSTER_FOLDER).resolve(roster))
-        .filter(Files::isRegularFile);
+  List<Path> rostersIn(ResultFolder folder) {
+    return rosters.stream()
+        .map(folder.root().resolve(ROSTER_FOLDER)::resolve)
+        .filter(Files::isRegularFile)
+        .toList();
   }
 
   List<String> names() {

@@ -31,8 +31,8 @@ public interface PipelineListener {
   default void rosterRead(Path file, RosterFile roster, List<DownloadEntry> submitters)
       throws IOException {}
 
-  /** A roster that came without submissions lists students who are new to the results folder. */
-  default void newStudents(Path roster, List<String> names) {}
+  /** The rosters that came without submissions list students who are new to the results folder. */
+  default void newStudents(List<String> names) {}
 
   /**
    * The saved rubric is about to be overwritten; {@code oldWeights} are its weights for the labs
@@ -42,9 +42,6 @@ public interface PipelineListener {
 
   /** The command's authors and dates were saved. */
   default void recorded(List<RecordingNotice> notices) {}
-
-  /** The dates of these students and teams apply to no submission. The newest come first. */
-  default void datesUnused(List<String> names) {}
 
   default void testsBegin(CourseLab lab) {}
 

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.Digests;
 import paxoslab.course.Submission;
@@ -101,12 +100,12 @@ record ShardedDownload(List<Part> parts) {
    * Reconstructs the download as input for the pipeline, as if the user had given it to this
    * command. A submission that the staff have repaired is replaced by the repair.
    *
-   * @param roster overrides the shards' roster unless it is null
+   * @param rosters override the shards' rosters unless there are none
    */
-  Delivery toDelivery(GradingPipeline pipeline, @Nullable Path roster) throws IOException {
+  Delivery toDelivery(GradingPipeline pipeline, List<Path> rosters) throws IOException {
     Course course = pipeline.course;
     Part newest = newest();
-    Path effectiveRoster = roster == null ? roster() : roster;
+
     List<InspectedSubmission> submissions = new ArrayList<>();
     Map<String, SubmissionOrigin> origins = new HashMap<>(newest.record.origins());
     for (InspectedSubmission listed : newest.record.submissions()) {
@@ -116,7 +115,7 @@ record ShardedDownload(List<Part> parts) {
         origins.put(
             listed.name(),
             origins
-                .getOrDefault(listed.name(), SubmissionOrigin.UNKNOWN)
+                .getOrDefault(listed.name(), SubmissionOrigin.PLAIN)
                 .asRepairOf(Digests.ofSubmission(original)));
       }
       submissions.addAll(
@@ -131,7 +130,7 @@ record ShardedDownload(List<Part> parts) {
     return new Delivery(
         submissions,
         newest.record.students(),
-        effectiveRoster,
+        rosters.isEmpty() ? rosters() : rosters,
         /* regraded= */ Set.of(),
         firstSeen,
         origins);
@@ -214,18 +213,24 @@ record ShardedDownload(List<Part> parts) {
     return Files.mismatch(first, second) < 0;
   }
 
-  /** The roster that the shards were given, or null. Throws if they had different ones. */
-  @Nullable Path roster() throws IOException {
-    List<Path> rosters =
-        parts.stream().flatMap(part -> part.record.rosterIn(part.folder).stream()).toList();
-    for (Path other : rosters) {
-      if (!haveSameBytes(rosters.get(0), other)) {
+  /** The rosters that the shards were given. Throws if they had different ones. */
+  List<Path> rosters() throws IOException {
+    List<Path> first = List.of();
+    for (Part part : parts) {
+      List<Path> rosters = part.record.rostersIn(part.folder);
+      if (first.isEmpty()) {
+        first = rosters;
+      } else if (!rosters.isEmpty() && !contents(first).equals(contents(rosters))) {
         throw new CourseException(
-            "%s and %s differ; name the roster that counts with --roster"
-                .formatted(rosters.get(0), other));
+            "%s and %s differ; name those that count with --roster"
+                .formatted(first.get(0), rosters.get(0)));
       }
     }
-    return rosters.isEmpty() ? null : rosters.get(0);
+    return first;
+  }
+
+  private static List<String> contents(List<Path> rosters) {
+    return rosters.stream().map(Digests::ofSubmission).toList();
   }
 
   /** Groups the names of submissions without a result by the shard that would grade them now. */

@@ -35,7 +35,7 @@ import paxoslab.store.Assignment;
 public record SubmittedFiles(
     List<Path> paths,
     List<Path> downloads,
-    @Nullable Path roster,
+    List<Path> rosters,
     List<String> regrade,
     @Nullable Shard shard) {
 
@@ -66,12 +66,13 @@ public record SubmittedFiles(
     Set<String> regraded =
         Set.copyOf(RegradeNames.resolve(regrade, List.copyOf(pathsByName.keySet())));
     Delivery whole =
-        new Delivery(course.inspect(found), students, roster, regraded, Instant.now(), origins);
+        new Delivery(course.inspect(found), students, rosters, regraded, Instant.now(), origins);
+    pipeline.requireLab(whole);
     PartRecord shardRecord = shard == null ? null : PartRecord.plan(course, shard, whole);
     Delivery delivery =
         shardRecord == null
             ? whole
-            : whole.subset(submission -> shardRecord.share().contains(submission.name()), roster);
+            : whole.subset(submission -> shardRecord.share().contains(submission.name()), rosters);
     pipeline.add(delivery);
     DeliveryGrader workers = new DeliveryGrader(pipeline, delivery, pathsByName, jobs);
     workers.checkSettings();
@@ -80,7 +81,7 @@ public record SubmittedFiles(
     if (shardRecord == null) {
       PartRecord.delete(course.results());
     } else {
-      shardRecord.begin(course.results(), roster);
+      shardRecord.begin(course.results(), rosters);
     }
     // Only the later merge can decide which of a student's versions counts, so a shard grades all.
     boolean isFinished = shardRecord == null ? workers.gradeNeeded() : workers.gradeAll();
@@ -149,10 +150,9 @@ public record SubmittedFiles(
       for (DownloadEntry entry : found.students()) {
         origins.put(
             entry.submission(),
-            new SubmissionOrigin(
-                download.toAbsolutePath().normalize().toString(),
-                null,
-                punctual.contains(entry.submission())));
+            punctual.contains(entry.submission())
+                ? SubmissionOrigin.PUNCTUAL
+                : SubmissionOrigin.PLAIN);
       }
       found.notes().forEach(listener::note);
     }
@@ -161,8 +161,7 @@ public record SubmittedFiles(
       String name = submission.name();
       if (!origins.containsKey(name)) {
         students.add(DownloadEntry.of(name));
-        origins.put(
-            name, new SubmissionOrigin(String.valueOf(submission.path().getParent()), null, false));
+        origins.put(name, SubmissionOrigin.PLAIN);
       }
       pipeline
           .handedIn
@@ -174,10 +173,12 @@ public record SubmittedFiles(
   }
 
   private CanvasUploaders canvasUploaders(GradingPipeline pipeline) throws IOException {
-    RosterFile table = null;
-    if (roster != null && !downloads.isEmpty() && !RosterFile.isGradescopeMetadata(roster)) {
-      table = RosterFile.read(roster, List.of(), pipeline.course.rubric().zone());
+    List<RosterFile> tables = new ArrayList<>();
+    for (Path roster : downloads.isEmpty() ? List.<Path>of() : rosters) {
+      if (!RosterFile.isGradescopeMetadata(roster)) {
+        tables.add(RosterFile.read(roster, List.of(), pipeline.course.rubric().zone()));
+      }
     }
-    return pipeline.contents.facts.people.canvasUploaders(table);
+    return pipeline.contents.facts.people.canvasUploaders(tables);
   }
 }

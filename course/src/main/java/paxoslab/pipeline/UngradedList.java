@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import paxoslab.course.CourseZone;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.VersionDecision;
 import paxoslab.util.files.WrittenFiles;
@@ -23,20 +22,15 @@ public record UngradedList(ResultFolder results) {
     return results.root().resolve(FILE);
   }
 
-  public static String describe(VersionDecision version, CourseZone zone) {
-    return version.student.distinguishingName()
-        + ": "
-        + version.files().name()
-        + version.submitted().map(time -> " of " + zone.formatDay(time)).orElse("");
-  }
-
   /** Writes the file, or removes it if the list is empty. */
-  void write(List<VersionDecision> ungraded, CourseZone zone) throws IOException {
+  void write(List<VersionDecision> ungraded) throws IOException {
     WrittenFiles written = new WrittenFiles(results.root(), FILE, results.userFiles());
     if (!ungraded.isEmpty()) {
       String lines =
           ungraded.stream()
-              .map(version -> describe(version, zone) + "\n")
+              .map(
+                  version ->
+                      version.student.distinguishingName() + ": " + version.files().name() + "\n")
               .collect(Collectors.joining());
       written.replace(results.root(), Map.of(FILE, lines.getBytes(StandardCharsets.UTF_8)));
     } else if (written.hasManifest()) {

@@ -9,7 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.people.SavedWorksheets;
@@ -29,8 +28,7 @@ record UnrecordedParts(List<FolderContents> parts) {
    * Adds the parts' students and submissions to the pipeline, and their worksheets if it has none
    * yet. Returns the submissions that count for a grade in the parts.
    */
-  List<InspectedSubmission> addTo(GradingPipeline pipeline, @Nullable Path roster)
-      throws IOException {
+  List<InspectedSubmission> addTo(GradingPipeline pipeline, List<Path> rosters) throws IOException {
     Course course = pipeline.course;
     CourseFacts facts = pipeline.contents.facts;
     List<InspectedSubmission> submissions = countingSubmissions();
@@ -54,7 +52,7 @@ record UnrecordedParts(List<FolderContents> parts) {
             .toList();
     // Adding the submissions records them as one download, so restore their original grouping.
     List<SubmissionIndex.LabSubmission> indexBeforeMerge = facts.people.submissions().all();
-    pipeline.add(new Delivery(submissions, students, roster, Set.of(), Instant.now(), Map.of()));
+    pipeline.add(new Delivery(submissions, students, rosters, Set.of(), Instant.now(), Map.of()));
     facts.people.submissions().restoreDownloads(indexBeforeMerge);
     return submissions;
   }
@@ -70,7 +68,7 @@ record UnrecordedParts(List<FolderContents> parts) {
       Map<LabAndName, Set<String>> inPart = new HashMap<>();
       for (InspectedSubmission submission : part.facts.countingSubmissions()) {
         submissions.add(submission);
-        for (String lab : submission.labs().keySet()) {
+        for (String lab : submission.labs()) {
           LabAndName key = new LabAndName(lab, submission.name());
           if (digestsByLabAndName.containsKey(key)
               && !digestsByLabAndName.get(key).contains(submission.digest())) {

@@ -76,8 +76,7 @@ class FilledWorksheetTest {
             GRADE.due(),
             GRADE.daysLate(),
             GRADE.pointsAfterPenalty(),
-            List.of(bonus),
-            List.of());
+            List.of(bonus));
     String head = "Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,";
     Worksheet sheet =
         sheet(

@@ -60,12 +60,15 @@ class StageSumTest {
     Path first = stage("week1", "a1,Jane Doe,jd@u,5,5,5\r\na2,Bob,bob@u,5,5,5\r\n");
     Path second = stage("week2", "b1,Jane Doe,jane@v,5,5,5\r\nb2,Bob,bob@u,5,5,5\r\n");
     CoursePeople people = new CoursePeople();
-    people.recordDownload(
-        "",
-        List.of(
-            new DownloadEntry("b1", "Jane Doe", "jane@v", "", "", "", null, "", DateNotes.NONE)),
-        null,
-        List.of());
+    people
+        .submissions()
+        .recordDownload(
+            "",
+            List.of(
+                new DownloadEntry(
+                    "b1", "Jane Doe", "jane@v", "", "", "", null, "", DateNotes.NONE)),
+            List.of(),
+            List.of());
 
     assertThat(StageSum.write(new ResultFolder(second), List.of(first, second), people))
         .content()

@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.Student;
 import paxoslab.gradebook.CourseTotal;
-import paxoslab.util.Phrases;
 
 /** Prints a course's table of grades and the paths of its exported files. */
 record CourseReport(Surroundings surroundings, CourseTotal total) {
@@ -27,14 +26,7 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
       surroundings.out().println("and " + (rows.size() - MAX_ROWS) + " more in grades.csv");
     }
     surroundings.out().println();
-    long onHold = rows.stream().filter(row -> !row.isFinal()).count();
-    if (onHold > 0) {
-      surroundings
-          .out()
-          .println(
-              "%s without a total, until you have reviewed the open cases"
-                  .formatted(Phrases.count(onHold, "student")));
-    }
+
     String futureLabs =
         total.labs().stream()
             .filter(lab -> lab.futureDueDay() != null)

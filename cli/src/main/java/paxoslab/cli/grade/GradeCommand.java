@@ -22,6 +22,7 @@ import paxoslab.pipeline.GradeExport;
 import paxoslab.pipeline.GradingPipeline;
 import paxoslab.pipeline.MergedFolders;
 import paxoslab.pipeline.PartMerge;
+import paxoslab.pipeline.PartRecord;
 import paxoslab.pipeline.SubmittedFiles;
 import paxoslab.util.files.Folders;
 import picocli.CommandLine.Command;
@@ -45,17 +46,20 @@ import picocli.CommandLine.Parameters;
       "Each DIR is one submission: a directory, a zip, a tar or a single source. Its",
       "name, without .zip, .tar or .java, identifies the submission.",
       "",
-      "Without --lab, this grades the labs that course.json names, or else part A.",
-      "If course.json names several labs, each one that a submission holds is graded,",
-      "and results/grades.csv has one row with all labs for each student.",
+      "If course.json names several labs, start the folder with only --roster, and",
+      "then give each download with its --lab. In a new folder, a command without",
+      "--lab grades every lab in the files. Without course.json, it grades part A.",
+      "",
+      "A grade is open if something that it depends on was not stated. It has no",
+      "score, upload row or total, and each command lists it with its remedy.",
       "",
       "Without submissions, it runs no test, and writes the tables and pages again.",
-      "With only --roster, it starts a folder for all labs; then give each download",
-      "with its --lab. Later runs into the same folder keep --rubric and --base.",
+      "Later runs into the same folder keep --rubric and --base.",
       "",
       "Examples:",
       "  ./lab grade --in download.zip --roster worksheet.csv --out results",
       "  ./lab grade --in submissions --out results --jobs 2",
+      "  ./lab grade --lab A --roster extensions.csv --out results",
       "  ./lab grade --in submissions --out results-b --lab B",
       "  ./lab grade --in submissions --out results --regrade ada,bob",
       "  ./lab grade --out results            after you have edited changes.csv",
@@ -66,8 +70,8 @@ import picocli.CommandLine.Parameters;
       "If LAB_SECRET_SEED is set, the tests also run with seeds derived from it. Only",
       "you can read the results. Formats: gradescope, classroom, autolab, junit,",
       "csv, excel, canvas, moodle, html. See docs/instructor/grading.md.",
-      "Exit status: 0 all submissions are graded, 1 some need review or have no",
-      "result yet, 2 the command could not run, 130 it was interrupted."
+      "Exit status: 0 all grades are final, 1 some are open or missing, 2 the command",
+      "could not run, 130 it was interrupted."
     })
 public final class GradeCommand extends LabCommand {
   @Parameters(
@@ -110,9 +114,8 @@ public final class GradeCommand extends LabCommand {
       names = "--roster",
       paramLabel = "FILE",
       description =
-          "Students' names and submission times: a .csv file, which may be Moodle's grading"
-              + " worksheet or Canvas's gradebook export. You get a copy of those with the grades filled in.")
-  private @Nullable Path roster;
+          "A .csv file with names, groups or dates; may be repeated. Moodle's grading worksheet and Canvas's gradebook export are filled in with the grades. Without submissions, your own table is a correction.")
+  private List<Path> rosters = List.of();
 
   @Option(
       names = "--regrade",
@@ -188,7 +191,7 @@ public final class GradeCommand extends LabCommand {
     }
     GradeExport export = new GradeExport(exportFormats(), publish, resolveAll(earlierStages));
     Shard parsedShard = shard == null ? null : Shard.parse(shard);
-    Path rosterFile = roster == null ? null : file(roster);
+    List<Path> rosterFiles = resolveAll(rosters);
     ResultFolder results = new ResultFolder(file(out));
     migration.migrate(results);
     List<ResultFolder> mergeSources = foldersToMerge(results, migration);
@@ -201,8 +204,11 @@ public final class GradeCommand extends LabCommand {
                 rootCommand(), options, sandbox, secret, results, mergeSources, migration)
             .resolve(submissionFolders(), hasSubmissions, !earlierStages.isEmpty());
     LoweredGrades lowered = new LoweredGrades(surroundings(), results);
-    GradeConsole console =
-        new GradeConsole(surroundings(), course, jobs, parsedShard != null, lowered);
+    // A shard's folder stays provisional until other files are graded into it.
+    boolean isShard =
+        parsedShard != null
+            || (!hasSubmissions && mergeSources.isEmpty() && PartRecord.read(results).isPresent());
+    GradeConsole console = new GradeConsole(surroundings(), course, jobs, isShard, lowered);
     if (compareFolder != null) {
       console.compareWith(migration.view(new ResultFolder(file(compareFolder))));
     }
@@ -212,15 +218,17 @@ public final class GradeCommand extends LabCommand {
       if (hasSubmissions) {
         SubmittedFiles submitted =
             new SubmittedFiles(
-                resolveAll(paths), resolveAll(downloads), rosterFile, regrade, parsedShard);
+                resolveAll(paths), resolveAll(downloads), rosterFiles, regrade, parsedShard);
         submitted.requireApartFrom(results);
-        try (GradingPipeline pipeline = new GradingPipeline(course, export, console)) {
+        try (GradingPipeline pipeline =
+            new GradingPipeline(course, export, rosterFiles, isShard, console)) {
           isFinished = submitted.grade(pipeline, jobs);
         }
       } else {
-        MergedFolders folders = new MergedFolders(course, mergeSources, rosterFile, console);
-        try (GradingPipeline pipeline = new GradingPipeline(course, export, console)) {
-          new PartMerge(pipeline, folders).run(rosterFile);
+        MergedFolders folders = new MergedFolders(course, mergeSources, rosterFiles, console);
+        try (GradingPipeline pipeline =
+            new GradingPipeline(course, export, rosterFiles, isShard, console)) {
+          new PartMerge(pipeline, folders).run(rosterFiles);
         }
       }
       if (isRubricNamed) {

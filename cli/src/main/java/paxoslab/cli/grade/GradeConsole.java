@@ -18,9 +18,7 @@ import paxoslab.course.grading.RoundListener;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SavedWorksheets;
-import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.ScoreComparison;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.RecordingNotice;
@@ -73,6 +71,9 @@ final class GradeConsole implements PipelineListener {
    * unnoticed.
    */
   private boolean mayLackShards;
+
+  /** The course's totals, once they are written. */
+  private List<CourseTotal.Row> totalRows = List.of();
 
   private int status = ExitStatus.PASSED;
 
@@ -127,28 +128,15 @@ final class GradeConsole implements PipelineListener {
     if (!roster.unusedColumns().isEmpty()) {
       note(name + ": not used: " + String.join(", ", roster.unusedColumns()));
     }
-    if (submitters.isEmpty()
-        && !course.isLabNamed()
-        && roster.rows().stream().anyMatch(row -> row.student().hasDates())
-        && course.hasResults(course.results())) {
-      warn("the dates in " + name + " change no grade; name their lab with --lab");
-    }
-    Optional<String> timeZoneNotice = course.rubric().zone().assumedZoneNotice();
-    if (timeZoneNotice.isPresent()
-        && Worksheet.read(file).filter(Worksheet::isFromMoodle).isPresent()) {
-      surroundings.out().println(timeZoneNotice.get());
-    } else if (roster.unusedColumns().size() >= MIN_UNUSED_WORKSHEET_COLUMNS
+    if (roster.unusedColumns().size() >= MIN_UNUSED_WORKSHEET_COLUMNS
         && submitters.stream().anyMatch(DownloadEntry::isFromMoodle)) {
       warn(name + " isn't filled in; if it is Moodle's worksheet, give it as it was exported");
     }
   }
 
   @Override
-  public void newStudents(Path roster, List<String> names) {
-    warn(
-        surroundings.named(roster)
-            + " has new students; check their spelling: "
-            + PrintableNames.firstFew(names));
+  public void newStudents(List<String> names) {
+    note("new in the class list: " + PrintableNames.firstFew(names));
   }
 
   @Override
@@ -159,16 +147,6 @@ final class GradeConsole implements PipelineListener {
   @Override
   public void recorded(List<RecordingNotice> notices) {
     RecordingReport.print(surroundings.out(), notices);
-  }
-
-  @Override
-  public void datesUnused(List<String> names) {
-    // The other shards have the rest of the roster's submissions.
-    if (!isShard && !names.isEmpty()) {
-      PeopleReport.printList(
-          surroundings.out(), "The dates for these names apply to no submission yet:", names);
-      note("To remove a misspelled name, give its row again with an empty date.");
-    }
   }
 
   @Override
@@ -200,15 +178,8 @@ final class GradeConsole implements PipelineListener {
     VersionReport versions = new VersionReport(surroundings, grades, delivered);
     versions.print();
 
-    GradeReport report =
-        new GradeReport(surroundings, course.results(), grades, course.hasTotal(), isShard);
-    int labStatus =
-        report.print(versions.deliveredResults(), oldScoresByLab.get(grades.lab().key()));
-    status = Math.max(status, labStatus);
-    if (UploadHoldReport.print(
-        surroundings.out(), grades.grades().stream().map(Grade::student).toList())) {
-      status = ExitStatus.FAILED;
-    }
+    GradeReport report = new GradeReport(surroundings, grades, course.hasTotal(), isShard);
+    report.print(versions.deliveredResults(), oldScoresByLab.get(grades.lab().key()));
   }
 
   @Override
@@ -218,8 +189,7 @@ final class GradeConsole implements PipelineListener {
       boolean needsReview = !submission.whyUnclear().isEmpty();
       if (needsReview) {
         note("look at %s: %s".formatted(submission.name(), submission.whyUnclear()));
-        GradeReport.repairAdvice(surroundings, course.results(), submission.name())
-            .ifPresent(this::note);
+
         status = ExitStatus.FAILED;
       } else if (!submission.hasSolution()) {
         stubsOnly.add(submission.name());
@@ -244,10 +214,7 @@ final class GradeConsole implements PipelineListener {
     }
     new UploadReport(surroundings, course.results(), book.total(), book.uploads())
         .print(new SavedWorksheets(course.results()).all());
-    if (UploadHoldReport.print(
-        surroundings.out(), book.total().rows().stream().map(CourseTotal.Row::student).toList())) {
-      status = ExitStatus.FAILED;
-    }
+    totalRows = book.total().rows();
     List<String> withoutResults =
         book.total().rows().stream()
             .filter(CourseTotal.Row::isEmpty)
@@ -275,18 +242,11 @@ final class GradeConsole implements PipelineListener {
 
   @Override
   public void finished(CoursePeople people, List<LabGrades> labs) throws IOException {
-    if (PeopleReport.printGradesOnHold(surroundings, course.results(), people, labs)) {
+    if (new HoldReport(surroundings, course, people).print(labs, totalRows)) {
       status = ExitStatus.FAILED;
-    }
-    for (LabGrades lab : labs) {
-      if (!isShard && new UnmatchedGroupsReport(people, lab).print(surroundings.out())) {
-        status = ExitStatus.FAILED;
-      }
     }
     if (isShard) {
       note("These grades are provisional; --merge decides which versions count.");
-    } else if (new OutdatedGrades(surroundings, course).printIfAny(labs)) {
-      status = ExitStatus.FAILED;
     }
   }
 

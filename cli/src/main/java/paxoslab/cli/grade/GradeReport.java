@@ -10,15 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Surroundings;
-import paxoslab.course.download.HandedInFolder;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Status;
@@ -27,7 +24,6 @@ import paxoslab.course.results.ResultInputs;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreComparison;
-import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
 import paxoslab.pipeline.LabGrades;
@@ -43,22 +39,18 @@ import paxoslab.util.Phrases;
  * @param isShard true if this machine graded only a share of the class, so that missing students
  *     are expected
  */
-record GradeReport(
-    Surroundings surroundings,
-    ResultFolder topFolder,
-    LabGrades lab,
-    boolean inCourse,
-    boolean isShard) {
+record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, boolean isShard) {
+
   private static final int MAX_NAME_WITH_ID = 72;
 
   /**
-   * Prints the summary. Returns the exit status, which is a failure if anything needs review.
+   * Prints the summary.
    *
    * @param submissions the names of the results that belong to this command's submissions; the
    *     folder may also have results from earlier commands
    * @param oldScores the scores to compare with, or null without {@code --compare}
    */
-  int print(List<String> submissions, ScoreComparison.@Nullable Baseline oldScores)
+  void print(List<String> submissions, ScoreComparison.@Nullable Baseline oldScores)
       throws IOException {
     if (oldScores == null) {
       printNewMaximum();
@@ -71,16 +63,9 @@ record GradeReport(
     List<Grade> newGrades =
         allGrades.stream().filter(grade -> newNames.contains(grade.name())).toList();
     printCounts(newGrades, newNames);
-    List<String> damaged = damagedResults();
 
     Gradebook book = lab.book();
-    GradeWarnings warnings =
-        new GradeWarnings(
-            surroundings,
-            book.rubric(),
-            lab.formats(),
-            lab.canvasGroups(),
-            lab.outcome().peopleMarkedLate());
+    GradeWarnings warnings = new GradeWarnings(surroundings, book.rubric(), lab.formats());
     if (!inCourse) {
       sandboxes(newGrades).forEach(this::note);
       if (!isShard) {
@@ -95,16 +80,20 @@ record GradeReport(
     warnings.warnAboutWithheldRows(book, lab.grades());
     for (ResultFolder backup : lab.backups()) {
       String folder = surroundings.named(backup.root());
-      note(folder + "  the replaced results; --compare " + folder);
+      note(
+          folder
+              + (backup.names().isEmpty()
+                  ? "  --merge it to undo this command"
+                  : "  the replaced results, for --compare; --merge it to undo"));
     }
 
-    List<Grade> toReview =
-        newGrades.stream().filter(grade -> grade.result().status().needsStaff()).toList();
-    printReviewNotes(toReview, damaged);
-    boolean hasUnclearDates = warnings.warnAboutUnreadableDates(lab.grades());
-    return toReview.isEmpty() && damaged.isEmpty() && !hasUnclearDates
-        ? ExitStatus.PASSED
-        : ExitStatus.FAILED;
+    for (String name : damagedResults()) {
+      note(
+          "%s is damaged; grade it again with --regrade %s"
+              .formatted(
+                  surroundings.named(book.results().resultFile(name)),
+                  PrintableNames.shorten(name)));
+    }
   }
 
   /** Prints how many submissions this command graded, and how many results were already there. */
@@ -154,35 +143,6 @@ record GradeReport(
     }
   }
 
-  private void printReviewNotes(List<Grade> toReview, List<String> damaged) {
-    for (Grade grade : toReview) {
-      printReviewNote(grade.name(), PrintableNames.sanitize(grade.remark()));
-      SubmissionId files = lab.outcome().counting().get(grade.name());
-      if (files != null && grade.result().status() == Status.NEEDS_A_LOOK) {
-        repairAdvice(surroundings, topFolder, files.name()).ifPresent(surroundings.out()::println);
-      }
-    }
-    for (String name : damaged) {
-      String file = surroundings.named(lab.book().results().resultFile(name));
-      printReviewNote(
-          name,
-          "%s is damaged, so the files above lack this submission; grade it again with --regrade %s"
-              .formatted(file, PrintableNames.shorten(name)));
-    }
-  }
-
-  /** Says where to repair an upload; empty for a submission that is graded where it lies. */
-  static Optional<String> repairAdvice(
-      Surroundings surroundings, ResultFolder topFolder, String submission) {
-    return new HandedInFolder(topFolder)
-        .archive(submission)
-        .map(archive -> surroundings.named(archive.resolveSibling(submission)))
-        .map(
-            folder ->
-                PrintableNames.sanitize(
-                    "  put the repaired files into " + folder + ", and repeat this command"));
-  }
-
   /** Describes the sandboxes that the submissions ran in, or why there was none. */
   static List<String> sandboxes(List<Grade> grades) {
     return grades.stream()
@@ -197,10 +157,6 @@ record GradeReport(
 
   private void note(String line) {
     surroundings.out().println("  " + line);
-  }
-
-  private void printReviewNote(String name, String why) {
-    surroundings.out().println("look at " + PrintableNames.shorten(name) + ": " + why);
   }
 
   private static String summary(List<Grade> grades) {

@@ -1,16 +1,13 @@
 package paxoslab.cli.grade;
 
-import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.Student;
-import paxoslab.course.people.CanvasGroups;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
 import paxoslab.course.rubric.CourseRubric;
@@ -25,14 +22,8 @@ import paxoslab.gradebook.Gradebook;
  * {@code warnAbout} method checks for one kind of problem, and prints nothing if it is absent.
  *
  * @param formats the formats in which the grades were exported
- * @param peopleMarkedLate those whose files Canvas marks as late
  */
-record GradeWarnings(
-    Surroundings surroundings,
-    CourseRubric rubric,
-    Set<ExportFormat> formats,
-    CanvasGroups canvasGroups,
-    Set<Integer> peopleMarkedLate) {
+record GradeWarnings(Surroundings surroundings, CourseRubric rubric, Set<ExportFormat> formats) {
   /**
    * Prints the warnings about the exported grades.
    *
@@ -45,8 +36,7 @@ record GradeWarnings(
     List<Grade> confirmed =
         grades.stream().filter(grade -> isIdentityClear(grade.student())).toList();
     warnAboutMissingIds(confirmed.stream().filter(Grade::isFinal).toList(), worksheets);
-    warnAboutMissingTimes(confirmed);
-    warnAboutGroups(confirmed);
+
     for (Worksheet sheet : worksheets) {
       warnAboutMissingRows(sheet, confirmed);
       warnAboutCappedBonus(sheet, confirmed);
@@ -110,25 +100,6 @@ record GradeWarnings(
     }
   }
 
-  /**
-   * Warns that only one member of a group gets a grade, because Canvas's download names only one.
-   */
-  private void warnAboutGroups(List<Grade> grades) {
-    List<String> groups =
-        grades.stream()
-            .map(Grade::student)
-            .filter(canvasGroups::lacksMembers)
-            .map(student -> PrintableNames.shorten(student.canvasSubmission()))
-            .toList();
-    if (!groups.isEmpty()) {
-      warn(
-          "only one member of these groups has its grade here: %s. Give the groups' CSV from"
-              + " Canvas's People page as --roster. Without it, the others' totals lack this lab, and"
-              + " Canvas copies the grade to them only if the assignment doesn't grade them individually",
-          String.join("; ", groups));
-    }
-  }
-
   /** Warns that anonymously graded students can't be matched to rows in Canvas's table. */
   private void warnAboutAnonymous(List<Grade> grades) {
     long anonymous = grades.stream().filter(grade -> grade.student().isAnonymous()).count();
@@ -138,87 +109,6 @@ record GradeWarnings(
               + " grades are posted. canvas-feedback.zip still reaches them: re-upload it, and"
               + " enter the scores in SpeedGrader",
           anonymous, grades.size());
-    }
-  }
-
-  /**
-   * Lists the unreadable dates, whether or not they put a grade on hold.
-   *
-   * @return true if they put a grade on hold
-   */
-  boolean warnAboutUnreadableDates(List<Grade> grades) {
-    PrintWriter out = surroundings.out();
-    List<String> onHold =
-        grades.stream()
-            .filter(grade -> !grade.unreadableDates().isEmpty())
-            .map(grade -> grade.student().name())
-            .toList();
-    // The list may be cut short, so begin with the cells that put a grade on hold.
-    List<String> unreadableCells =
-        grades.stream()
-            .sorted(Comparator.comparing(grade -> grade.unreadableDates().isEmpty()))
-            .flatMap(grade -> grade.student().dateNotes().unreadableCells().stream())
-            .distinct()
-            .toList();
-    if (!onHold.isEmpty()) {
-      out.printf(
-          "%nNo grade yet, because a date is unclear: %s%n", PrintableNames.firstFew(onHold));
-    }
-    rubric.late().ambiguities().forEach(field -> warn("%s", field));
-    if (!unreadableCells.isEmpty()) {
-      PeopleReport.printList(
-          out,
-          onHold.isEmpty()
-              ? "These dates are missing or unreadable, but change no score:"
-              : "These dates are missing or unreadable:",
-          unreadableCells);
-      out.println(
-          "Give a table with a column \"submitted\" or \"due\" as --roster, with dates such as");
-      out.println(
-          "2026-10-12 23:59. If a platform wrote the dates, export them in English instead.");
-    }
-    return !onHold.isEmpty();
-  }
-
-  /**
-   * Warns if the late policy can't be applied because due dates or submission times are missing.
-   */
-  private void warnAboutMissingTimes(List<Grade> grades) {
-    // An unreadable time gets its own warning.
-    List<Student> withoutTime =
-        grades.stream()
-            .map(Grade::student)
-            .filter(
-                student ->
-                    student.submitted() == null && student.dateNotes().unreadableTime().isEmpty())
-            .toList();
-    if (!rubric.late().hasPenalty() || grades.isEmpty()) {
-      return;
-    }
-    List<String> markedLate =
-        withoutTime.stream()
-            .filter(student -> peopleMarkedLate.contains(student.person()))
-            .map(Student::name)
-            .toList();
-    if (grades.stream()
-        .allMatch(grade -> grade.due() == null && grade.unreadableDates().isEmpty())) {
-      warn("the rubric has a late policy but no due date, so nobody counts as late; add \"due\"");
-    } else if (!markedLate.isEmpty()) {
-      warn(
-          "these students have no submission time, so they count as on time, although Canvas marks"
-              + " them as late: %s. Give a table with a column \"submitted\" as --roster",
-          String.join("; ", markedLate));
-    } else if (!withoutTime.isEmpty()) {
-      // replyTo() is the prefix for feedback files, which only Canvas's downloads have.
-      boolean isFromCanvas = !withoutTime.get(0).replyTo().isEmpty();
-      warn(
-          "%d of %d students have no submission time, so they count as on time (%s); give %s as --roster",
-          withoutTime.size(),
-          grades.size(),
-          PrintableNames.firstFew(withoutTime.stream().map(Student::name).toList()),
-          isFromCanvas
-              ? "a table with a column \"submitted\""
-              : "Moodle's worksheet of this download, or a table with a column \"submitted\",");
     }
   }
 

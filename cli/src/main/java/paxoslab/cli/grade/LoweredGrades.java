@@ -1,7 +1,6 @@
 package paxoslab.cli.grade;
 
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -80,26 +79,22 @@ final class LoweredGrades {
     if (change.cause() == Cause.VERSION && delivered.isEmpty()) {
       return "If that is wrong, correct the dates, or grade the right files again.";
     }
-    boolean hasBackup =
-        grades.backups().stream()
-            .anyMatch(backup -> Files.exists(backup.resultFile(change.submission())));
-    if (hasBackup && (change.cause() == Cause.VERSION || change.cause() == Cause.REGRADED)) {
+    boolean isFromFiles = change.cause() == Cause.VERSION || change.cause() == Cause.REGRADED;
+    if (!grades.backups().isEmpty() && isFromFiles) {
       List<String> folders =
           grades.backups().stream().map(backup -> shellArgument(backup.root())).toList();
       return "To undo: ./lab grade --merge " + String.join(" ", folders) + " " + outOption;
     }
-    String lab = grades.lab().key();
+
     Path changes = grades.lab().results().root().resolve(ResultFolder.CHANGES);
     return switch (change.cause()) {
-      case VERSION, REGRADED ->
-          "If that is wrong, grade the earlier files with their roster and %s."
-              .formatted(grades.lab().isGradedAlone() ? "--regrade" : "--lab " + lab);
+      case VERSION, REGRADED -> "If that is wrong, grade the earlier files with --regrade.";
       case RUBRIC -> "If that is wrong, restore the rubric, and run this command again.";
       case DATES -> "If a date is wrong, correct the roster or the rubric, and grade again.";
       case BY_HAND ->
           "If that is wrong, correct %s, and run%n    ./lab grade %s"
               .formatted(surroundings.named(changes), outOption);
-      case OPEN -> "Resolve the problems above, and grade again.";
+      case OPEN -> "The list of open grades has the remedy.";
       case REMOVED -> "If that is wrong, grade their files with a roster that names them.";
     };
   }

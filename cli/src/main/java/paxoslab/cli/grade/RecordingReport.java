@@ -34,11 +34,9 @@ final class RecordingReport {
       case AUTHORS_CORRECTED -> "The roster corrects the authors of these submissions:";
       case AUTHORS_KEPT ->
           "These authors stay; to change them, give your own table alone with --lab:";
-      case FILES_REPLACED -> "These files replace earlier ones, and count as submitted on:";
-      case TIME_KEPT ->
-          "These times stay; to change one, grade its files with a new table and --lab:";
-      case NEWER_FILES_KEPT ->
-          "These students aren't in this download, so their newer files still count:";
+
+      case TIME_KEPT -> "These times stay; to change one, give your own table alone with --lab:";
+
       case DEADLINE_KEPT ->
           "These deadlines stay; to change one, give your own table alone with --lab:";
     };

@@ -1,17 +1,9 @@
 package paxoslab.cli.grade;
 
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import paxoslab.cli.common.Surroundings;
-import paxoslab.course.results.ResultFolder;
-import paxoslab.course.results.ResultInputs;
-import paxoslab.course.scores.Grade;
-import paxoslab.course.scores.PointChange;
-import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.course.versions.VersionDecision;
 import paxoslab.course.versions.VersionVerdict;
@@ -19,101 +11,20 @@ import paxoslab.pipeline.LabGrades;
 import paxoslab.util.Phrases;
 
 /**
- * Reports what became of resubmissions. A student may submit several versions of a lab, of which
- * one counts for the grade. This class names the versions that newly count and those that don't,
- * with the reason and the way to override it.
+ * Reports what became of resubmissions: the versions that newly count, and the given ones that
+ * don't.
  *
  * @param delivered the submissions that were given to this command
  */
 record VersionReport(Surroundings surroundings, LabGrades grades, Set<SubmissionId> delivered) {
-  void print() throws IOException {
-    boolean lacksDueDate = !grades.lab().isGradedAlone() && grades.lab().rubric().due() == null;
-    printIfAny(
-        newlyCounting(),
-        lacksDueDate
-            ? "%s changed since the last grading. The new version counts, because this lab%nhas no due date in course.json"
-            : "Another version now counts for %s");
-    printKeptChanges();
-    printIfAny(
-        withOutdatedResult(), "The new result of %s is from other tests; grade those files again");
+  void print() {
+    printIfAny(newlyCounting(), "Another version now counts for %s");
+    boolean isAnyOlder =
+        printIfAny(deliveredWith(VersionVerdict.REPLACED), "A newer version counts instead of %s");
     if (printIfAny(
-        deliveredWith(VersionVerdict.NOT_BETTER),
-        "%s would raise no grade of this lab, so nothing changes")) {
-      surroundings
-          .out()
-          .println(
-              "  their results are in "
-                  + surroundings.named(grades.lab().results().otherVersions().root()));
-    }
-    printIfAny(
-        deliveredWith(VersionVerdict.FOR_LATER_LAB),
-        "%s for a later lab changed this lab after its due date; earlier grades stay");
-    if (printIfAny(
-        deliveredWith(VersionVerdict.LATE),
-        "%s arrived again after the due date, so earlier grades stay")) {
-      surroundings
-          .out()
-          .println("  --regrade NAME accepts a late version; --roster supplies a missing time");
-    }
-    if (printIfAny(
-        deliveredWith(VersionVerdict.REPLACED), "A newer version counts instead of %s")) {
-      String option =
-          grades.lab().isGradedAlone() ? "--regrade NAME" : "--lab " + grades.lab().key();
-      surroundings
-          .out()
-          .println("  to make an older version count, grade just its files with " + option);
-    }
-    List<VersionDecision> setAside =
-        grades.outcome().decisions(VersionVerdict.SET_ASIDE).stream()
-            .filter(version -> !delivered.isEmpty() || version.previousVerdict != version.verdict)
-            .toList();
-    if (printIfAny(setAside, "You have set aside a version of %s")) {
-      surroundings.out().println("  to change that, grade the files again with --regrade NAME");
-    }
-  }
-
-  /**
-   * Lists the manual changes that now apply to another version, or to a result with other points.
-   */
-  private void printKeptChanges() {
-    Set<Integer> withNewVersion =
-        newlyCounting().stream()
-            .map(version -> version.student.person())
-            .collect(Collectors.toSet());
-    Set<String> regraded =
-        grades.scoreChanges().stream()
-            .filter(
-                change ->
-                    change.cause() == ScoreChange.Cause.REGRADED
-                        || change.cause() == ScoreChange.Cause.RUBRIC)
-            .map(ScoreChange::submission)
-            .collect(Collectors.toSet());
-    List<Grade> affected =
-        grades.grades().stream()
-            .filter(grade -> !grade.changes().isEmpty())
-            .filter(
-                grade ->
-                    withNewVersion.contains(grade.student().person())
-                        || regraded.contains(grade.name()))
-            .toList();
-    if (!affected.isEmpty()) {
-      surroundings
-          .out()
-          .printf(
-              "These changes by hand now apply to a new result; check them in%n%s:%n",
-              surroundings.named(grades.lab().results().root().resolve(ResultFolder.CHANGES)));
-    }
-    for (Grade grade : affected) {
-      String changes =
-          grade.changes().stream().map(PointChange::signedPoints).collect(Collectors.joining(" "));
-      surroundings
-          .out()
-          .printf(
-              "  %s: %s, so %s of %d%n",
-              PrintableNames.sanitize(grade.student().distinguishingName()),
-              changes,
-              grade.scoreText(),
-              grade.result().points());
+            deliveredWith(VersionVerdict.SET_ASIDE), "You chose another version instead of %s")
+        || isAnyOlder) {
+      surroundings.out().println("  to make these files count, grade them with --regrade NAME");
     }
   }
 
@@ -143,29 +54,6 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
                 version.previousVerdict != VersionVerdict.COUNTS
                     && hadGrade.contains(version.student.person()))
         .toList();
-  }
-
-  /**
-   * The versions from earlier commands that now count, but were graded with other settings than the
-   * results that they replace.
-   */
-  private List<VersionDecision> withOutdatedResult() throws IOException {
-    List<VersionDecision> outdated = new ArrayList<>();
-    for (VersionDecision version : newlyCounting()) {
-      String name = Objects.requireNonNull(version.resultName);
-      ResultInputs inputs = grades.lab().results().read(name).orElseThrow().inputs();
-      for (ResultFolder replaced : grades.backups()) {
-        boolean differs =
-            replaced
-                .read(name)
-                .filter(old -> !old.inputs().differencesTo(inputs).isEmpty())
-                .isPresent();
-        if (differs && !delivered.contains(version.files())) {
-          outdated.add(version);
-        }
-      }
-    }
-    return outdated;
   }
 
   /**

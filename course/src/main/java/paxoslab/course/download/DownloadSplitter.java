@@ -245,7 +245,10 @@ final class DownloadSplitter {
     }
     boolean isReadable = !entry.attemptTime().startsWith(DownloadFormat.UNREADABLE_TIME_PREFIX);
     Instant time = isReadable ? zone.toInstant(LocalDateTime.parse(entry.attemptTime())) : null;
-    return entry.student().withPlatformTime(time, "the time in the name \"%s\"".formatted(name));
+    return entry
+        .student()
+        .withPlatformTime(
+            time, "the time in the name \"%s\"".formatted(name), /* lacksZone= */ true);
   }
 
   private void readSakaiFiles() throws IOException {
@@ -313,24 +316,6 @@ final class DownloadSplitter {
 
   List<DownloadEntry> students() {
     return students.values().stream().flatMap(List::stream).toList();
-  }
-
-  /**
-   * A note on the zone that was assumed for the times in the file names, if one had to be assumed.
-   */
-  Optional<String> zoneNotice() {
-    boolean hasTimes = format == DownloadFormat.BLACKBOARD || format == DownloadFormat.BRIGHTSPACE;
-    return hasTimes ? zone.assumedZoneNotice() : Optional.empty();
-  }
-
-  /** A note on submissions that are marked late without a time, if there are any. */
-  Optional<String> lateNotice() {
-    if (markedLate.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        "marked as late by Canvas, which doesn't say by how much, so the mark deducts nothing: "
-            + String.join(", ", markedLate.values()));
   }
 
   /**

@@ -76,7 +76,9 @@ record GradescopeMetadata(Iterator<Event> events) {
             new DownloadEntry(submission, shownName, email, "", sid, "", null, "", DateNotes.NONE);
         String cell = "%s: \"%s\" as created_at of %s".formatted(FILE, created, submission);
         students.add(
-            created.isEmpty() ? student : student.withPlatformTime(parseTime(created), cell));
+            created.isEmpty()
+                ? student
+                : student.withPlatformTime(parseTime(created), cell, /* lacksZone= */ false));
       }
       studentsBySubmission.put(submission, students);
     }

@@ -28,7 +28,7 @@ import paxoslab.util.files.WrittenFiles;
  * scratch folder until {@link #commit}, so a rejected command replaces none.
  */
 public final class HandedInFolder implements Closeable {
-  static final String NAME = "handed-in";
+  public static final String NAME = "handed-in";
 
   /** Decides which upload a repair is for, when an upload comes that isn't the one beside it. */
   public interface RepairMatcher {

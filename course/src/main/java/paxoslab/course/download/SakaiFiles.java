@@ -88,13 +88,16 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
     }
     // The staff may have corrected the table, so its time wins. An unreadable time puts the grade
     // on hold.
-    Instant time =
-        DateColumn.parseTime(timeInTable.isEmpty() ? timeInFile : timeInTable, zone).orElse(null);
+    String text = timeInTable.isEmpty() ? timeInFile : timeInTable;
+    Instant time = DateColumn.parseTime(text, zone).orElse(null);
+    boolean lacksZone = DateColumn.parseWithOffset(text).isEmpty();
     String location =
         timeInTable.isEmpty()
             ? "%s/%s: \"%s\"".formatted(fromFolderName.submission(), TIME_FILE, timeInFile)
             : DateNotes.describeCell(table, row.orElseThrow(), column);
-    return students.stream().map(student -> student.withPlatformTime(time, location)).toList();
+    return students.stream()
+        .map(student -> student.withPlatformTime(time, location, lacksZone))
+        .toList();
   }
 
   /** The column with the times, by its English name or by its content; -1 if there is none. */

@@ -121,8 +121,7 @@ public final class Submissions {
     List<String> notes = new ArrayList<>(List.of(contents.summary()));
     notes.addAll(notGradedNote(contents.ignoredEntries));
     List<Path> unpacked = contents.unpack(handedIn);
-    contents.zoneNotice().ifPresent(notes::add);
-    contents.lateNotice().ifPresent(notes::add);
+
     return new Found(unpacked, contents.students(), notes, contents.markedLate());
   }
 

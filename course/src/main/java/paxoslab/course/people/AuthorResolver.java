@@ -2,12 +2,14 @@ package paxoslab.course.people;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
@@ -20,10 +22,10 @@ import paxoslab.course.people.SubmissionIndex.LabSubmission;
  * first of these sources that has any:
  *
  * <ol>
- *   <li>the roster that came with the download;
+ *   <li>the rosters that came with the download;
  *   <li>the download's list of team members, on the platforms that have one;
- *   <li>on Canvas, the uploader's group in an earlier submission or roster;
- *   <li>an earlier submission with the same name, in this lab or by a team in another lab;
+ *   <li>on Canvas, the uploader's group in an earlier submission or roster of this lab;
+ *   <li>an earlier submission with the same name, or an earlier roster, of this lab;
  *   <li>the student's name in the download.
  * </ol>
  */
@@ -35,19 +37,21 @@ final class AuthorResolver {
   /** The students as the download names them, at least one per submission. */
   private final Map<String, List<DownloadEntry>> entriesBySubmission = new LinkedHashMap<>();
 
-  /** The roster's name in {@link KnownPeople#tables}. */
-  private final String rosterTable;
+  /** The rosters that came with the download. The first that names a submission decides. */
+  private final Map<RosterFile, RosterAuthors> rosters = new LinkedHashMap<>();
 
-  private final boolean isMoodleWorksheet;
-  private final RosterAuthors rosterAuthors;
+  /**
+   * The name in {@link KnownPeople#tables} of Moodle's worksheet among them; null if there is none.
+   */
+  private @Nullable String worksheet;
 
   /** The groups in all rosters so far. */
   private final GroupIndex<String> groups;
 
   /** True if the download is named after the groups of Moodle's worksheet. */
-  private final boolean hasMoodleGroupFolders;
+  private boolean hasMoodleGroupFolders;
 
-  /** All rosters so far, newest first; empty unless the download is from Canvas. */
+  /** The tables that have listed this lab's teams, newest first. */
   private final List<RosterAuthors> earlierRosters = new ArrayList<>();
 
   /** The ids that the download has for its uploaders. */
@@ -58,28 +62,36 @@ final class AuthorResolver {
       KnownPeople known,
       String lab,
       List<DownloadEntry> entries,
-      @Nullable RosterFile roster) {
+      List<RosterFile> given,
+      List<List<Integer>> teamTables) {
     this.index = index;
     this.known = known;
     this.lab = lab;
     for (DownloadEntry entry : entries) {
       entriesBySubmission.computeIfAbsent(entry.submission(), key -> new ArrayList<>()).add(entry);
     }
-    rosterTable = roster == null ? KnownPeople.EMPTY_TABLE : known.addTable(roster);
-    isMoodleWorksheet = roster != null && roster.isFromMoodle() && !roster.rows().isEmpty();
-    groups = known.groups();
-    rosterAuthors = new RosterAuthors(known, known.rows(rosterTable), entriesBySubmission.keySet());
-    hasMoodleGroupFolders =
-        isMoodleWorksheet
-            && entries.stream()
-                .anyMatch(entry -> entry.isFromMoodle() && rosterAuthors.hasGroup(entry.name()));
-    uploaderIds = entries.stream().map(DownloadEntry::id).collect(Collectors.toSet());
-    if (entries.stream().anyMatch(entry -> !entry.replyTo().isEmpty())) {
-      known
-          .tables
-          .values()
-          .forEach(rows -> earlierRosters.add(0, new RosterAuthors(known, rows, Set.of())));
+    // A table of dates may name only one partner, and the staff's teams correct the platform's.
+    List<RosterFile> sorted = new ArrayList<>(given);
+    Collections.reverse(sorted);
+    sorted.sort(
+        Comparator.comparing(RosterFile::mayBePartial).thenComparing(RosterFile::isFromPlatform));
+    for (RosterFile roster : sorted) {
+      String table = known.addTable(roster);
+      RosterAuthors authors =
+          new RosterAuthors(known, known.rows(table), entriesBySubmission.keySet());
+      rosters.put(roster, authors);
+      if (roster.isFromMoodle() && !roster.rows().isEmpty()) {
+        worksheet = table;
+        hasMoodleGroupFolders |=
+            entries.stream()
+                .anyMatch(entry -> entry.isFromMoodle() && authors.hasGroup(entry.name()));
+      }
     }
+    teamTables.forEach(
+        rows ->
+            earlierRosters.add(0, new RosterAuthors(known, rows, entriesBySubmission.keySet())));
+    groups = known.groups();
+    uploaderIds = entries.stream().map(DownloadEntry::id).collect(Collectors.toSet());
   }
 
   void recordAuthors() {
@@ -90,8 +102,9 @@ final class AuthorResolver {
           LabSubmission old = index.find(lab, name).orElse(LabSubmission.blank(lab, name));
           List<Integer> authors = resolve(old, students);
           authors.stream().filter(author -> !known.isRow(author)).forEach(namedByDownload::add);
-          String worksheet = isMoodleWorksheet ? rosterTable : old.worksheet();
-          index.put(old.withDownloadNumber(downloadNumber).withAuthors(authors, worksheet));
+          index.put(
+              old.withDownloadNumber(downloadNumber)
+                  .withAuthors(authors, worksheet == null ? old.worksheet() : worksheet));
         });
     addAsTable(namedByDownload);
   }
@@ -115,12 +128,12 @@ final class AuthorResolver {
    * @param students its entries in the download
    */
   private List<Integer> resolve(LabSubmission old, List<DownloadEntry> students) {
-    List<Integer> fromRoster = rosterAuthors.bySubmissionName(old.name(), old.authors());
-    if (fromRoster.isEmpty()) {
-      fromRoster = rosterAuthors.byGroupName(students.get(0), isMoodleWorksheet);
-    }
-    if (!fromRoster.isEmpty()) {
-      return fromRoster;
+    for (Map.Entry<RosterFile, RosterAuthors> roster : rosters.entrySet()) {
+      List<Integer> listed =
+          listedIn(roster.getValue(), old, students.get(0), roster.getKey().isFromMoodle());
+      if (!listed.isEmpty()) {
+        return listed;
+      }
     }
     if (SubmissionIndex.listsMembers(students.get(0))
         && old.authors().stream().noneMatch(known::isRow)) {
@@ -134,12 +147,23 @@ final class AuthorResolver {
         return group;
       }
     }
-    List<Integer> earlierAuthors =
-        old.authors().isEmpty() ? index.teamInAnyLab(old.name()) : old.authors();
-    if (!earlierAuthors.isEmpty()) {
-      return earlierAuthors;
+    if (!old.authors().isEmpty()) {
+      return old.authors();
+    }
+    for (RosterAuthors roster :
+        students.get(0).replyTo().isEmpty() ? earlierRosters : List.<RosterAuthors>of()) {
+      List<Integer> listed = listedIn(roster, old, students.get(0), /* isWorksheet= */ false);
+      if (!listed.isEmpty()) {
+        return listed;
+      }
     }
     return students.stream().map(student -> known.add(mentionWithoutGroup(student))).toList();
+  }
+
+  private static List<Integer> listedIn(
+      RosterAuthors roster, LabSubmission old, DownloadEntry entry, boolean isWorksheet) {
+    List<Integer> named = roster.bySubmissionName(old.name(), old.authors());
+    return named.isEmpty() ? roster.byGroupName(entry, isWorksheet) : named;
   }
 
   /**
@@ -210,11 +234,11 @@ final class AuthorResolver {
     // means a different person.
     Set<Integer> numbered = new LinkedHashSet<>(namedByDownload);
     numbered.removeIf(mention -> known.mentions.get(mention).submissionNumber().isEmpty());
-    List<Integer> rosterRows = known.rows(rosterTable);
-    if (!Collections.disjoint(
-        known.perAssignmentIds(rosterRows), known.perAssignmentIds(numbered))) {
-      numbered.addAll(rosterRows);
-      known.addTable(List.copyOf(numbered));
+    for (RosterFile roster : rosters.keySet()) {
+      List<Integer> rows = known.rows(known.addTable(roster));
+      if (!Collections.disjoint(known.perAssignmentIds(rows), known.perAssignmentIds(numbered))) {
+        known.addTable(Stream.concat(numbered.stream(), rows.stream()).distinct().toList());
+      }
     }
   }
 }

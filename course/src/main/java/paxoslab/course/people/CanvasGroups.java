@@ -47,11 +47,6 @@ public final class CanvasGroups {
             .noneMatch(this::listsTeam);
   }
 
-  /** Like {@link #lacksMembers}. */
-  public boolean mayLackMembers(Student student) {
-    return lacksMembers(student);
-  }
-
   private boolean listsTeam(int mention) {
     PersonMention author = known.mentions.get(mention);
     return author.isRow() && !(author.groups().isEmpty() && author.submission().isEmpty());

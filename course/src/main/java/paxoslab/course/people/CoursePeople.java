@@ -2,6 +2,7 @@ package paxoslab.course.people;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -12,20 +13,18 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
-import paxoslab.course.DownloadEntry;
 import paxoslab.course.Hold;
 import paxoslab.course.RosterColumn;
-import paxoslab.course.RosterRow;
 import paxoslab.course.Student;
 import paxoslab.course.StudentDetails;
 import paxoslab.course.people.PersonGrouping.Question;
@@ -49,15 +48,15 @@ import paxoslab.util.files.WholeFile;
  *
  * <p>If it is unclear whether two people are the same, this class writes a <i>question</i> into
  * {@code people.csv}, which the staff answer with yes or no. The work is delegated to {@link
- * KnownPeople} (who is who), {@link SubmissionIndex} (who submitted what), {@link MixedUpResults}
- * and {@link PendingDates}.
+ * KnownPeople} (who is who), {@link SubmissionIndex} (who submitted what) and {@link
+ * MixedUpResults}.
  */
 public final class CoursePeople {
 
   private static final String FILE = ".people.json";
 
   private static final String FORMAT = "paxoslab-people";
-  private static final int VERSION = 3;
+  private static final int VERSION = 4;
 
   /**
    * The content of the JSON file.
@@ -77,7 +76,7 @@ public final class CoursePeople {
       List<LabSubmission> works,
       List<Question> answers,
       @Nullable List<MixedUpResults.Entry> mixedUp,
-      List<PendingDates.Entry> pending,
+      boolean hasClassList,
       @Nullable JsonElement facts) {}
 
   private final KnownPeople known = new KnownPeople();
@@ -85,9 +84,6 @@ public final class CoursePeople {
 
   /** Submissions that need regrading because two students were once treated as one person. */
   private final MixedUpResults mixedUp = new MixedUpResults(known, submissions);
-
-  /** Dates from rosters for submissions that haven't arrived yet. */
-  public final PendingDates pendingDates = new PendingDates(known);
 
   /**
    * The students' submitted versions and deadlines, as JSON that {@code CourseFacts} interprets.
@@ -97,6 +93,9 @@ public final class CoursePeople {
 
   /** The students on the current roster, as mentions in the roster's order. */
   private List<Integer> classList = List.of();
+
+  /** True once a roster has listed the whole class. */
+  private boolean hasClassList;
 
   /**
    * Loads a folder's list and the staff's answers. If there is no list, builds one from the
@@ -128,6 +127,15 @@ public final class CoursePeople {
     } else if (saved.version > VERSION) {
       throw new CourseException(file + " was written by a newer version; update Paxos Lab");
     }
+    return of(saved);
+  }
+
+  /** Reads the content of a saved list. */
+  public static CoursePeople of(JsonObject saved) {
+    return of(new Gson().fromJson(saved, Saved.class));
+  }
+
+  private static CoursePeople of(Saved saved) {
     CoursePeople people = new CoursePeople();
     saved.lines.forEach(people.known::add);
     people.known.tables.putAll(saved.tables);
@@ -135,7 +143,7 @@ public final class CoursePeople {
     people.classList = saved.listed;
     people.savedFacts = saved.facts;
     saved.works.forEach(people.submissions::put);
-    people.pendingDates.entries.addAll(saved.pending);
+    people.hasClassList = saved.hasClassList;
     if (saved.mixedUp == null) {
       people.mixedUp.findIgnored();
     } else {
@@ -172,40 +180,30 @@ public final class CoursePeople {
             sortedSubmissions,
             known.questions,
             List.copyOf(mixedUp.entries),
-            List.copyOf(pendingDates.entries),
+            hasClassList,
             facts);
     WholeFile.writeDurably(
         file, (new Gson().toJson(saved) + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
   /**
-   * Replaces the class list with a roster's students. A table with the staff's own dates may list
-   * only some students, so it extends the class list instead.
+   * Adds a roster's students to the class list.
+   *
+   * @param mayReplace true if they replace the list, unless it is a table of dates, which may list
+   *     only some students
    */
-  public void updateClassList(RosterFile file) {
-    updateClassList(file, submissions.namesWithListedAuthors()::contains);
-  }
-
-  /** Likewise for a roster without files, in which an unknown submission may be a future team's. */
-  public void updateClassListWithoutFiles(RosterFile file) {
-    updateClassList(file, submission -> true);
-  }
-
-  private void updateClassList(RosterFile file, Predicate<String> isTeam) {
+  public void updateClassList(RosterFile file, boolean mayReplace) {
     List<Integer> rows = addTable(file);
-    List<Integer> updated = new ArrayList<>(file.mayBePartial() ? classList : List.of());
+    boolean replaces = mayReplace && !file.mayBePartial();
+    List<Integer> updated = new ArrayList<>(replaces ? List.of() : classList);
     Set<Integer> alreadyListed = known.people(updated);
-
-    for (int row : rows) {
-      PersonMention mention = known.mentions.get(row);
-      // A row that only gives dates for a team is not another student.
-      boolean onlyNamesSubmission =
-          file.mayBePartial() && !mention.identifiesPerson() && isTeam.test(mention.submission());
-      if (!onlyNamesSubmission && !alreadyListed.contains(personOf(row))) {
-        updated.add(row);
-      }
-    }
+    rows.stream().filter(row -> !alreadyListed.contains(personOf(row))).forEach(updated::add);
     classList = updated;
+    hasClassList |= replaces && rows.stream().anyMatch(this::identifiesPerson);
+  }
+
+  public boolean hasClassList() {
+    return hasClassList;
   }
 
   /** Reads a name in a table of dates as the id, login or email that it is. */
@@ -217,16 +215,33 @@ public final class CoursePeople {
     return PersonMention.groupNames(known.mentions);
   }
 
+  /** The people whom any table has listed under this submission or group. */
+  public Set<Integer> listedUnder(String team) {
+    return known.people(
+        IntStream.range(0, mentionCount())
+            .filter(known::isNamedInRoster)
+            .filter(
+                row ->
+                    Stream.concat(
+                            Stream.of(known.mentions.get(row).submission()),
+                            known.mentions.get(row).groups().stream())
+                        .anyMatch(
+                            name ->
+                                RosterColumn.normalize(name).equals(RosterColumn.normalize(team))))
+            .boxed()
+            .toList());
+  }
+
   /** The groups in all rosters. */
   public GroupIndex<String> groups() {
     return known.groups();
   }
 
-  /** What the earlier rosters and a new one, if any, know of the uploaders in a Canvas download. */
-  public CanvasUploaders canvasUploaders(@Nullable RosterFile roster) {
+  /** What the earlier rosters and some new ones know of the uploaders in a Canvas download. */
+  public CanvasUploaders canvasUploaders(List<RosterFile> rosters) {
     List<PersonMention> rows = new ArrayList<>(known.mentions);
     rows.removeIf(mention -> !mention.isRow());
-    if (roster != null) {
+    for (RosterFile roster : rosters) {
       roster.rows().forEach(row -> rows.add(PersonMention.fromRow(row, roster.source())));
     }
     return new CanvasUploaders(rows);
@@ -237,12 +252,7 @@ public final class CoursePeople {
     return new CanvasGroups(known, submissions, lab);
   }
 
-  /** See {@link KnownPeople#teamNames}. */
-  public Set<String> teamNames() {
-    return known.teamNames();
-  }
-
-  /** Adds a table unless it is known; returns the mention in each row. */
+  /** Adds a table unless it is known; returns the mention in each row that is about a student. */
   public List<Integer> addTable(RosterFile file) {
     return known.rows(known.addTable(file));
   }
@@ -263,40 +273,6 @@ public final class CoursePeople {
 
   public Set<Integer> unidentifiedMentions() {
     return known.unidentifiedMentions();
-  }
-
-  public long answerCount() {
-    return known.questions.stream().filter(question -> question.isSame() != null).count();
-  }
-
-  public boolean isInShortTable(int mention, RosterFile roster) {
-    return known.isInShortTable(personOf(mention), roster);
-  }
-
-  /**
-   * Adds a table unless it is known, and returns its rows by person. A row that names only a
-   * submission is about all its authors, and about nobody while that team has no files in the lab.
-   */
-  public Map<Integer, List<RosterRow>> rowsByPerson(String lab, RosterFile file) {
-    Map<Integer, List<RosterRow>> rows = new LinkedHashMap<>();
-    List<Integer> mentions = addTable(file);
-    Set<String> teamNames = teamNames();
-    for (int i = 0; i < mentions.size(); i++) {
-      RosterRow row = file.rows().get(i).student();
-      Set<Integer> authors =
-          known.isNamedInRoster(mentions.get(i))
-              ? Set.of()
-              : submissions.authorPeople(lab, row.submission());
-      if (authors.isEmpty()
-          && row.namesOnlySubmission()
-          && teamNames.contains(RosterColumn.normalize(row.submission()))) {
-        continue;
-      }
-      for (int person : authors.isEmpty() ? Set.of(personOf(mentions.get(i))) : authors) {
-        rows.computeIfAbsent(person, key -> new ArrayList<>()).add(row);
-      }
-    }
-    return rows;
   }
 
   /** Replaces the class list with rows of which several may be the same person. */
@@ -337,9 +313,7 @@ public final class CoursePeople {
       classList = other.classList.stream().map(added.mentions()::get).toList();
     }
     submissions.merge(other.submissions, added, mode);
-    other.pendingDates.entries.forEach(
-        entry ->
-            pendingDates.entries.add(entry.withMention(added.mentions().get(entry.mention()))));
+    hasClassList |= other.hasClassList;
     return added.mentions();
   }
 
@@ -361,22 +335,6 @@ public final class CoursePeople {
   public void syncWithResults(String lab, List<String> results, Set<String> accountedFor) {
     submissions.syncWithResults(lab, results, accountedFor);
     mixedUp.forgetGraded(lab);
-  }
-
-  /**
-   * Records who made a lab's submissions.
-   *
-   * @param downloadEntries the students as the download names them, at least one per submission
-   * @param roster the roster that applies to them, or null
-   * @param chosen the submissions to prefer if their students submitted several
-   */
-  public void recordDownload(
-      String lab,
-      List<DownloadEntry> downloadEntries,
-      @Nullable RosterFile roster,
-      Collection<String> chosen) {
-    new AuthorResolver(submissions, known, lab, downloadEntries, roster).recordAuthors();
-    chosen.forEach(name -> submissions.choose(lab, name));
   }
 
   /** The people who have ever had this name, email, login or id. */
@@ -426,16 +384,12 @@ public final class CoursePeople {
         .toList();
   }
 
-  /** The unanswered questions, formatted for the staff. */
-  public List<String> describeOpenQuestions() {
-    return openQuestions().stream()
-        .map(question -> String.join(": the same person as ", describe(question)) + "?")
-        .toList();
-  }
-
-  /** Lists the submissions to regrade because their students were wrongly treated as one person. */
-  public List<String> describeMixedUp() {
-    return mixedUp.describe();
+  /**
+   * By person, the holds of those whose submissions must be graded again, because they were once
+   * taken for one person.
+   */
+  public Map<Integer, Hold> mixedUp(String lab) {
+    return mixedUp.holds(lab);
   }
 
   /** True if the name refers to a mixed-up submission or one of its students. */
@@ -472,20 +426,11 @@ public final class CoursePeople {
         .add(student(match).distinguishingName());
   }
 
-  /**
-   * The people on the class list, in its order, followed by these others and by anyone whose result
-   * was mixed up.
-   */
+  /** The people on the class list, in its order, followed by these others. */
   public List<Student> students(Collection<Integer> others) {
     Set<Integer> people = new LinkedHashSet<>(peopleOnClassList());
     people.addAll(others);
     Map<Integer, List<Hold>> doubts = doubts();
-    for (MixedUpResults.Entry entry : mixedUp.entries) {
-      for (int person : mixedUp.authorsWithoutResult(entry)) {
-        people.add(person);
-        doubts.putIfAbsent(person, List.of(new Hold(Hold.Reason.NO_RESULT, entry.folder())));
-      }
-    }
     return people.stream()
         .map(
             person ->

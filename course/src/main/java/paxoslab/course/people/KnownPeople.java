@@ -76,11 +76,12 @@ final class KnownPeople {
     return mentions.size() - 1;
   }
 
-  /** Adds a table and its rows unless they are known; returns the table's name. */
+  /** Adds a table and its students' rows unless they are known; returns the table's name. */
   String addTable(RosterFile file) {
     boolean hasIdsFromStaff = file.givenColumns().contains(RosterColumn.ID);
     return addTable(
         file.rows().stream()
+            .filter(row -> !file.isAboutTeam(row))
             .map(row -> PersonMention.fromRow(row, file.source()))
             .map(mention -> add(hasIdsFromStaff ? mention.withIdFromStaff() : mention))
             .toList());
@@ -156,24 +157,6 @@ final class KnownPeople {
       }
     }
     return unidentified;
-  }
-
-  /**
-   * True if a person is in another table, which has at most half as many rows as a roster, or one.
-   */
-  boolean isInShortTable(int person, RosterFile roster) {
-    for (List<Integer> table : tables.values()) {
-      if (table.size() <= Math.max(1, roster.rows().size() / 2)
-          && isRow(table.get(0))
-          && people(table).contains(person)
-          && (roster.rows().size() > 1
-              || !mentions
-                  .get(table.get(0))
-                  .equals(PersonMention.fromRow(roster.rows().get(0), roster.source())))) {
-        return true;
-      }
-    }
-    return false;
   }
 
   List<Integer> rows(String table) {
@@ -329,24 +312,6 @@ final class KnownPeople {
       }
     }
     return row;
-  }
-
-  /**
-   * The normalized submissions and groups under which tables have listed students, except those
-   * that are somebody's name or identifier.
-   */
-  Set<String> teamNames() {
-    Set<String> names = new HashSet<>();
-    for (PersonMention mention : mentions) {
-      if (mention.isRow() && mention.identifiesPerson()) {
-        names.add(mention.submission());
-        names.addAll(mention.groups());
-      }
-    }
-    return names.stream()
-        .filter(name -> !name.isEmpty() && findByNameOrId(name).isEmpty())
-        .map(RosterColumn::normalize)
-        .collect(Collectors.toSet());
   }
 
   private Set<Integer> peopleWithIdentifier(Kind kind, String text) {

@@ -26,13 +26,12 @@ public final class MistypedColumnCheck {
    *
    * @param isAlone true if it comes without submissions
    */
-  public static void check(Path file, RosterFile roster, CoursePeople people, boolean isAlone)
+  public static void check(RosterFile roster, CoursePeople people, boolean isAlone)
       throws IOException {
+    Path file = roster.file();
     List<String> unknown = roster.unusedColumns();
     Set<RosterColumn> columns = roster.givenColumns();
-    boolean listsTeams =
-        columns.size() > 1
-            && (columns.contains(RosterColumn.SUBMISSION) || columns.contains(RosterColumn.GROUP));
+    boolean listsTeams = columns.size() > 1 && roster.listsTeams();
     if (unknown.isEmpty() || roster.mayBePartial() || listsTeams) {
       return;
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import paxoslab.course.Hold;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.people.PersonGrouping.Question;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
@@ -94,16 +95,16 @@ final class MixedUpResults {
     entries.removeIf(entry -> entry.lab.equals(lab) && authorsWithoutResult(entry).isEmpty());
   }
 
-  /** One line for each student who is waiting for a regrade, with their submission and its lab. */
-  List<String> describe() {
-    List<String> lines = new ArrayList<>();
+  /** By person, the hold of each student who is waiting for a regrade. */
+  Map<Integer, Hold> holds(String lab) {
+    Map<Integer, Hold> holds = new TreeMap<>();
     for (Entry entry : entries) {
-      String submission = entry.folder + (entry.lab.isEmpty() ? "" : ", lab " + entry.lab);
-      for (int person : authorsWithoutResult(entry)) {
-        lines.add(known.student(person).distinguishingName() + ": " + submission);
+      if (entry.lab.equals(lab)) {
+        authorsWithoutResult(entry)
+            .forEach(person -> holds.put(person, new Hold(Hold.Reason.NO_RESULT, entry.folder)));
       }
     }
-    return lines;
+    return holds;
   }
 
   /**
@@ -121,7 +122,7 @@ final class MixedUpResults {
   }
 
   /** The authors of a submission who have no result in its lab. */
-  Set<Integer> authorsWithoutResult(Entry entry) {
+  private Set<Integer> authorsWithoutResult(Entry entry) {
     Set<Integer> people = new LinkedHashSet<>(index.authorPeople(entry.lab, entry.folder));
     people.removeAll(index.resultsByPerson(entry.lab).keySet());
     return people;

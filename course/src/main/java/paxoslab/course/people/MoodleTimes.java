@@ -113,6 +113,10 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
     List<DateCell> moodleDueDates = readDueDates(zone);
     int statusColumn = statusColumn();
     Instant courseDue = findCourseDue(moodleDueDates, zone);
+    boolean lacksZone =
+        submittedColumn() == NO_COLUMN
+            || cells(submittedColumn()).stream()
+                .allMatch(cell -> DateColumn.parseWithOffset(cell).isEmpty());
     List<RosterRow> dated = new ArrayList<>();
     for (int i = 0; i < students.size(); i++) {
       DateCell time = staffTimes.get(i).or(moodleTimes.get(i));
@@ -131,7 +135,8 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
               && (!extension.isAbsent() || mayOnlyPostpone(override, courseDue));
 
       DateNotes notes =
-          new DateNotes(appliesOnlyIfLater, time.unreadable, due.unreadable, platformTime);
+          new DateNotes(
+              appliesOnlyIfLater, time.unreadable, due.unreadable, platformTime, lacksZone);
       dated.add(students.get(i).withDates(time.moment, due.moment, notes));
     }
     return dated;

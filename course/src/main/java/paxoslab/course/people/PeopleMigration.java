@@ -47,7 +47,8 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
     sheets.forEach(
         sheet ->
             migration.people.updateClassList(
-                RosterFile.fromWorksheet(sheet, CourseZone.MACHINE_DEFAULT)));
+                RosterFile.fromWorksheet(sheet, CourseZone.MACHINE_DEFAULT),
+                /* mayReplace= */ true));
     return migration.people;
   }
 
@@ -103,7 +104,7 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
                             ? row.withSubmissionAndName("", row.name())
                             : row)
                 .toList());
-    people.updateClassList(table);
+    people.updateClassList(table, /* mayReplace= */ true);
     people.submissions().recordDownload(lab, downloadEntries, table);
     results.names().forEach(result -> people.submissions().setResultName(lab, result, result));
   }

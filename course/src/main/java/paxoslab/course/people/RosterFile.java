@@ -53,6 +53,7 @@ import paxoslab.util.TextDecoder;
  *     a worksheet
  */
 public record RosterFile(
+    Path file,
     List<RosterEntry> rows,
     List<String> unusedColumns,
     Set<RosterColumn> givenColumns,
@@ -82,19 +83,34 @@ public record RosterFile(
     return DATE_COLUMNS.stream().anyMatch(givenColumns::contains);
   }
 
+  public boolean isFromPlatform() {
+    return source != Source.STAFF;
+  }
+
+  /** True for the staff's own table with a column for submissions or groups. */
+  public boolean listsTeams() {
+    return givenColumns.contains(RosterColumn.SUBMISSION)
+        || givenColumns.contains(RosterColumn.GROUP);
+  }
+
+  /** True for a row that only gives the dates of a submission, and so is no student. */
+  public boolean isAboutTeam(RosterEntry row) {
+    return mayBePartial() && row.student().namesOnlySubmission();
+  }
+
   public RosterFile withRows(UnaryOperator<RosterRow> change) {
     List<RosterEntry> changed =
         rows.stream()
             .map(row -> new RosterEntry(change.apply(row.student()), row.groups()))
             .toList();
-    return new RosterFile(changed, unusedColumns, givenColumns, source, hasStaffTimes);
+    return new RosterFile(file, changed, unusedColumns, givenColumns, source, hasStaffTimes);
   }
 
   /** A roster with only students, and no information about columns or groups. */
   static RosterFile of(List<Student> students) {
     List<RosterEntry> rows =
         students.stream().map(student -> new RosterEntry(student.toRow(), List.of())).toList();
-    return new RosterFile(rows, List.of(), Set.of(), Source.STAFF, false);
+    return new RosterFile(Path.of(""), rows, List.of(), Set.of(), Source.STAFF, false);
   }
 
   /**
@@ -132,6 +148,7 @@ public record RosterFile(
   static RosterFile fromWorksheet(Worksheet sheet, CourseZone zone) {
     Source source = sheet.isFromMoodle() ? Source.MOODLE : Source.PLATFORM_WITH_STABLE_IDS;
     return new RosterFile(
+        Path.of(sheet.table().file()),
         sheet.rosterEntries(zone),
         List.of(),
         Set.of(),
@@ -169,6 +186,7 @@ public record RosterFile(
           new RosterEntry(student, group.isEmpty() || namesOnlyGroup ? List.of() : List.of(group)));
     }
     return new RosterFile(
+        Path.of(table.file()),
         students,
         unused,
         columns.keySet(),
@@ -309,7 +327,8 @@ public record RosterFile(
                 .withDates(submitted, due, DateNotes.NONE);
         students.add(new RosterEntry(student, /* groups= */ List.of()));
       }
-      return new RosterFile(students, List.of(), Set.of(), Source.PLATFORM_WITH_STABLE_IDS, false);
+      return new RosterFile(
+          file, students, List.of(), Set.of(), Source.PLATFORM_WITH_STABLE_IDS, false);
     } catch (JsonParseException | IllegalStateException | ClassCastException e) {
       throw new CourseException(file + ": not metadata from Gradescope: " + e.getMessage());
     }

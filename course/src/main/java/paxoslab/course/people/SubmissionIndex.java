@@ -1,7 +1,5 @@
 package paxoslab.course.people;
 
-import static paxoslab.course.RosterColumn.foldCase;
-
 import com.google.gson.annotations.SerializedName;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
@@ -85,10 +84,6 @@ public final class SubmissionIndex {
     LabSubmission withDownloadNumber(int newNumber) {
       return new LabSubmission(lab, name, resultName, newNumber, authors, worksheet, isChosen);
     }
-
-    LabSubmission withChosen(boolean chosen) {
-      return new LabSubmission(lab, name, resultName, downloadNumber, authors, worksheet, chosen);
-    }
   }
 
   /** What to take from another results folder's index. */
@@ -134,7 +129,7 @@ public final class SubmissionIndex {
       String worksheet = added.tables().get(incoming.worksheet);
       if (mode == MergeMode.WITH_RESULTS) {
         put(incoming.withAuthors(authors, worksheet));
-      } else if (areFromRoster || teamInAnyLab(incoming.name).isEmpty()) {
+      } else if (areFromRoster || authorMentions(incoming.lab, incoming.name).size() < 2) {
         // Only a roster's authors may replace a team that this folder already knows.
         put(LabSubmission.blank(incoming.lab, incoming.name).withAuthors(authors, worksheet));
       }
@@ -148,8 +143,32 @@ public final class SubmissionIndex {
    * @param roster the roster given with them, or null
    */
   void recordDownload(String lab, List<DownloadEntry> entries, @Nullable RosterFile roster) {
-    boolean rosterApplies = roster != null && rosterAppliesTo(lab, entries, roster);
-    new AuthorResolver(this, known, lab, entries, rosterApplies ? roster : null).recordAuthors();
+    recordDownload(
+        lab,
+        entries,
+        Stream.ofNullable(roster).filter(table -> rosterAppliesTo(lab, entries, table)).toList(),
+        List.of());
+  }
+
+  /**
+   * Likewise with several rosters, which are known to apply.
+   *
+   * @param teamTables the rows of the tables that have listed this lab's teams, oldest first
+   */
+  public void recordDownload(
+      String lab,
+      List<DownloadEntry> entries,
+      List<RosterFile> rosters,
+      List<List<Integer>> teamTables) {
+    new AuthorResolver(this, known, lab, entries, rosters, teamTables).recordAuthors();
+  }
+
+  /** Takes back the step from one earlier state of a lab's entries to another. */
+  public void undo(List<LabSubmission> before, List<LabSubmission> after) {
+    after.stream()
+        .filter(entry -> !before.contains(entry))
+        .forEach(entry -> submissions.remove(new LabAndName(entry.lab, entry.name)));
+    before.stream().filter(entry -> !after.contains(entry)).forEach(this::put);
   }
 
   /**
@@ -267,36 +286,6 @@ public final class SubmissionIndex {
     unknown.forEach(name -> setResultName(lab, name, name));
   }
 
-  /** Prefers a submission to the others that its students have in the same download. */
-  void choose(String lab, String name) {
-    LabSubmission chosen = find(lab, name).orElse(null);
-    if (chosen == null) {
-      return;
-    }
-    Set<Integer> authors = known.people(chosen.authors);
-    List<LabSubmission> candidates =
-        inLab(lab).stream()
-            .filter(submission -> submission.downloadNumber == chosen.downloadNumber)
-            .filter(submission -> !Collections.disjoint(authors, known.people(submission.authors)))
-            .toList();
-    for (LabSubmission candidate : candidates) {
-      put(candidate.withChosen(candidates.size() > 1 && candidate.equals(chosen)));
-    }
-  }
-
-  /**
-   * The authors of the last submission with this name and several authors; empty if there is none.
-   */
-  List<Integer> teamInAnyLab(String name) {
-    List<Integer> team = List.of();
-    for (LabSubmission submission : submissions.values()) {
-      if (submission.authors.size() > 1 && foldCase(submission.name).equals(foldCase(name))) {
-        team = submission.authors;
-      }
-    }
-    return team;
-  }
-
   /**
    * True if a roster's groups and times apply to a download. They don't if it is Moodle's worksheet
    * for another assignment. The student ids reveal that, because Moodle assigns new ones in each
@@ -325,6 +314,19 @@ public final class SubmissionIndex {
     // A group's folder has the group's id, which isn't in the worksheet, so match it by name.
     GroupIndex<RosterEntry> groups = new GroupIndex<>(roster.rows(), RosterEntry::groups);
     return entries.stream().anyMatch(entry -> !groups.find(entry.name()).isEmpty());
+  }
+
+  /**
+   * The labs that have submissions from a Moodle worksheet's assignment; none for another table.
+   */
+  public Set<String> labsOfWorksheet(RosterFile roster) {
+    Set<String> ids =
+        roster.isFromMoodle()
+            ? roster.rows().stream()
+                .map(row -> PersonMention.normalizeId(row.student().id()))
+                .collect(Collectors.toSet())
+            : Set.of();
+    return inMoodleAssignment(ids).stream().map(LabSubmission::lab).collect(Collectors.toSet());
   }
 
   /** The submissions for the Moodle assignment in which students have these ids. */
@@ -413,20 +415,8 @@ public final class SubmissionIndex {
         && !Collections.disjoint(authorPeople(lab, name), authorPeople(lab, otherName));
   }
 
-  public boolean isChosen(String lab, String name) {
-    return find(lab, name).filter(LabSubmission::isChosen).isPresent();
-  }
-
   public boolean hasWorksheet(String lab, String name) {
     return find(lab, name).map(LabSubmission::worksheet).isPresent();
-  }
-
-  /** The names of the submissions whose authors a roster has named. */
-  Set<String> namesWithListedAuthors() {
-    return submissions.values().stream()
-        .filter(submission -> submission.authors.stream().anyMatch(known::isNamedInRoster))
-        .map(LabSubmission::name)
-        .collect(Collectors.toSet());
   }
 
   public void setResultName(String lab, String name, String resultName) {

@@ -17,6 +17,9 @@ import paxoslab.util.files.WholeFile;
  * continues to fill it.
  */
 public record EarlierResults(ResultFolder results) {
+  /** What a command has recorded. It lies in the lab's folder until the command has ended. */
+  public static final String UNDO_FILE = ".undo.json";
+
   private static final String OPEN_MARKER = ".open";
 
   private Path parentFolder() {
@@ -44,18 +47,27 @@ public record EarlierResults(ResultFolder results) {
     }
   }
 
-  /**
-   * Moves a result into a folder. A new folder also gets a copy of the saved roster, which has the
-   * result's dates.
-   */
+  /** Opens a folder for a command that replaced no result, so that it can still be undone. */
+  public void openIfNone(boolean isFirstCommand) throws IOException {
+    if (recent().isEmpty()) {
+      open(isFirstCommand ? new ResultFolder(parentFolder().resolve("0")) : folderFor(List.of()));
+    }
+  }
+
+  /** A new folder gets a copy of the saved roster, which has the dates of the replaced results. */
+  private void open(ResultFolder folder) throws IOException {
+    WholeFile.write(folder.root().resolve(OPEN_MARKER), "");
+    Files.createDirectories(folder.root().resolve("submissions"));
+    if (Files.exists(results.rosterFile())) {
+      WholeFile.writeDurably(folder.rosterFile(), Files.readAllBytes(results.rosterFile()));
+    }
+  }
+
+  /** Moves a result into a folder. */
   void keep(String submission, ResultFolder folder) throws IOException {
     if (!isOpen(folder)) {
-      WholeFile.write(folder.root().resolve(OPEN_MARKER), "");
-      if (Files.exists(results.rosterFile())) {
-        WholeFile.writeDurably(folder.rosterFile(), Files.readAllBytes(results.rosterFile()));
-      }
+      open(folder);
     }
-    Files.createDirectories(folder.folderOf(submission).getParent());
     HeldFiles.move(results.folderOf(submission), folder.folderOf(submission));
   }
 
@@ -72,9 +84,15 @@ public record EarlierResults(ResultFolder results) {
         .toList();
   }
 
+  /** Ends a command, and gives its folders the record of what it changed. */
   public void closeRecent() throws IOException {
+    Path undo = results.root().resolve(UNDO_FILE);
     for (ResultFolder folder : recent()) {
+      if (Files.exists(undo)) {
+        WholeFile.writeDurably(folder.root().resolve(UNDO_FILE), Files.readAllBytes(undo));
+      }
       HeldFiles.delete(folder.root().resolve(OPEN_MARKER));
     }
+    HeldFiles.delete(undo);
   }
 }

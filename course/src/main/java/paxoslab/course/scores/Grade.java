@@ -9,9 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.DateNotes;
 import paxoslab.course.Hold;
 import paxoslab.course.Student;
 import paxoslab.course.results.GradeResult;
@@ -30,7 +28,6 @@ import paxoslab.util.Phrases;
  * @param daysLate the days late, rounded up
  * @param pointsAfterPenalty the points after the late penalty, with at most two decimals
  * @param changes the staff's manual point changes
- * @param unreadableDates the unreadable cells or fields that could change the score
  */
 public record Grade(
     GradeResult result,
@@ -39,35 +36,19 @@ public record Grade(
     @Nullable Instant due,
     int daysLate,
     BigDecimal pointsAfterPenalty,
-    List<PointChange> changes,
-    List<String> unreadableDates) {
+    List<PointChange> changes) {
   public static Grade of(
       GradeResult result, Student student, CourseRubric rubric, List<PointChange> changes) {
     Instant due = student.effectiveDue(rubric.due());
     LatePolicy late = rubric.late();
     int days = late.daysLate(student.submitted(), due);
-    List<String> unread = unreadDates(student, late, due, days);
+
     if (!student.dateNotes().unreadableDue().isEmpty()) {
       days = 0;
     }
     SafetyVerdict safety = result.safety(rubric);
     BigDecimal score = late.pointsAfterPenalty(safety.earned(), days, late.freeDaysOf(student));
-    return new Grade(result, safety, student, due, days, score, changes, unread);
-  }
-
-  /** The unreadable dates and unclear late settings, if they could change this student's score. */
-  private static List<String> unreadDates(
-      Student student, LatePolicy late, @Nullable Instant due, int days) {
-    DateNotes notes = student.dateNotes();
-    boolean hasTime = student.submitted() != null || !notes.unreadableTime().isEmpty();
-    boolean mayCost = late.hasPenalty() || (due != null && !late.ambiguities().isEmpty());
-    boolean mayBeLate =
-        days > 0
-            || (due == null ? !late.ambiguities().isEmpty() : !notes.unreadableTime().isEmpty())
-            || (!notes.unreadableDue().isEmpty() && !notes.isExtension());
-    return hasTime && mayCost && mayBeLate
-        ? Stream.concat(notes.unreadableCells().stream(), late.ambiguities().stream()).toList()
-        : List.of();
+    return new Grade(result, safety, student, due, days, score, changes);
   }
 
   /** The grade from only the parts that a reader may see. */
@@ -76,24 +57,11 @@ public record Grade(
   }
 
   public Grade withStudent(Student other) {
-    return new Grade(
-        result, safety, other, due, daysLate, pointsAfterPenalty, changes, unreadableDates);
+    return new Grade(result, safety, other, due, daysLate, pointsAfterPenalty, changes);
   }
 
   public Grade withHolds(List<Hold> added) {
     return withStudent(student.withHolds(added));
-  }
-
-  public Grade withoutLateDays() {
-    return new Grade(
-        result,
-        safety,
-        student,
-        due,
-        0,
-        BigDecimal.valueOf(safety.earned()),
-        changes,
-        unreadableDates);
   }
 
   /** One grade per submission, with the names of a group's members joined. */
@@ -144,7 +112,15 @@ public record Grade(
    * student or correct a date. A gradebook should never get points that may be wrong.
    */
   public boolean isFinal() {
-    return student.holds().isEmpty() && unreadableDates.isEmpty() && isDecided();
+    return holds().isEmpty();
+  }
+
+  public List<Hold> holds() {
+    return isDecided()
+        ? student.holds()
+        : student
+            .withHolds(List.of(new Hold(Hold.Reason.UNUSABLE_RESULT, result.shortReason())))
+            .holds();
   }
 
   /** False if the result needs a review. A manual point change counts as that review. */
@@ -208,7 +184,7 @@ public record Grade(
         safety.cost() == 0 ? "" : "; unsafe, so limited to %d %%".formatted(safety.share());
     String suffix =
         limit
-            + (unreadableDates.isEmpty()
+            + (student.holds().stream().noneMatch(Hold::isAboutDates)
                 ? lateness
                 : "; open until the staff have checked its dates")
             + changes.stream()

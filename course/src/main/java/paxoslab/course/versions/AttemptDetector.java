@@ -8,13 +8,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.StubCheck;
 import paxoslab.course.Submission;
-import paxoslab.intake.Digest;
 import paxoslab.intake.Intake;
 import paxoslab.intake.SourceSpec;
 import paxoslab.lab.Continuation;
 import paxoslab.lab.InstalledLab;
 import paxoslab.solution.SolutionCompiler;
-import paxoslab.solution.SolutionException;
 
 /**
  * Detects whether a submission contains an attempt at a lab. Many students submit the whole
@@ -60,20 +58,6 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
         : Intake.read(
             submission.path(),
             new SourceSpec(lab.studentPackage(), lab.kit().files(), lab.kit().apiPackage()));
-  }
-
-  /** The digests by which a result may identify this lab's sources in a submission. */
-  List<String> digests(Submission submission, Intake intake) {
-    List<String> ownDigest = List.of(Digest.ofTexts(sources(intake)));
-    if (lab == null || !lab.kit().hasReplicatedServers()) {
-      return ownDigest;
-    }
-    try {
-      return lab.sources(submission.path().toString(), submission.path()).digests();
-    } catch (SolutionException e) {
-      // The submission lacks the base lab, so only this lab's classes can have been graded.
-      return ownDigest;
-    }
   }
 
   /** True for a directory or archive with more than the lab's stubs. */

@@ -1,10 +1,8 @@
 package paxoslab.course.versions;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,15 +11,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
-import paxoslab.course.RosterRow;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SubmissionIndex;
 
 /**
  * Decides whose the versions of one lab are. New files get the authors with whom they come, and
  * keep them. Only a roster for this lab corrects them: one that comes with the same files, or the
- * staff's own table alone with {@code --lab}. Authors are mentions in {@link CoursePeople}.
+ * staff's own table alone, which wins. Authors are mentions in {@link CoursePeople}.
  */
 final class AuthorRecorder {
   private final LabDelivery context;
@@ -33,100 +32,112 @@ final class AuthorRecorder {
    */
   private final Set<Integer> unidentified;
 
-  private final Map<String, List<Integer>> teamsByName = new HashMap<>();
-  private final Set<Integer> rosterMentions;
+  private final Set<Integer> rosterMentions = new HashSet<>();
 
-  /** Everybody in the roster or the download. */
-  private final Set<Integer> listedPeople;
+  /** The mentions in the rosters and the download. */
+  private final Set<Integer> listed = new HashSet<>();
 
   private final Map<String, List<SubmittedVersion>> versionsByName;
 
-  AuthorRecorder(
-      LabDelivery context,
-      Set<Integer> unidentified,
-      List<SubmissionIndex.LabSubmission> indexBefore) {
+  AuthorRecorder(LabDelivery context, Set<Integer> unidentified) {
     this.context = context;
     this.unidentified = unidentified;
-    people = context.facts.people;
-    facts = context.facts.lab(context.lab);
-    indexBefore.stream()
-        .filter(indexed -> indexed.lab().equals(context.lab))
-        .forEach(indexed -> teamsByName.put(indexed.name(), indexed.authors()));
-    rosterMentions =
-        context.roster == null ? Set.of() : Set.copyOf(people.addTable(context.roster));
-    listedPeople = peopleOf(rosterMentions);
-    context.arrivals.values().forEach(arrival -> listedPeople.addAll(peopleOf(arrival.authors())));
+    people = context.people();
+    facts = context.facts();
+    for (RosterFile roster : context.rosters()) {
+      List<Integer> rows = people.addTable(roster);
+      rosterMentions.addAll(rows);
+      if (roster.listsTeams() && !roster.mayBePartial()) {
+        facts.teamTables().remove(rows);
+        facts.teamTables().add(rows);
+      }
+    }
+    listed.addAll(rosterMentions);
+
+    // A version that was imported from an unreadable result gets its real digest now.
+    Map<SubmissionId, List<SubmittedVersion>> byFiles = facts.versionsBy(version -> version.files);
+    for (InspectedSubmission submission : context.delivery().submissionsWith(context.lab())) {
+      byFiles
+          .getOrDefault(
+              new SubmissionId(submission.name(), ResultImporter.UNKNOWN_DIGEST), List.of())
+          .forEach(version -> version.files = submission.id());
+    }
     versionsByName = facts.versionsBy(version -> version.files.name());
   }
 
-  /**
-   * Applies any corrections, and returns the authors of each of the command's submissions by its
-   * name.
-   */
-  Map<String, List<Integer>> record() {
-    if (context.roster != null && context.isRosterOnly()) {
-      people
-          .submissions()
-          .adoptRoster(context.lab, context.roster)
-          .forEach(this::correctWithoutFiles);
-    } else if (context.roster != null && !context.arrivals.isEmpty()) {
-      people
-          .submissions()
-          .authorsBySubmissionColumn(context.lab, context.roster)
-          .forEach(this::identify);
+  /** The command's submissions, with the authors that their download and rosters name. */
+  List<Arrival> resolve() {
+    String lab = context.lab();
+    Delivery delivery = context.delivery();
+    SubmissionIndex index = people.submissions();
+    Map<String, List<DownloadEntry>> entries = delivery.entriesWith(lab);
+    index.recordDownload(
+        lab,
+        entries.values().stream().flatMap(List::stream).toList(),
+        context.rosters(),
+        facts.teamTables());
+
+    List<Arrival> arrivals = new ArrayList<>();
+    for (InspectedSubmission submission : delivery.submissionsWith(lab)) {
+      List<Integer> authors = index.authorMentions(lab, submission.name());
+      listed.addAll(authors);
+      arrivals.add(
+          new Arrival(
+              submission,
+              Objects.requireNonNull(entries.get(submission.name())),
+              delivery.originOf(submission),
+              authors));
     }
-    Map<String, List<Integer>> authors = new HashMap<>();
-    context.arrivals.forEach((name, arrival) -> authors.put(name, recordArrival(arrival)));
-    return authors;
+    context
+        .rosters()
+        .forEach(roster -> index.authorsBySubmissionColumn(lab, roster).forEach(this::identify));
+    return arrivals;
   }
 
-  private List<Integer> recordArrival(Arrival arrival) {
+  /** Corrects a submission's authors if it is known, and returns them. */
+  List<Integer> record(Arrival arrival) {
     String name = arrival.name();
+    List<Integer> stated = arrival.authors();
     boolean isStated =
-        rosterMentions.containsAll(arrival.authors())
-            || SubmissionIndex.listsMembers(arrival.entry());
+        rosterMentions.containsAll(stated) || SubmissionIndex.listsMembers(arrival.entry());
     if (isStated) {
-      identify(name, arrival.authors());
+      identify(name, stated);
     }
+
     String upload =
         Objects.requireNonNullElse(arrival.origin().repairOf(), arrival.submission().digest());
     Predicate<SubmittedVersion> isThisUpload =
         version ->
             version.upload().equals(upload) || version.files.equals(arrival.submission().id());
-    List<Integer> stated = new ArrayList<>(arrival.authors());
-    Set<Integer> formerTeam =
-        peopleOf(authorsOf(versions(name).stream().takeWhile(isThisUpload.negate()).toList()));
-    boolean cameAlong = context.isForLaterLab(arrival) && !formerTeam.isEmpty();
-    if (cameAlong) {
-      // A new member doesn't get the labs that the team did before.
-      stated.removeIf(author -> !formerTeam.contains(people.personOf(author)));
-    }
     List<SubmittedVersion> known = versions(name).stream().filter(isThisUpload).toList();
-    setIndexed(
-        name, known.isEmpty() && !cameAlong ? stated : teamsByName.getOrDefault(name, stated));
     if (known.isEmpty()) {
-      return stated;
+      return authorsOfNewFiles(name, stated);
     }
-    if (isStated && !stated.isEmpty() && isAboutKnownUpload(arrival, known)) {
-      correct(known, stated, !cameAlong);
-    } else if (isStated && !cameAlong) {
+    if (isStated && !known.get(0).hasCorrectedAuthors && !hasComeWith(known.get(0), stated)) {
+      known.forEach(version -> version.statedTeams.add(stated));
+      replaceTeam(known, stated);
+    } else if (isStated) {
       noticeIfKept(known, stated);
     }
+    List<SubmittedVersion> newest = newestUpload(name);
+    setIndexed(name, authorsOf(newest.isEmpty() ? known : newest));
     return authorsOf(versions(name).stream().filter(isThisUpload).toList());
   }
 
-  /** False if the roster is a later lab's, as its other submissions or a later time show. */
-  private boolean isAboutKnownUpload(Arrival arrival, List<SubmittedVersion> known) {
-    Instant time = arrival.stated().value();
-    boolean hasLaterTime =
-        time != null
-            && known.stream()
-                .allMatch(
-                    version ->
-                        version.time.isKnown()
-                            && !version.time.matches(arrival.stated())
-                            && time.isAfter(version.timeOrFirstSeen()));
-    return context.isLabNamed || !(context.isLeftOver(arrival) || hasLaterTime);
+  /** A roster that the staff have corrected is still wrong when it comes with a resubmission. */
+  private List<Integer> authorsOfNewFiles(String name, List<Integer> stated) {
+    for (List<SubmittedVersion> sameFiles : byFiles(name)) {
+      if (sameFiles.get(0).hasCorrectedAuthors && hasComeWith(sameFiles.get(0), stated)) {
+        noticeIfKept(sameFiles, stated);
+        setIndexed(name, authorsOf(sameFiles));
+        return authorsOf(sameFiles);
+      }
+    }
+    return stated;
+  }
+
+  private boolean hasComeWith(SubmittedVersion version, List<Integer> team) {
+    return version.statedTeams.stream().map(this::peopleOf).anyMatch(peopleOf(team)::equals);
   }
 
   /** Gives authors to the versions that came without any, as after a forgotten roster. */
@@ -139,76 +150,84 @@ final class AuthorRecorder {
     }
   }
 
-  private void correctWithoutFiles(String name, List<Integer> stated) {
-    identify(name, stated);
-    Comparator<SubmittedVersion> countingLast = Comparator.comparing(SubmittedVersion::wasCounting);
-    versions(name).stream()
-        .filter(
-            version ->
-                version.wasCounting() || context.facts.schedule.mayBeFor(version, context.lab))
-        .sorted(countingLast)
-        .reduce((earlier, later) -> later)
-        .ifPresent(
-            described -> {
-              List<SubmittedVersion> known =
-                  versions(name).stream().filter(described::isSameUpload).toList();
+  /** Applies a roster that comes without files. */
+  void correct(RosterFile roster) {
+    people
+        .submissions()
+        .adoptRoster(context.lab(), roster)
+        .forEach(
+            (name, stated) -> {
+              identify(name, stated);
+              List<SubmittedVersion> newest = newestUpload(name);
+              if (newest.isEmpty()) {
+                return;
+              }
               // A worksheet has the groups of the day of its export.
-              if (context.roster != null && context.roster.isFromMoodle()) {
-                noticeIfKept(known, stated);
+              if (roster.isFromMoodle()) {
+                noticeIfKept(newest, stated);
               } else {
-                correct(known, stated, /* isForThisLab= */ true);
+                replaceTeam(newest, stated).forEach(version -> version.hasCorrectedAuthors = true);
               }
             });
   }
 
-  /**
-   * Corrects the authors of an upload, and if it is for this lab, of the same team's other uploads.
-   */
-  private void correct(List<SubmittedVersion> known, List<Integer> stated, boolean isForThisLab) {
-    List<Integer> former = authorsOf(known);
-    if (stated.stream().noneMatch(people::identifiesPerson)) {
-      return;
-    }
-    boolean isNews = false;
-    for (SubmittedVersion version : known) {
-      isNews |= context.noteStatement(version.statedTeams, describeTeam(people, stated));
-    }
-    if (!isNews) {
-      noticeIfKept(known, stated);
-      return;
-    }
-    String name = known.get(0).files.name();
-    List<Integer> authors = withAbsentMembers(stated, former);
-    for (List<SubmittedVersion> sameFiles : byFiles(name)) {
-      if (known.containsAll(sameFiles)
-          || (isForThisLab && peopleOf(authorsOf(sameFiles)).equals(peopleOf(former)))) {
-        replace(sameFiles, authors);
-      }
-    }
-    if (isForThisLab) {
-      setIndexed(name, authors);
-    }
-    if (!peopleOf(authors).equals(peopleOf(former))) {
-      context.notice(
-          RecordingNotice.Kind.AUTHORS_CORRECTED,
-          name,
-          "gained by %s; lost by %s".formatted(names(authors, former), names(former, authors)));
-    }
+  /** The versions of the newest upload with this name. */
+  private List<SubmittedVersion> newestUpload(String name) {
+    List<SubmittedVersion> active =
+        versions(name).stream().filter(SubmittedVersion::isActive).toList();
+    List<SubmittedVersion> sorted = SubmittedVersion.oldestFirst(active, context.zone());
+    return sorted.isEmpty()
+        ? sorted
+        : versions(name).stream().filter(sorted.get(sorted.size() - 1)::isSameUpload).toList();
   }
 
   /**
-   * Adds the former authors about whom the roster says nothing. They have left the course, or it is
+   * Corrects the authors of an upload, and of the same team's other uploads. Returns their
+   * versions, or none if the people are the same.
+   */
+  private List<SubmittedVersion> replaceTeam(List<SubmittedVersion> upload, List<Integer> stated) {
+    if (stated.stream().noneMatch(people::identifiesPerson)) {
+      return List.of();
+    }
+    String name = upload.get(0).files.name();
+    List<Integer> former = authorsOf(upload);
+    List<Integer> authors = withAbsentMembers(stated, former);
+    List<SubmittedVersion> corrected = new ArrayList<>();
+    for (List<SubmittedVersion> sameFiles : byFiles(name)) {
+      if (upload.containsAll(sameFiles)
+          || peopleOf(authorsOf(sameFiles)).equals(peopleOf(former))) {
+        corrected.addAll(replace(sameFiles, authors));
+      }
+    }
+    setIndexed(name, authors);
+
+    if (peopleOf(authors).equals(peopleOf(former))) {
+      return List.of();
+    }
+    context.notice(
+        RecordingNotice.Kind.AUTHORS_CORRECTED,
+        name,
+        "gained by %s; lost by %s".formatted(names(authors, former), names(former, authors)));
+    return corrected;
+  }
+
+  /**
+   * Adds the former authors about whom the rosters say nothing. They have left the course, or it is
    * a table of dates for their partner.
    */
   private List<Integer> withAbsentMembers(List<Integer> stated, List<Integer> former) {
-    boolean isWholeClass =
-        context.isLabNamed && context.roster != null && !context.roster.mayBePartial();
+    boolean hasNewMember = !peopleOf(former).containsAll(peopleOf(stated));
     boolean listsWholeTeam =
-        context.hasColumn(RosterColumn.SUBMISSION)
-            && (isWholeClass || !peopleOf(former).containsAll(peopleOf(stated)));
+        context.rosters().stream()
+            .anyMatch(
+                roster ->
+                    roster.givenColumns().contains(RosterColumn.SUBMISSION)
+                        && (hasNewMember || !roster.mayBePartial()));
     List<Integer> authors = new ArrayList<>(stated);
     for (int author : former) {
-      if (!listsWholeTeam && !listedPeople.contains(people.personOf(author))) {
+      int person = people.personOf(author);
+      if (!listsWholeTeam
+          && listed.stream().noneMatch(mention -> people.personOf(mention) == person)) {
         authors.add(author);
       }
     }
@@ -224,11 +243,6 @@ final class AuthorRecorder {
     }
   }
 
-  /** A team as {@link SubmittedVersion#statedTeams} has it. */
-  static String describeTeam(CoursePeople people, List<Integer> authors) {
-    return authors.stream().map(people::personOf).sorted().toList().toString();
-  }
-
   private String names(List<Integer> authors, List<Integer> except) {
     Set<Integer> named = peopleOf(authors);
     named.removeAll(peopleOf(except));
@@ -239,28 +253,13 @@ final class AuthorRecorder {
             .collect(Collectors.joining(" and "));
   }
 
-  private void replace(List<SubmittedVersion> sameFiles, List<Integer> authors) {
+  private List<SubmittedVersion> replace(List<SubmittedVersion> sameFiles, List<Integer> authors) {
     List<SubmittedVersion> versions = versions(sameFiles.get(0).files.name());
     int position = versions.indexOf(sameFiles.get(0));
-    Set<Integer> newMembers = peopleOf(authors);
-    newMembers.removeAll(peopleOf(authorsOf(sameFiles)));
     List<SubmittedVersion> replaced = facts.replaceAuthors(sameFiles, authors, people);
     versions.removeAll(sameFiles);
     versions.addAll(position, replaced);
-    for (SubmittedVersion version : replaced) {
-      if (version.isMarkedLate) {
-        version.time = version.time.orElse(pendingTimeOf(newMembers));
-      }
-    }
-  }
-
-  /** The staff may give a Canvas group's time in a partner's row before they give the groups. */
-  private SubmissionTime pendingTimeOf(Set<Integer> members) {
-    List<RosterRow> rows =
-        members.stream()
-            .flatMap(member -> people.pendingDates.staffDatesFor(member).stream())
-            .toList();
-    return SubmissionTime.statedIn(rows, context.table, context.zone());
+    return replaced;
   }
 
   /**
@@ -268,8 +267,7 @@ final class AuthorRecorder {
    * roster.
    */
   private void setIndexed(String name, List<Integer> authors) {
-    teamsByName.put(name, authors);
-    people.submissions().setAuthors(context.lab, name, authors);
+    people.submissions().setAuthors(context.lab(), name, authors);
   }
 
   private List<SubmittedVersion> versions(String name) {

@@ -6,18 +6,20 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import paxoslab.course.InstantJson;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.SubmissionIndex.MergeMode;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.rubric.CourseRubric;
 import paxoslab.intake.Intake;
 
 /**
@@ -27,23 +29,30 @@ import paxoslab.intake.Intake;
  *
  * <p>Of a student's versions of a lab, one <i>counts</i> for the grade. Its result is stored in
  * {@code submissions/NAME}, and NAME is its <i>result name</i>. A <i>verdict</i> says whether a
- * version counts, or why not. A <i>draft</i> is code for a later lab that came with an earlier
- * lab's submission.
+ * version counts, or why not.
  */
 public final class CourseFacts {
   public final CoursePeople people;
-  final LabSchedule schedule;
+
+  /** By lab, in course order. The key is empty in a results folder for one lab. */
+  private final Map<String, CourseRubric> rubrics;
+
+  /** True if nobody could state what is missing, as in an autograder, or a merge will. */
+  public final boolean holdsOnlyForResults;
+
   private final Map<String, LabFacts> labs = new TreeMap<>();
 
   /** Loads the facts that were saved with a list of people. */
-  public CourseFacts(CoursePeople people, LabSchedule schedule) {
+  public CourseFacts(
+      CoursePeople people, Map<String, CourseRubric> rubrics, boolean holdsOnlyForResults) {
     this.people = people;
-    this.schedule = schedule;
+    this.rubrics = rubrics;
+    this.holdsOnlyForResults = holdsOnlyForResults;
     for (Map.Entry<String, JsonElement> lab :
         people.savedFacts().orElseGet(JsonObject::new).getAsJsonObject().entrySet()) {
       labs.put(lab.getKey(), InstantJson.GSON.fromJson(lab.getValue(), LabFacts.class));
     }
-    schedule.labs().forEach(lab -> labs.putIfAbsent(lab, new LabFacts()));
+    labs().forEach(lab -> labs.putIfAbsent(lab, new LabFacts()));
   }
 
   public void save(ResultFolder results) throws IOException {
@@ -54,29 +63,46 @@ public final class CourseFacts {
     return Objects.requireNonNull(labs.get(lab));
   }
 
-  /** The students and teams whose deadlines in a lab apply to no submission, oldest first. */
-  public Set<String> unusedDeadlines(String lab) {
-    Set<Integer> authors = lab(lab).versionsByPerson(people).keySet();
-    Set<String> names = new LinkedHashSet<>();
-    for (PersonalDeadline deadline : lab(lab).deadlines()) {
-      int person = people.personOf(deadline.student());
-      if (deadline.isFromStaff() && !authors.contains(person)) {
-        names.add(people.student(person).nameWithIdentifier());
-      }
+  List<String> labs() {
+    return List.copyOf(rubrics.keySet());
+  }
+
+  CourseRubric rubric(String lab) {
+    return Objects.requireNonNull(rubrics.get(lab));
+  }
+
+  boolean isSingleLab() {
+    return rubrics.containsKey("");
+  }
+
+  private Stream<SubmittedVersion> allVersions() {
+    return labs.values().stream().flatMap(lab -> lab.versions().stream());
+  }
+
+  boolean hasVersions() {
+    return allVersions().findAny().isPresent();
+  }
+
+  /** True if any lab has a submission that a delivery lacks. */
+  public boolean hasOtherSubmissionsThan(Delivery delivery) {
+    Set<SubmissionId> uploads = new HashSet<>();
+    for (InspectedSubmission submission : delivery.submissions()) {
+      uploads.add(
+          new SubmissionId(
+              submission.name(),
+              Objects.requireNonNullElse(
+                  delivery.originOf(submission).repairOf(), submission.digest())));
     }
-    for (TeamDeadline deadline : lab(lab).teamDeadlines()) {
-      if (deadline.holders().isEmpty()) {
-        names.add(deadline.name());
-      }
-    }
-    return names;
+    return allVersions()
+        .anyMatch(
+            version ->
+                version.isActive()
+                    && !uploads.contains(new SubmissionId(version.files.name(), version.upload())));
   }
 
   /** True if any lab has a version with these files. */
   public boolean hasFiles(String digest) {
-    return labs.values().stream()
-        .flatMap(lab -> lab.versions().stream())
-        .anyMatch(version -> version.files.digest().equals(digest));
+    return allVersions().anyMatch(version -> version.files.digest().equals(digest));
   }
 
   /** A lab's submissions, each with the folders in {@code submissions} that may have its result. */
@@ -98,7 +124,7 @@ public final class CourseFacts {
    */
   public List<InspectedSubmission> countingSubmissions() {
     Map<SubmissionId, InspectedSubmission> submissions = new LinkedHashMap<>();
-    for (String lab : schedule.labs()) {
+    for (String lab : labs()) {
       for (SubmittedVersion version : lab(lab).versions()) {
         if (version.wasCounting()) {
           submissions
@@ -109,11 +135,11 @@ public final class CourseFacts {
                           files.name(),
                           files.digest(),
                           /* isFolder= */ false,
-                          /* labs= */ new TreeMap<>(),
+                          /* labs= */ new TreeSet<>(),
                           /* hasSolution= */ true,
                           /* whyUnclear= */ ""))
               .labs()
-              .put(lab, version.sources);
+              .add(lab);
         }
       }
     }
@@ -121,8 +147,8 @@ public final class CourseFacts {
   }
 
   /**
-   * Assigns a result name to each student's only version, unless it is a draft. Such a version is
-   * sure to count, so its result can go straight into the folder {@code submissions}.
+   * Assigns a result name to each student's only version. Such a version is sure to count, so its
+   * result can go straight into the folder {@code submissions}.
    */
   public void reserveResultNames(String lab, Collection<String> existingNames) {
     Set<String> taken = new TreeSet<>(Comparator.comparing(Intake::foldCase));
@@ -130,10 +156,8 @@ public final class CourseFacts {
     submissions(lab).values().forEach(taken::addAll);
     for (List<SubmittedVersion> versions : lab(lab).versionsByPerson(people).values()) {
       SubmittedVersion first = versions.get(0);
-      if (versions.size() == 1
-          && first.resultName == null
-          && !schedule.isDraft(first, lab)
-          && taken.add(first.files.name())) {
+      if (versions.size() == 1 && first.resultName == null && taken.add(first.files.name())) {
+
         first.resultName = first.files.name();
       }
     }
@@ -221,45 +245,25 @@ public final class CourseFacts {
    */
   private Map<String, LabFacts> addMissingFacts(CourseFacts other, List<Integer> newIndexes) {
     Map<String, LabFacts> addedByLab = new HashMap<>();
-    for (String lab : schedule.labs()) {
+    for (String lab : labs()) {
       Set<SubmissionId> knownFiles = submissions(lab).keySet();
-      Set<Integer> knownPeople = lab(lab).versionsByPerson(people).keySet();
+
       LabFacts added = new LabFacts();
       for (SubmittedVersion version : other.lab(lab).versions()) {
         if (!knownFiles.contains(version.files)) {
           SubmittedVersion copy = version.copyFor(newIndexes.get(version.author));
-          // A version that was imported (inferred from an existing result) is presumed to count.
-          // That no longer holds if it must compete with the same student's versions here.
-          if (knownPeople.contains(people.personOf(copy.author))) {
-            copy.isImported = false;
-          }
+          copy.statedTeams.replaceAll(team -> team.stream().map(newIndexes::get).toList());
           copy.lastVerdict = null;
           added.versions().add(copy);
         }
       }
       lab(lab).versions().addAll(added.versions());
-      for (PersonalDeadline deadline : other.lab(lab).deadlines()) {
-        PersonalDeadline copy = deadline.copyFor(newIndexes.get(deadline.student()));
-        if (!lab(lab).deadlines().contains(copy)) {
-          lab(lab).deadlines().add(copy);
-        }
-      }
-      for (PersonalDeadline deadline : other.lab(lab).overruled()) {
-        lab(lab).overruled().add(deadline.copyFor(newIndexes.get(deadline.student())));
-      }
-      for (TeamDeadline deadline : other.lab(lab).teamDeadlines()) {
-        if (lab(lab).teamDeadlines().stream()
-            .noneMatch(own -> own.name().equals(deadline.name()))) {
-          lab(lab)
-              .teamDeadlines()
-              .add(deadline.withHolders(deadline.holders().stream().map(newIndexes::get).toList()));
-        }
-      }
-      other
-          .lab(lab)
-          .freeDays()
-          .forEach(
-              kept -> lab(lab).keepFreeDays(newIndexes.get(kept.student()), kept.days(), people));
+      lab(lab).deadlines().addMissing(other.lab(lab).deadlines(), newIndexes);
+      lab(lab).freeDays().addMissing(other.lab(lab).freeDays(), newIndexes);
+      other.lab(lab).teamTables().stream()
+          .map(rows -> rows.stream().map(newIndexes::get).toList())
+          .filter(rows -> !lab(lab).teamTables().contains(rows))
+          .forEach(lab(lab).teamTables()::add);
       addedByLab.put(lab, added);
     }
     return addedByLab;

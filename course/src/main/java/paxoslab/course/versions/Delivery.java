@@ -2,16 +2,17 @@ package paxoslab.course.versions;
 
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import paxoslab.course.Digests;
 import paxoslab.course.DownloadEntry;
 
 /**
- * The submissions and the roster that one grading command brings. Either may be absent.
+ * The submissions and the rosters that one grading command brings. Either may be absent.
  *
  * @param students the authors as the download names them, at least one for each submission
  * @param regraded the names given with {@code --regrade}
@@ -21,36 +22,57 @@ import paxoslab.course.DownloadEntry;
 public record Delivery(
     List<InspectedSubmission> submissions,
     List<DownloadEntry> students,
-    @Nullable Path roster,
+    List<Path> rosters,
     Set<String> regraded,
     Instant firstSeen,
     Map<String, SubmissionOrigin> origins) {
-  public static Delivery rosterOnly(Path roster) {
-    return new Delivery(List.of(), List.of(), roster, Set.of(), Instant.now(), Map.of());
+
+  public static Delivery withoutFiles(List<Path> rosters) {
+    return new Delivery(List.of(), List.of(), rosters, Set.of(), Instant.now(), Map.of());
   }
 
-  /** Some of these submissions, with another roster. */
-  public Delivery subset(Predicate<InspectedSubmission> isIncluded, @Nullable Path otherRoster) {
+  /** Some of these submissions, with other rosters. */
+  public Delivery subset(Predicate<InspectedSubmission> isIncluded, List<Path> otherRosters) {
     return new Delivery(
         submissions.stream().filter(isIncluded).toList(),
         students,
-        otherRoster,
+        otherRosters,
         regraded,
         firstSeen,
         origins);
   }
 
-  public Delivery seenFrom(Path results) {
-    Map<String, SubmissionOrigin> relative = new HashMap<>(origins);
-    relative.replaceAll((name, origin) -> origin.relativeTo(results));
-    return new Delivery(submissions, students, roster, regraded, firstSeen, relative);
-  }
-
-  @Nullable String rosterName() {
-    return roster == null ? null : String.valueOf(roster.getFileName());
+  /** True also for a shard whose share is empty. */
+  public boolean hasFiles() {
+    return !students.isEmpty();
   }
 
   List<InspectedSubmission> submissionsWith(String lab) {
-    return submissions.stream().filter(submission -> submission.labs().containsKey(lab)).toList();
+    return submissions.stream().filter(submission -> submission.labs().contains(lab)).toList();
+  }
+
+  /** By submission name, the entries of the submissions that contain a lab. */
+  Map<String, List<DownloadEntry>> entriesWith(String lab) {
+    Map<String, List<DownloadEntry>> all =
+        students.stream().collect(Collectors.groupingBy(DownloadEntry::submission));
+    Map<String, List<DownloadEntry>> entries = new LinkedHashMap<>();
+    submissionsWith(lab)
+        .forEach(
+            submission ->
+                entries.put(submission.name(), all.getOrDefault(submission.name(), List.of())));
+    return entries;
+  }
+
+  SubmissionOrigin originOf(InspectedSubmission submission) {
+    return origins.getOrDefault(submission.name(), SubmissionOrigin.PLAIN);
+  }
+
+  /** Identifies the set of submitted files. */
+  String key() {
+    return Digests.ofText(
+            submissions.stream()
+                .map(submission -> submission.name() + "/" + submission.digest())
+                .collect(Collectors.joining("/")))
+        .substring(0, 12);
   }
 }

@@ -1,7 +1,6 @@
 package paxoslab.course.versions;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import paxoslab.course.Hold;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
@@ -23,7 +21,6 @@ import paxoslab.course.people.SubmissionIndex;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.PointChange;
-import paxoslab.course.versions.VersionChoice.Chosen;
 import paxoslab.intake.Intake;
 
 /**
@@ -32,17 +29,14 @@ import paxoslab.intake.Intake;
  * always give the same grades.
  *
  * <p>A student may have submitted several versions of a lab, of which one <i>counts</i> for the
- * grade. For each lab, in course order, an instance
+ * grade. For each lab, an instance
  *
  * <ol>
  *   <li>has a {@link VersionChoice} pick the version that counts for each student;
  *   <li>gives each counting result a unique folder name;
+ *   <li>holds the grades for which something was not stated;
  *   <li>applies late penalties and manual changes.
  * </ol>
- *
- * <p>Two differently named submissions by one student in the same download are <i>rivals</i>. Both
- * count, and the grade stays on hold, until the staff prefer one. A <i>draft</i> is code for this
- * lab that came with a submission for an earlier lab.
  */
 public final class GradeCalculator {
   private final CourseFacts facts;
@@ -53,14 +47,8 @@ public final class GradeCalculator {
   /** By person number: first the class list, then everybody else who has a version. */
   private final Map<Integer, VersionChoice> choices = new LinkedHashMap<>();
 
-  /** By person: the version that counts, or several while the staff must still choose one. */
-  private final Map<Integer, List<Chosen>> counting = new LinkedHashMap<>();
-
   /** The name under which each counting result is stored and shown. */
   private final Map<SubmissionId, String> resultNames = new LinkedHashMap<>();
-
-  /** See {@link LabOutcome#groupResubmissions}. */
-  private Map<Integer, String> groupResubmissions = Map.of();
 
   private GradeCalculator(CourseFacts facts, String lab, LabResults results) {
     this.facts = facts;
@@ -79,103 +67,31 @@ public final class GradeCalculator {
       Map<String, LabResults> results,
       Map<String, List<PointChange.Row>> changes) {
     Map<String, LabOutcome> outcomes = new LinkedHashMap<>();
-    Map<Integer, Map<String, VersionChoice>> choicesByPerson = new HashMap<>();
-    for (String lab : facts.schedule.labs()) {
+
+    for (String lab : facts.labs()) {
       GradeCalculator calculator =
           new GradeCalculator(facts, lab, results.getOrDefault(lab, LabResults.NONE));
-      calculator.chooseVersions(choicesByPerson);
+      calculator.chooseVersions();
       calculator.nameResults();
       outcomes.put(lab, calculator.outcome(changes.getOrDefault(lab, List.of())));
     }
     return outcomes;
   }
 
-  /**
-   * Fills {@link #choices} and {@link #counting}.
-   *
-   * @param choicesByPerson each person's choices by lab. Those for earlier labs affect this one's,
-   *     which is added
-   */
-  private void chooseVersions(Map<Integer, Map<String, VersionChoice>> choicesByPerson) {
+  private void chooseVersions() {
     Map<Integer, List<SubmittedVersion>> versionsByPerson = facts.lab(lab).versionsByPerson(people);
-    Map<Integer, List<PersonalDeadline>> deadlines =
-        facts.lab(lab).deadlines().stream()
-            .collect(Collectors.groupingBy(deadline -> people.personOf(deadline.student())));
-    Map<Integer, List<Hold>> doubts = people.doubts();
     Set<Integer> everybody = new LinkedHashSet<>(people.peopleOnClassList());
     everybody.addAll(versionsByPerson.keySet());
+    everybody.addAll(people.mixedUp(lab).keySet());
     for (int person : everybody) {
-      Student student =
-          people
-              .student(person)
-              .withPerson(person)
-              .withHolds(doubts.getOrDefault(person, List.of()));
-      Map<String, VersionChoice> byLab =
-          choicesByPerson.computeIfAbsent(person, key -> new HashMap<>());
-      VersionChoice choice =
+      choices.put(
+          person,
           new VersionChoice(
-              facts.schedule,
+              facts,
               lab,
-              student,
-              deadlines.getOrDefault(person, List.of()),
-              Map.copyOf(byLab));
-      List<SubmittedVersion> versions = versionsByPerson.getOrDefault(person, List.of());
-      for (SubmittedVersion version : facts.schedule.oldestFirst(versions, lab)) {
-        if (version.isActive() && !hasPreferredRival(version, versions)) {
-          choice.consider(version, results.results().get(version.files));
-        } else if (version.state != SubmittedVersion.State.REMOVED) {
-          choice.verdicts.put(version, VersionVerdict.SET_ASIDE);
-        }
-      }
-      byLab.put(lab, choice);
-      choices.put(person, choice);
-      choice.chosen().ifPresent(chosen -> counting.put(person, countWithRivals(chosen, choice)));
+              versionsByPerson.getOrDefault(person, List.of()),
+              version -> results.results().containsKey(version.files)));
     }
-    groupResubmissions =
-        GroupResubmissions.find(counting.values(), people.canvasGroups(lab), facts.schedule, lab);
-  }
-
-  private boolean areRivals(SubmittedVersion version, SubmittedVersion other) {
-    return !Collections.disjoint(version.downloads, other.downloads)
-        && people.submissions().areInOneDownload(lab, version.files.name(), other.files.name());
-  }
-
-  /** True if the staff have preferred one of the version's rivals to it. */
-  private boolean hasPreferredRival(SubmittedVersion version, List<SubmittedVersion> versions) {
-    return !people.submissions().isChosen(lab, version.files.name())
-        && versions.stream()
-            .anyMatch(
-                other ->
-                    other.isActive()
-                        && areRivals(version, other)
-                        && people.submissions().isChosen(lab, other.files.name()));
-  }
-
-  /**
-   * Returns the picked version plus the newest version of each rival that has a result, and changes
-   * those rivals' verdicts so that they count too.
-   */
-  private List<Chosen> countWithRivals(Chosen chosen, VersionChoice choice) {
-    Map<String, SubmittedVersion> rivals = new TreeMap<>();
-    choice.verdicts.forEach(
-        (version, verdict) -> {
-          boolean isLosingDraft =
-              verdict == VersionVerdict.NOT_BETTER && facts.schedule.isDraft(version, lab);
-          if (verdict != VersionVerdict.SET_ASIDE
-              && !isLosingDraft
-              && areRivals(chosen.version(), version)) {
-            rivals.put(version.files.name(), version);
-          }
-        });
-    List<Chosen> candidates = new ArrayList<>(List.of(chosen));
-    for (SubmittedVersion rival : rivals.values()) {
-      GradeResult result = results.results().get(rival.files);
-      choice.verdicts.put(rival, result == null ? VersionVerdict.UNGRADED : VersionVerdict.COUNTS);
-      if (result != null) {
-        candidates.add(new Chosen(rival, result, choice.withDatesOf(rival)));
-      }
-    }
-    return candidates;
   }
 
   /** A result keeps its name, and a new version takes over the name of the one that it replaces. */
@@ -183,10 +99,11 @@ public final class GradeCalculator {
     boolean isComplete =
         choices.values().stream()
             .noneMatch(choice -> choice.verdicts.containsValue(VersionVerdict.UNGRADED));
-    for (Chosen chosen : counting.values().stream().flatMap(List::stream).toList()) {
-      String storedName = results.resultNames().get(chosen.version().files);
-      if (storedName != null && !(isComplete && chosen.version().hasProvisionalName())) {
-        resultNames.put(chosen.version().files, storedName);
+    for (SubmittedVersion chosen :
+        choices.values().stream().flatMap(choice -> choice.counting.stream()).toList()) {
+      String storedName = results.resultNames().get(chosen.files);
+      if (storedName != null && !(isComplete && chosen.hasProvisionalName())) {
+        resultNames.put(chosen.files, storedName);
       }
     }
     // Some file systems ignore letter case.
@@ -201,21 +118,24 @@ public final class GradeCalculator {
         nameHolders.computeIfAbsent(version.resultName, name -> new HashSet<>()).add(person);
       }
     }
-    choices.forEach(
-        (person, choice) -> {
-          for (Chosen chosen : counting.getOrDefault(person, List.of())) {
-            SubmissionId files = chosen.version().files;
-            // Whether a former partner still needs a name depends on which results have arrived.
-            Predicate<String> isOwnName =
-                name ->
-                    authors
-                        .getOrDefault(files, Set.of())
-                        .containsAll(nameHolders.getOrDefault(name, Set.of()));
-            taken.add(
-                resultNames.computeIfAbsent(
-                    files, key -> unusedName(files, choice, taken, isOwnName)));
-          }
-        });
+    choices
+        .values()
+        .forEach(
+            choice -> {
+              for (SubmittedVersion chosen : choice.counting) {
+                SubmissionId files = chosen.files;
+                // Whether a former partner still needs a name depends on which results have
+                // arrived.
+                Predicate<String> isOwnName =
+                    name ->
+                        authors
+                            .getOrDefault(files, Set.of())
+                            .containsAll(nameHolders.getOrDefault(name, Set.of()));
+                taken.add(
+                    resultNames.computeIfAbsent(
+                        files, key -> unusedName(files, choice, taken, isOwnName)));
+              }
+            });
   }
 
   /**
@@ -249,8 +169,8 @@ public final class GradeCalculator {
             .equals(SubmissionIndex.normalizedGroup(files.name()));
   }
 
-  private String resultName(Chosen chosen) {
-    return Objects.requireNonNull(resultNames.get(chosen.version().files));
+  private String resultName(SubmittedVersion chosen) {
+    return Objects.requireNonNull(resultNames.get(chosen.files));
   }
 
   private LabOutcome outcome(List<PointChange.Row> changeRows) {
@@ -267,37 +187,34 @@ public final class GradeCalculator {
           for (Student student : roster.students(name)) {
             grades.add(
                 Grade.of(
-                    result,
-                    student,
-                    facts.schedule.rubric(lab),
-                    changes.getOrDefault(student, List.of())));
+                    result, student, facts.rubric(lab), changes.getOrDefault(student, List.of())));
           }
         });
-    return new LabOutcome(roster, grades, filesByResultName, decisions, groupResubmissions);
+    return new LabOutcome(roster, grades, filesByResultName, decisions);
   }
 
   /**
-   * The class list, followed by everyone else who has a result. A row's submission is the name of
-   * its result, or empty if there is none.
+   * The class list, followed by everyone else who has a result or a hold. A row's submission is the
+   * name of its result, or empty if there is none.
    */
   private Roster roster() {
     Set<Integer> classList = people.peopleOnClassList();
-    Map<Integer, Integer> pendingFreeDays = people.pendingDates.freeDays();
+    HeldGrades held = new HeldGrades(facts, lab, choices);
     List<Student> listed = new ArrayList<>();
     List<Student> unlisted = new ArrayList<>();
     choices.forEach(
         (person, choice) -> {
-          List<Student> rows = rows(counting.getOrDefault(person, List.of()));
-          if (!classList.contains(person)) {
-            unlisted.addAll(rows);
-          } else if (rows.isEmpty()) {
-            Student student =
-                choice
-                    .withoutVersion()
-                    .withSubmissionDetails(pendingFreeDays.get(person), /* replyPrefix= */ "");
-            listed.add(student.withSubmissionAndName(/* newSubmission= */ "", student.name()));
-          } else {
-            listed.addAll(rows);
+          List<Student> rows = classList.contains(person) ? listed : unlisted;
+          Map<String, SubmittedVersion> byResultName = new TreeMap<>();
+          choice.counting.forEach(
+              version -> byResultName.putIfAbsent(resultName(version), version));
+          byResultName.forEach(
+              (name, version) -> rows.add(withResultName(held.student(person, version), name)));
+          if (byResultName.isEmpty()) {
+            Student student = withResultName(held.student(person, /* version= */ null), "");
+            if (classList.contains(person) || student.isHeldFor(Hold.Reason.NO_RESULT)) {
+              rows.add(student);
+            }
           }
         });
     unlisted.sort(Comparator.comparing(Student::submission).thenComparing(Student::person));
@@ -305,25 +222,12 @@ public final class GradeCalculator {
     return Roster.complete(listed);
   }
 
-  /** A student's row for each of their results. With several, the grade is on hold. */
-  private List<Student> rows(List<Chosen> versions) {
-    Map<String, Student> byResultName = new TreeMap<>();
-    versions.forEach(chosen -> byResultName.putIfAbsent(resultName(chosen), chosen.student()));
-    List<Student> rows = new ArrayList<>();
-    byResultName.forEach(
-        (name, student) -> {
-          List<Hold> holds = new ArrayList<>();
-          if (byResultName.size() > 1) {
-            holds.add(
-                new Hold(Hold.Reason.SEVERAL_VERSIONS, String.join(" or ", byResultName.keySet())));
-          }
-          String newer = groupResubmissions.get(student.person());
-          if (newer != null) {
-            holds.add(new Hold(Hold.Reason.UNKNOWN_GROUP, newer));
-          }
-          rows.add(student.withSubmissionAndName(name, student.name()).withHolds(holds));
-        });
-    return rows;
+  private static Student withResultName(Student student, String name) {
+    return student.withSubmissionAndName(name, student.name());
+  }
+
+  private Student student(int person) {
+    return people.student(person).withPerson(person);
   }
 
   /** The verdict on every version of every student. */
@@ -331,20 +235,16 @@ public final class GradeCalculator {
     List<VersionDecision> decisions = new ArrayList<>();
     choices.forEach(
         (person, choice) -> {
-          String countingResultName = choice.chosen().map(this::resultName).orElse(null);
+          Student student = student(person);
+          String countingName =
+              choice.counting.isEmpty() ? null : resultName(choice.counting.get(0));
           choice.verdicts.forEach(
               (version, verdict) -> {
+                boolean hasResult =
+                    verdict == VersionVerdict.COUNTS || verdict == VersionVerdict.REPLACED;
                 String name =
-                    choice.hasCounted(version)
-                        ? resultNames.getOrDefault(version.files, countingResultName)
-                        : null;
-                decisions.add(
-                    new VersionDecision(
-                        version,
-                        choice.withoutVersion(),
-                        verdict,
-                        name,
-                        facts.schedule.isDraft(version, lab)));
+                    hasResult ? resultNames.getOrDefault(version.files, countingName) : null;
+                decisions.add(new VersionDecision(version, student, verdict, name));
               });
         });
     return decisions;
@@ -362,13 +262,12 @@ public final class GradeCalculator {
       boolean lacksResult =
           version.state == SubmittedVersion.State.REMOVED
               || choice.verdicts.get(version) == VersionVerdict.UNGRADED;
-      if (lacksResult && !counting.containsKey(person)) {
-        Student student = choice.withoutVersion();
+      if (lacksResult && choice.counting.isEmpty()) {
         waiting.putIfAbsent(
             person,
-            student.withSubmissionAndName(
-                Objects.requireNonNullElse(version.resultName, version.files.name()),
-                student.name()));
+            withResultName(
+                student(person),
+                Objects.requireNonNullElse(version.resultName, version.files.name())));
       }
     }
     return Roster.complete(List.copyOf(waiting.values()));

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import paxoslab.course.Digests;
 import paxoslab.course.Submission;
 import paxoslab.course.versions.AttemptDetector.Content;
@@ -19,7 +19,7 @@ import paxoslab.intake.Intake;
  * each saves these, so that merging their results doesn't need the files.
  *
  * @param digest from {@link Digests#ofSubmission}
- * @param labs the labs to grade it for, each with the digests of its sources
+ * @param labs the labs to grade it for
  * @param hasSolution true if it has more than the stubs of some lab
  * @param whyUnclear why some lab's sources are unreadable; empty if none are
  */
@@ -27,20 +27,17 @@ public record InspectedSubmission(
     String name,
     String digest,
     boolean isFolder,
-    Map<String, List<String>> labs,
+    Set<String> labs,
     boolean hasSolution,
     String whyUnclear) {
 
   /** A submission that is graded for one lab, whatever it contains. */
   public static InspectedSubmission forLab(String lab, Submission submission) {
-    return of(submission, Map.of(lab, List.of()), /* hasSolution= */ true, /* whyUnclear= */ "");
+    return of(submission, Set.of(lab), /* hasSolution= */ true, /* whyUnclear= */ "");
   }
 
   private static InspectedSubmission of(
-      Submission submission,
-      Map<String, List<String>> labs,
-      boolean hasSolution,
-      String whyUnclear) {
+      Submission submission, Set<String> labs, boolean hasSolution, String whyUnclear) {
     Path path = submission.path();
     return new InspectedSubmission(
         submission.name(),
@@ -61,29 +58,29 @@ public record InspectedSubmission(
     Set<String> labsWithSolutions = new HashSet<>();
     for (Submission submission : submissions) {
       Map<String, Content> contents = new HashMap<>();
-      Map<String, List<String>> sources = new TreeMap<>();
+      Set<String> contained = new TreeSet<>();
       String whyUnclear = "";
       for (AttemptDetector lab : labs) {
         Intake intake = lab.intake(submission);
         Content content = lab.content(intake);
         contents.put(lab.name(), content);
         if (content == Content.SOLUTION) {
-          sources.put(lab.name(), lab.digests(submission, intake));
+          contained.add(lab.name());
           labsWithSolutions.add(lab.name());
         } else if (intake instanceof Intake.Refused refused && !refused.isMissing()) {
-          sources.put(lab.name(), List.of());
+          contained.add(lab.name());
           whyUnclear = refused.reason();
         }
       }
       boolean hasSolution = contents.containsValue(Content.SOLUTION);
       if (!hasSolution && !contents.containsValue(Content.STUBS)) {
-        labs.forEach(lab -> sources.put(lab.name(), List.of()));
+        labs.forEach(lab -> contained.add(lab.name()));
       }
-      inspected.add(of(submission, sources, hasSolution, whyUnclear));
+      inspected.add(of(submission, contained, hasSolution, whyUnclear));
     }
     Set<String> intendedLabs =
         labsWithSolutions.isEmpty() ? Set.of(labs.get(0).name()) : labsWithSolutions;
-    inspected.forEach(submission -> submission.labs.keySet().retainAll(intendedLabs));
+    inspected.forEach(submission -> submission.labs.retainAll(intendedLabs));
     return inspected;
   }
 

@@ -11,9 +11,8 @@ public record RecordingNotice(String lab, Kind kind, String subject, String deta
     WORKSHEET_IGNORED,
     AUTHORS_CORRECTED,
     AUTHORS_KEPT,
-    FILES_REPLACED,
+
     TIME_KEPT,
-    DEADLINE_KEPT,
-    NEWER_FILES_KEPT
+    DEADLINE_KEPT
   }
 }

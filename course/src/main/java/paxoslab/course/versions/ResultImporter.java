@@ -2,6 +2,7 @@ package paxoslab.course.versions;
 
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,12 +13,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import paxoslab.course.CourseZone;
 import paxoslab.course.DateColumn;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Roster;
 import paxoslab.course.results.GradeResult;
+import paxoslab.course.versions.Statement.Source;
 import paxoslab.course.versions.SubmittedVersion.State;
 
 /**
@@ -27,7 +28,7 @@ import paxoslab.course.versions.SubmittedVersion.State;
  * <p>The folder {@code submissions} has a subfolder for each result that counts for a grade. A
  * result belongs to a version if the version has its name and the digest of the graded files. For
  * any other result, this class <i>imports</i> a version, and sets the student's other versions
- * aside so that it counts. Earlier releases saved no versions, so this also migrates their folders.
+ * aside so that it counts. This also rebuilds the versions of a folder that has no facts.
  *
  * <p>{@link #reconcile} runs when a results folder is opened. {@link #restore} and {@link
  * #enforceRestored} run when the staff bring back replaced results.
@@ -88,8 +89,7 @@ public final class ResultImporter {
         unknownResults.put(name, result == null ? UNKNOWN_DIGEST : result.inputs().submission());
       }
     }
-    boolean isFromEarlierRelease = labVersions.isEmpty() && people.savedFacts().isEmpty();
-    if (isFromEarlierRelease) {
+    if (people.savedFacts().isEmpty()) {
       importDatesWithoutResults();
     }
     activateAll(unknownResults);
@@ -126,12 +126,29 @@ public final class ResultImporter {
     for (Student row : savedRoster.students()) {
       int person = people.findPerson(row);
       if (row.submission().isEmpty() && person != Student.NOBODY) {
-        PersonalDeadline.statedIn(row.toRow(), person, /* table= */ null)
-            .ifPresent(facts.lab(lab).deadlines()::add);
-        if (facts.schedule.isSingleLab()) {
-          people.pendingDates.addIfAbsent(person, row.toRow());
-        }
+        importPersonalDates(person, row);
       }
+    }
+  }
+
+  private void importPersonalDates(int person, Student row) {
+    StatedDate.deadlineIn(row.toRow(), facts.rubric(lab).zone())
+        .ifPresent(
+            due -> {
+              boolean isFromPlatform = due.isExtension() || due.unreadable() != null;
+              facts
+                  .lab(lab)
+                  .deadlines()
+                  .addIfNew(
+                      person,
+                      new Statement<>(isFromPlatform ? Source.PLATFORM : Source.CORRECTION, due),
+                      people);
+            });
+    if (row.lateDays() != null) {
+      facts
+          .lab(lab)
+          .freeDays()
+          .addIfNew(person, new Statement<>(Source.ROSTER, row.lateDays()), people);
     }
   }
 
@@ -214,10 +231,7 @@ public final class ResultImporter {
       return;
     }
     wantedDigests.computeIfAbsent(person, key -> new HashSet<>()).add(files.digest());
-    // The version that counted so far loses the staff's preference, if it had that.
-    versions.stream()
-        .filter(SubmittedVersion::wasCounting)
-        .forEach(displaced -> displaced.acceptance = SubmittedVersion.Acceptance.NONE);
+
     List<SubmittedVersion> toActivate =
         matching.isEmpty() ? List.of(importVersion(person, resultName, files)) : matching;
     for (SubmittedVersion version : toActivate) {
@@ -233,18 +247,17 @@ public final class ResultImporter {
             .findFirst()
             .orElse(person);
     SubmittedVersion version = new SubmittedVersion(files, author, Instant.now());
-    version.labs.add(lab);
+    // Without facts, the saved grade is all that is known.
+    version.isExempt = people.savedFacts().isEmpty();
     version.isImported = true;
     version.downloads.add(SubmittedVersion.UNKNOWN_DOWNLOAD);
     version.lastVerdict = VersionVerdict.COUNTS;
     savedRow(person, resultName)
         .ifPresent(
             row -> {
-              version.time = savedTime(row, files);
-              version.freeDays = row.lateDays();
+              version.times.addAll(savedTimes(row, files));
               version.replyTo = row.replyTo();
-              PersonalDeadline.statedIn(row.toRow(), author, /* table= */ null)
-                  .ifPresent(facts.lab(lab).deadlines()::add);
+              importPersonalDates(person, row);
             });
     facts.lab(lab).versions().add(version);
     return version;
@@ -268,22 +281,26 @@ public final class ResultImporter {
    * Reconstructs a submission time and its origin from a saved row. The row has the time that
    * counts, and may also have the platform's own time. If they differ, the staff have corrected it.
    */
-  private SubmissionTime savedTime(Student row, SubmissionId files) {
-    CourseZone zone = facts.schedule.rubric(lab).zone();
+  private List<Statement<StatedDate>> savedTimes(Student row, SubmissionId files) {
     Instant time = row.submitted();
-    if (time == null) {
-      return SubmissionTime.statedIn(List.of(row), /* table= */ "", zone);
-    }
     Instant platformTime =
         DateColumn.parseWithOffset(row.dateNotes().platformTime())
             .map(OffsetDateTime::toInstant)
             .orElse(people.submissions().hasWorksheet(lab, files.name()) ? time : null);
-    SubmissionTime saved = SubmissionTime.UNKNOWN;
-    if (platformTime != null) {
-      saved = saved.with(SubmissionTime.Statement.byPlatform(platformTime, zone));
+    List<Statement<StatedDate>> times = new ArrayList<>();
+    if (time == null) {
+      StatedDate.timeIn(row, facts.rubric(lab).zone())
+          .ifPresent(unreadable -> times.add(new Statement<>(Source.PLATFORM, unreadable)));
+      return times;
     }
-    return time.equals(platformTime)
-        ? saved
-        : saved.with(SubmissionTime.Statement.byStaff(time, /* table= */ ""));
+    if (platformTime != null) {
+      times.add(new Statement<>(Source.PLATFORM, StatedDate.at(platformTime)));
+    }
+    if (!time.equals(platformTime)) {
+      times.add(
+          new Statement<>(
+              platformTime == null ? Source.ROSTER : Source.CORRECTION, StatedDate.at(time)));
+    }
+    return times;
   }
 }

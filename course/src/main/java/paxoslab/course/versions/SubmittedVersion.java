@@ -3,72 +3,57 @@ package paxoslab.course.versions;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.CourseZone;
 import paxoslab.course.InstantJson;
-import paxoslab.course.results.GradeResult;
-import paxoslab.course.rubric.Base;
+import paxoslab.course.Student;
 
 /**
- * One student's submission of one lab at one time. A team's submission is a version for each
- * member, and a submission with two labs is a version of each. The fields are saved as JSON under
- * their names.
+ * One student's submission of one lab. A team's submission is a version for each member, and a
+ * submission with two labs is a version of each. The fields are saved as JSON under their names.
  */
 final class SubmittedVersion {
-  /** How the staff have overruled the deadline. */
-  enum Acceptance {
-    NONE,
-    /** {@code --regrade} named it, so it is compared as if it were on time. */
-    REGRADED,
-    /** It was graded with {@code --lab}, so it counts. */
-    FOR_THIS_LAB
-  }
-
-  /** Only active versions can count. Any version becomes active when its files are given again. */
+  /** Only active versions can count. */
   enum State {
     ACTIVE,
-    /** The staff chose or restored another version. */
+
+    /** The staff restored what was there before it. It is active when its files come again. */
     SET_ASIDE,
-    /** The staff deleted the student's result. */
+
+    /** The staff chose another version with {@code --regrade}. Only that option brings it back. */
+    OVERRULED,
+
+    /** The staff deleted the student's result. It is active when its files come again. */
     REMOVED
   }
 
-  /** Stands in for the download of a version that an earlier release recorded. */
+  /** Stands in for the download of a version that was imported from its result. */
   static final String UNKNOWN_DOWNLOAD = "";
 
   SubmissionId files;
 
-  /** The keys of the downloads that had it, oldest first. */
-  final List<String> downloads = new ArrayList<>();
-
-  /** See {@link Arrival#place}; null if an earlier release recorded the version. */
-  @Nullable String place;
+  /** The keys of the downloads that had it. */
+  final Set<String> downloads = new LinkedHashSet<>();
 
   /** See {@link SubmissionOrigin#repairOf}. */
   @Nullable String repairOf;
 
-  /** True if the staff put older files in its place, so that it counts only if it earns more. */
-  boolean isRolledBack;
-
   /** True if Canvas took it for this lab without marking it as late. */
   boolean isPunctual;
-
-  /** True if Canvas took it for this lab, and marked it as late. */
-  boolean isMarkedLate;
 
   /** Canvas's number of the uploaded file. A later upload has a greater one. */
   @Nullable BigInteger uploadNumber;
 
-  /** By table: the authors that it last gave for these files. */
-  final Map<String, String> statedTeams = new LinkedHashMap<>();
+  /** The teams that have come with these files, as mentions. */
+  final List<List<Integer>> statedTeams = new ArrayList<>();
 
-  /** By table: the free late days that it last gave. */
-  final Map<String, String> statedFreeDays = new LinkedHashMap<>();
+  /** True if the staff's table, given without files, has changed its authors. */
+  boolean hasCorrectedAuthors;
 
   /**
    * The index of the student's mention in the list of people. Unlike a person's number, it never
@@ -77,32 +62,20 @@ final class SubmittedVersion {
   int author;
 
   /** When the grader first saw the files. */
-  final Instant firstSeen;
+  Instant firstSeen;
 
-  /** All labs in the files. */
-  final SortedSet<String> labs = new TreeSet<>();
-
-  /**
-   * The digest of this lab's sources. There is a second digest if the files also have the consensus
-   * protocol that the lab builds on (its base).
-   */
-  List<String> sources = List.of();
-
-  SubmissionTime time = SubmissionTime.UNKNOWN;
-
-  /** The free late days that the student had left; null for the course's number. */
-  @Nullable Integer freeDays;
+  /** What was stated about when it was submitted, oldest first. */
+  final List<Statement<StatedDate>> times = new ArrayList<>();
 
   /** See {@link Student#replyTo}. */
   String replyTo = "";
 
-  Acceptance acceptance = Acceptance.NONE;
   State state = State.ACTIVE;
 
-  /**
-   * True if {@link ResultImporter} inferred it from a result, so it is unknown why it came to
-   * count.
-   */
+  /** True if its grade stands although its authors, its time or a deadline were never stated. */
+  boolean isExempt;
+
+  /** True if {@link ResultImporter} inferred it from a result. */
   boolean isImported;
 
   /** The folder in {@code submissions} that has, had or will get its result. */
@@ -132,8 +105,42 @@ final class SubmittedVersion {
     return copy;
   }
 
-  Instant timeOrFirstSeen() {
-    return Objects.requireNonNullElse(time.value(), firstSeen);
+  Optional<StatedDate> statedTime() {
+    return Statement.effective(times).map(Statement::value);
+  }
+
+  /** Empty if no time was stated, or it is unreadable. */
+  Optional<Instant> time(CourseZone zone) {
+    return statedTime().map(stated -> stated.in(zone));
+  }
+
+  boolean hasHadTime(StatedDate time, CourseZone zone) {
+    return times.stream().anyMatch(statement -> statement.value().isSameAs(time, zone));
+  }
+
+  /** True if their times, or else Canvas's numbers, show that this version came first. */
+  boolean isOlderThan(SubmittedVersion other, CourseZone zone) {
+    Instant time = time(zone).orElse(null);
+    Instant otherTime = other.time(zone).orElse(null);
+    if (time != null && otherTime != null && !time.equals(otherTime)) {
+      return time.isBefore(otherTime);
+    }
+    return uploadNumber != null
+        && other.uploadNumber != null
+        && uploadNumber.compareTo(other.uploadNumber) < 0;
+  }
+
+  /**
+   * Sorts a student's versions. Where nothing shows which is older, the one given last is newer.
+   */
+  static List<SubmittedVersion> oldestFirst(List<SubmittedVersion> inGivenOrder, CourseZone zone) {
+    List<SubmittedVersion> sorted = new ArrayList<>();
+    for (SubmittedVersion version : inGivenOrder) {
+      sorted.add(
+          (int) sorted.stream().takeWhile(other -> !version.isOlderThan(other, zone)).count(),
+          version);
+    }
+    return sorted;
   }
 
   boolean isActive() {
@@ -154,23 +161,10 @@ final class SubmittedVersion {
   }
 
   boolean isSameUpload(SubmittedVersion other) {
-    return upload().equals(other.upload());
+    return upload().equals(other.upload()) && files.name().equals(other.files.name());
   }
 
   boolean hasSameBytes(SubmittedVersion other) {
     return files.digest().equals(other.files.digest());
-  }
-
-  /** True if a result was made from the same sources, so that grading them would change nothing. */
-  boolean hasSourcesOf(GradeResult result) {
-    boolean hasOwnBase = sources.size() > 1;
-    // If the better base counts, the student's own base may have improved since.
-    boolean mayImprove =
-        hasOwnBase
-            && Base.BETTER.toString().equals(result.inputs().base())
-            && result.earned() < result.points();
-    return !mayImprove
-        && result.solutionSha256() != null
-        && sources.contains(result.solutionSha256());
   }
 }

@@ -23,20 +23,23 @@ final class TeamNames {
 
   private record Key(Reading reading, String text) {}
 
-  private final LabSchedule schedule;
   private final CoursePeople people;
-  private final String lab;
+
   private final Map<Key, List<SubmittedVersion>> versions = new HashMap<>();
 
   TeamNames(CourseFacts facts, String lab) {
-    this.schedule = facts.schedule;
+
     this.people = facts.people;
-    this.lab = lab;
+
     for (SubmittedVersion version : facts.lab(lab).versions()) {
       if (version.isActive()) {
         String name = version.files.name();
         add(Reading.EXACT, name, version);
         add(Reading.SIMILAR, RosterColumn.normalize(name), version);
+        // Gradescope's table of grades has 123 for the folder submission_123.
+        if (name.startsWith("submission_")) {
+          add(Reading.SIMILAR, name.substring("submission_".length()), version);
+        }
         add(Reading.GROUP, SubmissionIndex.normalizedGroup(name), version);
         if (version.wasCounting() && version.resultName != null) {
           add(Reading.RESULT, RosterColumn.normalize(version.resultName), version);
@@ -96,13 +99,7 @@ final class TeamNames {
         : List.of();
   }
 
-  /** Another lab's team may have the same name, so the files that are for this lab come first. */
   private List<SubmittedVersion> lookUp(Reading reading, String text) {
-    List<SubmittedVersion> all = versions.getOrDefault(new Key(reading, text), List.of());
-    List<SubmittedVersion> forThisLab =
-        all.stream()
-            .filter(version -> schedule.mayBeFor(version, lab) && !schedule.isDraft(version, lab))
-            .toList();
-    return forThisLab.isEmpty() ? all : forThisLab;
+    return text.isEmpty() ? List.of() : versions.getOrDefault(new Key(reading, text), List.of());
   }
 }

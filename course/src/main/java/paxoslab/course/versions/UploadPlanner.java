@@ -1,6 +1,7 @@
 package paxoslab.course.versions;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
 import paxoslab.course.people.Worksheet;
@@ -125,10 +127,15 @@ public record UploadPlanner(
             i ->
                 rubrics.stream()
                     .skip(i + 1L)
-                    .noneMatch(
-                        later -> LabSchedule.isNearer(later.due(), rubrics.get(i).due(), median)))
+                    .noneMatch(later -> isNearer(later.due(), rubrics.get(i).due(), median)))
         .mapToObj(candidates::get)
         .toList();
+  }
+
+  private static boolean isNearer(@Nullable Instant first, @Nullable Instant second, Instant time) {
+    return first != null
+        && second != null
+        && Duration.between(first, time).abs().compareTo(Duration.between(second, time).abs()) < 0;
   }
 
   /** Counts the submissions that have a result, by lab. */

@@ -286,7 +286,7 @@ class DownloadSplitterTest {
         .extracting(DownloadEntry::replyTo)
         .contains("doejane_12345_678901", "leekim_12346_678903");
     assertThat(canvas.students()).extracting(DownloadEntry::submitted).containsOnlyNulls();
-    assertThat(canvas.lateNotice().orElseThrow()).endsWith("so the mark deducts nothing: doejane");
+    assertThat(canvas.markedLate()).containsExactly("doejane_12345");
   }
 
   /** Canvas names a group's file after the group, with the number of one member. */
@@ -546,7 +546,7 @@ class DownloadSplitterTest {
   private static DownloadEntry submitter(
       String submission, String name, String email, String sisId, Instant submitted) {
     return new DownloadEntry(submission, name, email, "", sisId, "", submitted, "", DateNotes.NONE)
-        .withPlatformTime(submitted, "");
+        .withPlatformTime(submitted, "", /* lacksZone= */ false);
   }
 
   @ParameterizedTest

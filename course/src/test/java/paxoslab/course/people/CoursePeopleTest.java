@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DownloadEntry;
+import paxoslab.course.Hold;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterTable;
 import paxoslab.course.Student;
@@ -59,8 +60,9 @@ class CoursePeopleTest {
     people.submissions().recordDownload("A", List.of(moodle("Jane Doe_1")), null);
     table(row("Jane Doe", "new@u", "2"));
 
-    assertThat(people.describeOpenQuestions())
-        .containsExactly("Jane Doe (jd@u): the same person as Jane Doe (new@u)?");
+    assertThat(people.openQuestions())
+        .map(people::describe)
+        .containsExactly(List.of("Jane Doe (jd@u)", "Jane Doe (new@u)"));
   }
 
   /** A table that the staff wrote; | separates its rows. */
@@ -102,7 +104,7 @@ class CoursePeopleTest {
   void recordsAreOnePersonOnlyIfNothingContradictsIt(String first, String second, String outcome) {
     staffs(first);
     boolean isOne = staffs(second).equals(staffs(first));
-    String apart = people.describeOpenQuestions().isEmpty() ? "two" : "asked";
+    String apart = people.openQuestions().isEmpty() ? "two" : "asked";
 
     assertThat(isOne ? "one" : apart).isEqualTo(outcome);
   }
@@ -111,7 +113,7 @@ class CoursePeopleTest {
   @ValueSource(strings = {"team,,a@u,,,|team,,b@u,,,", "a,Kim Lee,none@u,1,,|b,Kim Lee,none@u,2,,"})
   void rowsThatDifferOnlyInAnIdentifierAreTwoPeople(String rows) {
     assertThat(staffs(rows)).doesNotHaveDuplicates();
-    assertThat(people.describeOpenQuestions()).isEmpty();
+    assertThat(people.openQuestions()).isEmpty();
   }
 
   @Test
@@ -133,14 +135,13 @@ class CoursePeopleTest {
     ResultFolder results = new ResultFolder(root);
     people.save(results, new JsonObject());
     Path file = root.resolve(".people.json");
-    assertThat(CoursePeople.load(results, Map.of(), List.of()).describeMixedUp()).isEmpty();
+    assertThat(CoursePeople.load(results, Map.of(), List.of()).mixedUp("A")).isEmpty();
 
     Files.writeString(file, Files.readString(file).replace(",\"mixedUp\":[]", ""));
 
-    assertThat(CoursePeople.load(results, Map.of(), List.of()).describeMixedUp())
-        .singleElement()
-        .asString()
-        .startsWith("Bob Roe");
+    assertThat(CoursePeople.load(results, Map.of(), List.of()).mixedUp("A").values())
+        .extracting(Hold::detail)
+        .containsExactly("b");
   }
 
   @Test
@@ -158,7 +159,7 @@ class CoursePeopleTest {
     table(row("Jane Doe", "jd@u", "11"), row("Jane Doe", "jane@u", "12"));
     people.submissions().recordDownload("A", List.of(moodle("Jane Doe_11")), null);
 
-    assertThat(people.describeOpenQuestions()).isEmpty();
+    assertThat(people.openQuestions()).isEmpty();
     assertThat(people.submissions().authorPeople("A", "Jane Doe_11")).containsExactly(0);
   }
 
@@ -174,7 +175,7 @@ class CoursePeopleTest {
             null);
     people.submissions().recordDownload("B", names.stream().map(DownloadEntry::of).toList(), null);
 
-    assertThat(people.describeOpenQuestions()).isEmpty();
+    assertThat(people.openQuestions()).isEmpty();
     assertThat(people.submissions().authorPeople("A", "Jane Doe299_9299")).containsExactly(299);
     assertThat(people.submissions().authorPeople("B", "Jane Doe299")).containsExactly(299);
   }

@@ -164,11 +164,11 @@ class MoodleTimesTest {
             """);
 
     assertThat(students.get(0).due()).isEqualTo(SATURDAY_NOON);
-    assertThat(students.get(0).dateNotes().unreadableCells()).isEmpty();
-    assertThat(students.get(1).dateNotes().unreadableCells())
-        .satisfiesExactly(
-            time -> assertThat(time).contains("worksheet.csv:3", "#####", "(submission)"),
-            due -> assertThat(due).contains("worksheet.csv:3", "soon", "Status"));
+    assertThat(students.get(0).dateNotes().unreadableDue()).isEmpty();
+    assertThat(students.get(1).dateNotes().unreadableTime())
+        .contains("worksheet.csv:3", "#####", "(submission)");
+    assertThat(students.get(1).dateNotes().unreadableDue())
+        .contains("worksheet.csv:3", "soon", "Status");
   }
 
   @ParameterizedTest

@@ -57,7 +57,7 @@ class PeopleMigrationTest {
     lab("A", "Ann Archer_3001,Ann Archer,ann@x,3001\nAnn Archer_3001,Ann Archer,archer@x,3002\n");
 
     assertThat(students("A")).containsExactly("ann@x: Ann Archer_3001", "archer@x: ");
-    assertThat(people().describeOpenQuestions()).isEmpty();
+    assertThat(people().openQuestions()).isEmpty();
   }
 
   @Test
@@ -66,7 +66,7 @@ class PeopleMigrationTest {
         "A",
         "Ann Archer_90002,Ann Archer,ann@x,\nAnn Archer_90002,Ann Archer,archer@x,\nAnn Archer_90003,Ann Archer,,\n");
 
-    assertThat(people().describeOpenQuestions()).hasSize(4);
+    assertThat(people().openQuestions()).hasSize(4);
   }
 
   @Test
@@ -75,7 +75,8 @@ class PeopleMigrationTest {
     lab("B", "Lena Fischer_3126,Lena Meier,meier@x,3126\n,Lena Fischer,fischer@x,3026\n");
     Files.copy(root.resolve("B/.roster.csv"), root.resolve(".roster.csv"));
 
-    assertThat(people().describeOpenQuestions())
-        .containsExactly("Lena Fischer (fischer@x): the same person as Lena Meier (meier@x)?");
+    assertThat(people().openQuestions())
+        .map(people()::describe)
+        .containsExactly(List.of("Lena Fischer (fischer@x)", "Lena Meier (meier@x)"));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,6 @@ import paxoslab.course.versions.DeliveryRecorder;
 import paxoslab.course.versions.GradeCalculator;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.LabResults;
-import paxoslab.course.versions.LabSchedule;
 import paxoslab.course.versions.SubmissionId;
 
 public class RosterTest {
@@ -58,14 +58,15 @@ public class RosterTest {
   }
 
   private static CourseFacts factsOfOneLab(CoursePeople people) {
-    return new CourseFacts(people, new LabSchedule(Map.of("", CourseRubric.DEFAULT)));
+    return new CourseFacts(
+        people, Map.of("", CourseRubric.DEFAULT), /* holdsOnlyForResults= */ false);
   }
 
   private static Roster deliver(CourseFacts facts, RosterFile file, List<DownloadEntry> handedIn) {
     List<InspectedSubmission> submissions = new ArrayList<>();
     Map<SubmissionId, GradeResult> results = new HashMap<>();
     for (String name : handedIn.stream().map(DownloadEntry::submission).distinct().toList()) {
-      submissions.add(new InspectedSubmission(name, name, false, Map.of("", List.of()), true, ""));
+      submissions.add(new InspectedSubmission(name, name, false, Set.of(""), true, ""));
       ResultInputs inputs = new ResultInputs("", "", "", "", name);
       results.put(
           new SubmissionId(name, name),
@@ -82,12 +83,15 @@ public class RosterTest {
               List.of(),
               List.of()));
     }
-    new DeliveryRecorder(
-            facts,
-            new Delivery(submissions, handedIn, null, Set.of(), Instant.EPOCH, Map.of()),
-            file,
-            "")
-        .record();
+    try {
+      new DeliveryRecorder(
+              facts,
+              new Delivery(submissions, handedIn, List.of(), Set.of(), Instant.EPOCH, Map.of()),
+              "")
+          .record(List.of(file));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     return GradeCalculator.calculate(facts, Map.of("", new LabResults(results, Map.of())), Map.of())
         .get("")
         .roster();

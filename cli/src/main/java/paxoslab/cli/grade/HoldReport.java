@@ -1,0 +1,185 @@
+package paxoslab.cli.grade;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import paxoslab.cli.common.Surroundings;
+import paxoslab.course.Hold;
+import paxoslab.course.Hold.Reason;
+import paxoslab.course.Student;
+import paxoslab.course.download.HandedInFolder;
+import paxoslab.course.people.CoursePeople;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.gradebook.CourseTotal;
+import paxoslab.pipeline.Course;
+import paxoslab.pipeline.CourseLab;
+import paxoslab.pipeline.LabGrades;
+import paxoslab.pipeline.UngradedList;
+import paxoslab.util.LineWrap;
+
+/** Lists the open grades of all labs, with the row or setting that resolves each. */
+record HoldReport(Surroundings surroundings, Course course, CoursePeople people) {
+  /** Prints the report; returns true if any grade is open. */
+  boolean print(List<LabGrades> labs, List<CourseTotal.Row> totals) {
+    List<String> sections = new ArrayList<>();
+    for (LabGrades lab : labs) {
+      openByReason(lab)
+          .forEach(
+              (reason, open) ->
+                  sections.add(
+                      section(lab.lab().title(), reason, open, remedy(reason, lab.lab()))));
+    }
+    Map<Subject, List<Student>> changedTotals = new LinkedHashMap<>();
+    for (CourseTotal.Row row : totals) {
+      row.student().holds().stream()
+          .filter(hold -> hold.reason() == Reason.CHANGED_ON_PLATFORM)
+          .forEach(
+              hold ->
+                  changedTotals
+                      .computeIfAbsent(new Subject("", hold.detail()), subject -> new ArrayList<>())
+                      .add(row.student()));
+    }
+    if (!changedTotals.isEmpty()) {
+      sections.add(
+          section(
+              "The total",
+              Reason.CHANGED_ON_PLATFORM,
+              changedTotals,
+              "To replace it, clear it there, and give a new export as --roster."));
+    }
+    if (!sections.isEmpty()) {
+      surroundings.out().println();
+      surroundings
+          .out()
+          .println("These grades are open, so they have no score, upload row or total yet.");
+      sections.forEach(surroundings.out()::println);
+    }
+    return !sections.isEmpty();
+  }
+
+  /** A submission, which is empty for a student without one, and the detail of its hold. */
+  private record Subject(String submission, String detail) {}
+
+  private static Map<Reason, Map<Subject, List<Student>>> openByReason(LabGrades lab) {
+    Map<Reason, Map<Subject, List<Student>>> open = new EnumMap<>(Reason.class);
+    BiConsumer<Student, Hold> add =
+        (student, hold) ->
+            open.computeIfAbsent(hold.reason(), reason -> new LinkedHashMap<>())
+                .computeIfAbsent(
+                    new Subject(student.submission(), hold.detail()), subject -> new ArrayList<>())
+                .add(student);
+    lab.grades().forEach(grade -> grade.holds().forEach(hold -> add.accept(grade.student(), hold)));
+    lab.outcome()
+        .heldWithoutGrade()
+        .forEach(student -> student.holds().forEach(hold -> add.accept(student, hold)));
+    return open;
+  }
+
+  private String section(
+      String title, Reason reason, Map<Subject, List<Student>> open, String remedy) {
+    Map<String, List<String>> namesByDetail = new LinkedHashMap<>();
+    open.forEach(
+        (subject, students) ->
+            namesByDetail
+                .computeIfAbsent(subject.detail, detail -> new ArrayList<>())
+                .add(name(subject.submission, students)));
+
+    List<String> lines = new ArrayList<>(List.of("", "%s: %s".formatted(title, problem(reason))));
+    namesByDetail.forEach(
+        (detail, names) ->
+            lines.add(
+                PrintableNames.sanitize(
+                    "    " + String.join("; ", names) + (detail.isEmpty() ? "" : ": " + detail))));
+    lines.add("  " + remedy);
+    return String.join(
+        System.lineSeparator(), LineWrap.wrap(String.join("\n", lines), LineWrap.WIDTH));
+  }
+
+  private static String name(String submission, List<Student> students) {
+    if (submission.isEmpty()) {
+      return students.stream().map(Student::nameWithIdentifier).collect(Collectors.joining("; "));
+    }
+    String names = students.stream().map(Student::name).collect(Collectors.joining(", "));
+    return names.equals(submission) ? names : "%s (%s)".formatted(submission, names);
+  }
+
+  private static String problem(Reason reason) {
+    return switch (reason) {
+      case UNKNOWN_AUTHORS -> "no roster names the authors.";
+      case UNKNOWN_GROUP -> "these files from Canvas may be a group's.";
+      case MAY_BE_AUTHOR ->
+          "these students may be among the unknown authors, so they have no total.";
+      case MAYBE_SAME_PERSON -> "two records may be the same person.";
+      case SEVERAL_VERSIONS -> "it is unclear which submission counts.";
+      case NO_TIME -> "there is a late penalty, but no readable submission time.";
+      case NO_DEADLINE -> "there is a late penalty, but no deadline.";
+      case UNREADABLE_DEADLINE -> "a personal deadline is unreadable.";
+      case NO_ZONE -> "the platform's times have no zone.";
+      case UNCLEAR_PENALTY -> "the late penalty or the deadline is incomplete.";
+      case EXTENDED_ON_PLATFORM -> "the platform has extended a deadline that you had set.";
+      case NO_RESULT -> "a version that counts has no result.";
+      case UNUSABLE_RESULT -> "the result is unusable.";
+      case OTHER_TESTS -> "the result is for other tests or points.";
+      case CHANGED_RESULT -> "the result has changed since you changed its points.";
+      case CHANGED_ON_PLATFORM -> "the platform has a grade that the grader didn't write.";
+      case UNEQUAL_GROUP -> "Canvas would give one grade to all members of these groups.";
+    };
+  }
+
+  private String remedy(Reason reason, CourseLab lab) {
+    String asRoster = lab.isGradedAlone() ? "as --roster" : "as --roster, with --lab " + lab.name();
+    String changes = surroundings.named(lab.results().root().resolve(ResultFolder.CHANGES));
+    return switch (reason) {
+      case UNKNOWN_AUTHORS ->
+          "Give a table with the columns submission,name %s.".formatted(asRoster);
+      case UNKNOWN_GROUP ->
+          "Give the gradebook and the groups' CSV from Canvas's People page %s."
+              .formatted(asRoster);
+      case MAY_BE_AUTHOR -> "Name those authors.";
+      case MAYBE_SAME_PERSON ->
+          "Write yes or no into %s, and run the command again."
+              .formatted(surroundings.named(people.questionsFile(course.results())));
+      case SEVERAL_VERSIONS -> "Grade the files that should count with --regrade and their name.";
+      case NO_TIME ->
+          "Give a table with the columns submission,submitted %s. The row *,2026-10-01 23:59 dates all that it doesn't list."
+              .formatted(asRoster);
+      case NO_DEADLINE -> "Add \"due\" to course.json.";
+      case UNREADABLE_DEADLINE ->
+          "Give the table in English, or one with the columns name,due %s.".formatted(asRoster);
+      case NO_ZONE -> "Add the platform's to course.json, as in \"zone\": \"Europe/Berlin\".";
+      case UNCLEAR_PENALTY -> "Correct that field.";
+      case EXTENDED_ON_PLATFORM ->
+          "Give the deadline that counts in a table with the columns name,due %s, and no files."
+              .formatted(asRoster);
+      case NO_RESULT ->
+          "Grade its download%s. To drop the version instead, delete %s."
+              .formatted(
+                  lab.isGradedAlone() ? "" : " with --lab " + lab.name(),
+                  surroundings.named(new UngradedList(lab.results()).file()));
+      case UNUSABLE_RESULT ->
+          "Repair the files and grade them again, or give points in %s.".formatted(changes)
+              + (Files.isDirectory(handedIn())
+                  ? " To repair an upload, unpack it beside its archive in %s."
+                      .formatted(surroundings.named(handedIn()))
+                  : "");
+      case OTHER_TESTS -> "Grade the files again.";
+      case CHANGED_RESULT ->
+          "Delete the row in %s, or confirm it by editing any cell.".formatted(changes);
+      case CHANGED_ON_PLATFORM ->
+          "To keep it, add the difference to %s. To replace it, add or edit a row there now; its points may be 0."
+              .formatted(changes);
+      case UNEQUAL_GROUP ->
+          "Tick \"Assign Grades to Each Student Individually\" there, and grade a new download.";
+    };
+  }
+
+  private Path handedIn() {
+    return course.results().root().resolve(HandedInFolder.NAME);
+  }
+}

@@ -1,0 +1,354 @@
+package paxoslab.course.versions;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import paxoslab.course.CourseException;
+import paxoslab.course.CourseZone;
+import paxoslab.course.RosterColumn;
+import paxoslab.course.RosterRow;
+import paxoslab.course.StudentDetails;
+import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.RosterEntry;
+import paxoslab.course.people.RosterFile;
+import paxoslab.course.versions.Statement.Source;
+import paxoslab.course.versions.SubmittedVersion.State;
+
+/**
+ * Records the dates in one lab's rosters. A time belongs to an upload, and so to all its authors. A
+ * deadline and free late days belong to a person.
+ */
+final class DateRecorder {
+  /** Names all submissions that have no time. */
+  static final String STAR = "*";
+
+  private final LabDelivery context;
+  private final CoursePeople people;
+  private final LabFacts facts;
+  private final CourseZone zone;
+  private final TeamNames teams;
+  private final Map<Integer, List<SubmittedVersion>> versionsByPerson;
+
+  /** Create it after the command's versions and authors are recorded. */
+  DateRecorder(LabDelivery context) {
+    this.context = context;
+    people = context.people();
+    facts = context.facts();
+    zone = context.zone();
+    teams = new TeamNames(context.course(), context.lab());
+    versionsByPerson = facts.versionsByPerson(people);
+  }
+
+  /** Records the dates of a download, given the versions of each of its submissions. */
+  void recordWithFiles(Map<Arrival, List<SubmittedVersion>> arrived) {
+    arrived.forEach((arrival, team) -> addTime(team, arrival.entries()));
+    Collection<List<SubmittedVersion>> uploads =
+        byUpload(arrived.values().stream().flatMap(List::stream)).values();
+    for (RosterFile roster : context.rosters()) {
+      Map<Integer, List<RosterRow>> rows = rowsByPerson(roster);
+      rows.forEach((person, ofPerson) -> addPersonalDates(person, ofPerson, roster));
+      uploads.forEach(team -> addTime(team, rowsOf(team, rows)));
+    }
+    context.rosters().forEach(this::applyStarRow);
+  }
+
+  void recordWithoutFiles(RosterFile roster) {
+    Map<Integer, List<RosterRow>> rows = rowsByPerson(roster);
+    Map<Object, List<SubmittedVersion>> uploads = byUpload(facts.versions().stream());
+    GroupChanges groupChanges = new GroupChanges(people, roster);
+    rows.forEach(
+        (person, ofPerson) -> {
+          if (roster.isFromMoodle()) {
+            addPersonalDates(person, ofPerson, roster);
+          } else {
+            correctPersonalDates(person, ofPerson, roster);
+          }
+          for (RosterRow row : ofPerson) {
+            SubmittedVersion version = describedBy(row, person).orElse(null);
+            if (version != null) {
+              List<SubmittedVersion> team = uploads.getOrDefault(uploadOf(version), List.of());
+              List<RosterRow> teamRows = new ArrayList<>(rowsOf(team, rows));
+              teamRows.removeIf(
+                  teamRow -> groupChanges.hasOtherGroupsTime(teamRow, version.files.name()));
+              correctTime(team, teamRows, roster);
+            } else if (row.submitted() != null && !roster.isFromMoodle()) {
+              throw new CourseException(
+                  "%s: %s has a time, but no submission in this lab; give the table with the download"
+                      .formatted(roster.file(), row.name()));
+            }
+          }
+        });
+    applyStarRow(roster);
+  }
+
+  /** A table's rows by person. A row that names only a submission is about each of its authors. */
+  private Map<Integer, List<RosterRow>> rowsByPerson(RosterFile roster) {
+    Map<Integer, List<RosterRow>> rows = new LinkedHashMap<>();
+    Iterator<Integer> mentions = people.addTable(roster).iterator();
+    for (RosterEntry entry : roster.rows()) {
+      RosterRow row = entry.student();
+      List<Integer> students =
+          roster.isAboutTeam(entry)
+              ? authorsOfNewest(teams.find(row.submission()))
+              : List.of(mentions.next());
+      students.forEach(
+          student ->
+              rows.computeIfAbsent(people.personOf(student), person -> new ArrayList<>()).add(row));
+    }
+    return rows;
+  }
+
+  private List<Integer> authorsOfNewest(List<SubmittedVersion> versions) {
+    return newest(versions.stream()).stream()
+        .flatMap(newest -> versions.stream().filter(newest::isSameUpload))
+        .map(version -> version.author)
+        .distinct()
+        .toList();
+  }
+
+  private void addPersonalDates(int person, List<RosterRow> rows, RosterFile roster) {
+    deadlineIn(rows)
+        .ifPresent(
+            due -> {
+              boolean isFromPlatform = due.isExtension() || due.unreadable() != null;
+              facts
+                  .deadlines()
+                  .addIfNew(
+                      person,
+                      new Statement<>(isFromPlatform ? Source.PLATFORM : Source.ROSTER, due),
+                      people);
+            });
+    freeDaysIn(rows)
+        .ifPresent(
+            days ->
+                facts.freeDays().addIfNew(person, new Statement<>(Source.ROSTER, days), people));
+    noticeKeptDeadline(person, rows, roster);
+  }
+
+  private void correctPersonalDates(int person, List<RosterRow> rows, RosterFile roster) {
+    Optional<StatedDate> due = deadlineIn(rows);
+    if (due.isPresent() || roster.givenColumns().contains(RosterColumn.DUE)) {
+      facts.deadlines().correct(person, due.orElse(null), people);
+    }
+    Optional<Integer> days = freeDaysIn(rows);
+    if (days.isPresent() || roster.givenColumns().contains(RosterColumn.LATE_DAYS)) {
+      facts.freeDays().correct(person, days.orElse(null), people);
+    }
+    noticeKeptDeadline(person, rows, roster);
+  }
+
+  private void noticeKeptDeadline(int person, List<RosterRow> rows, RosterFile roster) {
+    Optional<Instant> stated = deadlineIn(rows).map(due -> due.in(zone));
+    if (roster.givenColumns().contains(RosterColumn.DUE)) {
+      Statement.effective(facts.deadlines().of(person, people))
+          .map(statement -> statement.value().in(zone))
+          .filter(kept -> !stated.equals(Optional.of(kept)))
+          .ifPresent(
+              kept ->
+                  context.notice(
+                      RecordingNotice.Kind.DEADLINE_KEPT,
+                      people.student(person).nameWithIdentifier(),
+                      zone.format(kept)));
+    }
+  }
+
+  private Optional<StatedDate> deadlineIn(List<RosterRow> rows) {
+    return ownRowsFirst(rows).flatMap(row -> StatedDate.deadlineIn(row, zone).stream()).findFirst();
+  }
+
+  private static Optional<Integer> freeDaysIn(List<RosterRow> rows) {
+    return ownRowsFirst(rows).flatMap(row -> Stream.ofNullable(row.lateDays())).findFirst();
+  }
+
+  private static Stream<RosterRow> ownRowsFirst(List<RosterRow> rows) {
+    return rows.stream().sorted(Comparator.comparing(RosterRow::namesOnlySubmission));
+  }
+
+  /** Adds the times that came with an upload's files. */
+  private void addTime(List<SubmittedVersion> team, List<? extends StudentDetails> sources) {
+    for (Source source : List.of(Source.PLATFORM, Source.ROSTER)) {
+      earliestTime(team, sources, source)
+          .ifPresent(
+              time -> {
+                for (SubmittedVersion version : team) {
+                  if (isNews(time, source, version)) {
+                    version.times.add(new Statement<>(source, time));
+                  }
+                  Instant kept = version.time(zone).orElse(null);
+                  if (source == Source.ROSTER && kept != null && !kept.equals(time.in(zone))) {
+                    context.notice(
+                        RecordingNotice.Kind.TIME_KEPT, version.files.name(), zone.format(kept));
+                  }
+                }
+              });
+    }
+  }
+
+  private boolean isNews(StatedDate time, Source source, SubmittedVersion version) {
+    Instant current = version.time(zone).orElse(null);
+    Instant stated = time.in(zone);
+    if (version.hasHadTime(time, zone) || current == null || stated == null) {
+      return current == null && !version.hasHadTime(time, zone);
+    }
+    if (isTimeOfOtherUpload(time, version)) {
+      return false;
+    }
+    // A platform's new time for known files is that of another upload of the same bytes. They keep
+    // the first, unless the student had replaced them, or the first came from an outdated
+    // worksheet.
+    return source == Source.ROSTER
+        || otherUploads(version)
+            .flatMap(other -> other.time(zone).stream())
+            .anyMatch(other -> !other.isBefore(current) && other.isBefore(stated));
+  }
+
+  private void correctTime(List<SubmittedVersion> team, List<RosterRow> rows, RosterFile roster) {
+    // A platform's table has the time of the latest upload, which the grader may not have seen. So
+    // it only fills in a missing time.
+    earliestTime(team, rows, Source.PLATFORM)
+        .ifPresent(
+            time -> {
+              for (SubmittedVersion version : team) {
+                if (version.time(zone).isEmpty()
+                    && !version.hasHadTime(time, zone)
+                    && !isTimeOfOtherUpload(time, version)) {
+                  version.times.add(new Statement<>(Source.PLATFORM, time));
+                }
+              }
+            });
+
+    Optional<StatedDate> corrected = earliestTime(team, rows, Source.ROSTER);
+    boolean isEmptyCell =
+        roster.hasStaffTimes()
+            && rows.stream().allMatch(row -> row.submitted() == null || isFromPlatform(row));
+    for (SubmittedVersion version : team) {
+      if (corrected.isPresent()) {
+        withdraw(version, Source.CORRECTION);
+        version.times.add(new Statement<>(Source.CORRECTION, corrected.get()));
+      } else if (isEmptyCell) {
+        // The correction may be why that version no longer counts.
+        versionsOf(version.author).forEach(any -> withdraw(any, Source.CORRECTION));
+      }
+    }
+  }
+
+  private static void withdraw(SubmittedVersion version, Source source) {
+    version.times.removeIf(statement -> statement.source() == source);
+  }
+
+  private void applyStarRow(RosterFile roster) {
+    for (RosterEntry entry : roster.rows()) {
+      RosterRow row = entry.student();
+      if (!row.submission().equals(STAR)) {
+        continue;
+      } else if (row.hasLabDates() || !row.namesOnlySubmission()) {
+        throw new CourseException(
+            roster.file() + ": the row * takes only a time, in the column submitted");
+      }
+      StatedDate time = StatedDate.timeIn(row, zone).orElse(null);
+      if (time != null) {
+        dateUndatedUploads(time);
+      } else if (!context.delivery().hasFiles()) {
+        facts.versions().forEach(version -> withdraw(version, Source.STAR_ROW));
+      }
+    }
+  }
+
+  private void dateUndatedUploads(StatedDate time) {
+    LabDates dates = new LabDates(context.course(), context.lab());
+    for (int person : versionsByPerson.keySet()) {
+      newest(versionsOf(person).stream())
+          .filter(version -> version.time(zone).isEmpty() && !dates.isKnownToBeOnTime(version))
+          .ifPresent(
+              newest ->
+                  versionsOf(person).stream()
+                      .filter(newest::isSameUpload)
+                      .forEach(
+                          version -> version.times.add(new Statement<>(Source.STAR_ROW, time))));
+    }
+  }
+
+  /** The earliest time that the platform, or else the staff, give for a team's upload. */
+  private Optional<StatedDate> earliestTime(
+      List<SubmittedVersion> team, List<? extends StudentDetails> sources, Source source) {
+    return sources.stream()
+        .filter(details -> isFromPlatform(details) == (source == Source.PLATFORM))
+        .flatMap(details -> StatedDate.timeIn(details, zone).stream())
+        // Canvas's numbers show that two uploads can't have the same time, so that row is outdated.
+        .filter(
+            time ->
+                team.stream()
+                    .noneMatch(
+                        version ->
+                            version.uploadNumber != null && isTimeOfOtherUpload(time, version)))
+        .min(Comparator.comparing(time -> Objects.requireNonNullElse(time.in(zone), Instant.MAX)));
+  }
+
+  private static boolean isFromPlatform(StudentDetails details) {
+    return !details.dateNotes().platformTime().isEmpty()
+        || !details.dateNotes().unreadableTime().isEmpty();
+  }
+
+  private boolean isTimeOfOtherUpload(StatedDate time, SubmittedVersion version) {
+    return time.unreadable() == null
+        && otherUploads(version).anyMatch(other -> other.hasHadTime(time, zone));
+  }
+
+  private Stream<SubmittedVersion> otherUploads(SubmittedVersion version) {
+    return versionsOf(version.author).stream()
+        .filter(other -> !uploadOf(other).equals(uploadOf(version)))
+        .filter(other -> other.state == State.ACTIVE || other.state == State.OVERRULED);
+  }
+
+  /** The rows of an upload's authors, except those that name another submission. */
+  private List<RosterRow> rowsOf(List<SubmittedVersion> team, Map<Integer, List<RosterRow>> rows) {
+    List<RosterRow> found = new ArrayList<>();
+    for (SubmittedVersion version : team) {
+      for (RosterRow row : rows.getOrDefault(people.personOf(version.author), List.of())) {
+        List<SubmittedVersion> named = teams.find(row.submission());
+        if (named.isEmpty() || named.get(0).files.name().equals(version.files.name())) {
+          found.add(row);
+        }
+      }
+    }
+    return found;
+  }
+
+  /** The person's newest version, of the submission that the row names if it names one. */
+  private Optional<SubmittedVersion> describedBy(RosterRow row, int person) {
+    List<SubmittedVersion> named = teams.find(row.submission());
+    return newest(
+        versionsOf(person).stream().filter(version -> named.isEmpty() || named.contains(version)));
+  }
+
+  private Optional<SubmittedVersion> newest(Stream<SubmittedVersion> versions) {
+    return SubmittedVersion.oldestFirst(versions.filter(SubmittedVersion::isActive).toList(), zone)
+        .stream()
+        .reduce((older, newer) -> newer);
+  }
+
+  private List<SubmittedVersion> versionsOf(int mention) {
+    return versionsByPerson.getOrDefault(people.personOf(mention), List.of());
+  }
+
+  private static Map<Object, List<SubmittedVersion>> byUpload(Stream<SubmittedVersion> versions) {
+    return versions.collect(
+        Collectors.groupingBy(DateRecorder::uploadOf, LinkedHashMap::new, Collectors.toList()));
+  }
+
+  /** Canvas can have a file for each member of a group, with one number. */
+  private static Object uploadOf(SubmittedVersion version) {
+    return version.uploadNumber != null
+        ? List.of(version.uploadNumber, version.upload())
+        : new SubmissionId(version.files.name(), version.upload());
+  }
+}

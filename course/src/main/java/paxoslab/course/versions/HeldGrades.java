@@ -1,0 +1,96 @@
+package paxoslab.course.versions;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import paxoslab.course.Hold;
+import paxoslab.course.Hold.Reason;
+import paxoslab.course.Student;
+import paxoslab.course.people.CanvasGroups;
+import paxoslab.course.people.CoursePeople;
+
+/** Finds the students of one lab for whose grade an author, a version or a date was not stated. */
+final class HeldGrades {
+  private final CourseFacts facts;
+  private final CoursePeople people;
+  private final Map<Integer, VersionChoice> choices;
+  private final LabDates dates;
+  private final CanvasGroups canvasGroups;
+  private final Map<Integer, List<Hold>> doubts;
+  private final Map<Integer, Hold> mixedUp;
+  private final Set<Integer> unidentified;
+
+  /** False if a submission's name is all that the grader is meant to know of its author. */
+  private final boolean expectsListedAuthors;
+
+  /** True if a submission's authors are unknown, so that anybody without one may be among them. */
+  private final boolean hasUnknownAuthors;
+
+  /** Takes the choice of each person who is on the class list, or has a version. */
+  HeldGrades(CourseFacts facts, String lab, Map<Integer, VersionChoice> choices) {
+    this.facts = facts;
+    this.choices = choices;
+    people = facts.people;
+    dates = new LabDates(facts, lab);
+    canvasGroups = people.canvasGroups(lab);
+    doubts = people.doubts();
+    mixedUp = people.mixedUp(lab);
+    unidentified = people.unidentifiedMentions();
+    expectsListedAuthors =
+        people.hasClassList()
+            || choices.entrySet().stream()
+                .anyMatch(
+                    choice ->
+                        choice.getValue().verdicts.isEmpty()
+                            && !unidentified.contains(choice.getKey()));
+    hasUnknownAuthors =
+        choices.values().stream()
+            .flatMap(choice -> choice.counting.stream())
+            .anyMatch(
+                version ->
+                    unknownAuthors(dated(people.personOf(version.author), version), version)
+                        .isPresent());
+  }
+
+  /** A person with the dates of their version that counts, if they have one, and their holds. */
+  Student student(int person, @Nullable SubmittedVersion version) {
+    Student student = dated(person, version);
+    List<Hold> holds = new ArrayList<>(Objects.requireNonNull(choices.get(person)).holds);
+    holds.addAll(doubts.getOrDefault(person, List.of()));
+    Optional.ofNullable(mixedUp.get(person)).ifPresent(holds::add);
+    if (version != null) {
+      unknownAuthors(student, version).ifPresent(holds::add);
+      holds.addAll(dates.holds(student, version));
+    } else if (hasUnknownAuthors && !facts.isSingleLab()) {
+      holds.add(new Hold(Reason.MAY_BE_AUTHOR));
+    }
+
+    if (facts.holdsOnlyForResults) {
+      // An autograder must give a score, so unclear dates cost nothing there.
+      if (holds.stream().anyMatch(Hold::isAboutDates)) {
+        student = student.withDates(/* newSubmitted= */ null, student.due(), student.dateNotes());
+      }
+      holds.removeIf(hold -> hold.reason() != Reason.NO_RESULT);
+    }
+    return student.withHolds(holds);
+  }
+
+  private Student dated(int person, @Nullable SubmittedVersion version) {
+    return dates.withDates(people.student(person).withPerson(person), version);
+  }
+
+  private Optional<Hold> unknownAuthors(Student student, SubmittedVersion version) {
+    if (version.isExempt || student.isAnonymous() || doubts.containsKey(student.person())) {
+      return Optional.empty();
+    } else if (canvasGroups.lacksMembers(student)) {
+      return Optional.of(new Hold(Reason.UNKNOWN_GROUP));
+    }
+    return expectsListedAuthors && unidentified.contains(student.person())
+        ? Optional.of(new Hold(Reason.UNKNOWN_AUTHORS))
+        : Optional.empty();
+  }
+}

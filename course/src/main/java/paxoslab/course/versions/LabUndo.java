@@ -1,0 +1,102 @@
+package paxoslab.course.versions;
+
+import com.google.gson.JsonParseException;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import paxoslab.course.CourseException;
+import paxoslab.course.InstantJson;
+import paxoslab.course.people.SubmissionIndex;
+import paxoslab.course.people.SubmissionIndex.LabSubmission;
+import paxoslab.course.results.EarlierResults;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.course.versions.SubmittedVersion.State;
+import paxoslab.util.files.WholeFile;
+
+/**
+ * A lab's facts before and after one command. It is saved with the results that the command
+ * replaced, so that restoring them also takes back what the command recorded.
+ */
+public record LabUndo(Snapshot before, Snapshot after) {
+  /** A copy of a lab's facts, and of its entries in the {@link SubmissionIndex}. */
+  public static final class Snapshot {
+    private final LabFacts facts;
+    private final List<LabSubmission> index;
+
+    public Snapshot(CourseFacts course, String lab) {
+      facts =
+          InstantJson.GSON.fromJson(InstantJson.GSON.toJsonTree(course.lab(lab)), LabFacts.class);
+      index = course.people.submissions().inLab(lab);
+    }
+  }
+
+  public static Optional<LabUndo> read(ResultFolder folder) throws IOException {
+    Path file = folder.root().resolve(EarlierResults.UNDO_FILE);
+    if (!Files.isRegularFile(file)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.ofNullable(InstantJson.GSON.fromJson(Files.readString(file), LabUndo.class));
+    } catch (JsonParseException | DateTimeException | CharacterCodingException e) {
+      throw new CourseException(file + " is damaged; take it from a backup, or delete it");
+    }
+  }
+
+  public void save(ResultFolder folder) throws IOException {
+    WholeFile.writeDurably(
+        folder.root().resolve(EarlierResults.UNDO_FILE),
+        InstantJson.GSON.toJson(this).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Takes the command back. What later commands recorded about other files and dates stays. */
+  public void applyTo(CourseFacts course, String lab) {
+    LabFacts facts = course.lab(lab);
+    Map<SubmissionId, List<SubmittedVersion>> earlier =
+        before.facts.versionsBy(version -> version.files);
+    Map<SubmissionId, List<SubmittedVersion>> current = facts.versionsBy(version -> version.files);
+    after
+        .facts
+        .versionsBy(version -> version.files)
+        .forEach(
+            (files, changed) -> {
+              List<SubmittedVersion> original = earlier.get(files);
+              if (original == null) {
+                current.getOrDefault(files, List.of()).forEach(LabUndo::takeBack);
+              } else if (!InstantJson.GSON
+                  .toJson(original)
+                  .equals(InstantJson.GSON.toJson(changed))) {
+                current.put(files, original);
+              }
+            });
+    facts.versions().clear();
+    earlier
+        .keySet()
+        .forEach(files -> facts.versions().addAll(current.getOrDefault(files, List.of())));
+    current.keySet().removeAll(earlier.keySet());
+    current.values().forEach(facts.versions()::addAll);
+
+    facts.deadlines().undo(before.facts.deadlines(), after.facts.deadlines());
+    facts.freeDays().undo(before.facts.freeDays(), after.facts.freeDays());
+    facts
+        .teamTables()
+        .removeIf(
+            table ->
+                after.facts.teamTables().contains(table)
+                    && !before.facts.teamTables().contains(table));
+    course.people.submissions().undo(before.index, after.index);
+  }
+
+  /** The version stays listed, because its result may still be in the folder. */
+  private static void takeBack(SubmittedVersion version) {
+    version.state = State.SET_ASIDE;
+    version.lastVerdict = VersionVerdict.SET_ASIDE;
+    version.times.clear();
+    version.statedTeams.clear();
+  }
+}

@@ -1,0 +1,71 @@
+package paxoslab.course.versions;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import paxoslab.course.people.CoursePeople;
+import paxoslab.course.versions.Statement.Source;
+
+/** What was stated about one setting of a lab's students, such as their deadline, oldest first. */
+record PersonalStatements<T>(List<Entry<T>> entries) {
+  /** The student is the index of a mention in {@link CoursePeople}. */
+  record Entry<T>(int student, Statement<T> statement) {}
+
+  PersonalStatements() {
+    this(new ArrayList<>());
+  }
+
+  Map<Integer, List<Statement<T>>> byPerson(CoursePeople people) {
+    return entries.stream()
+        .collect(
+            Collectors.groupingBy(
+                entry -> people.personOf(entry.student),
+                Collectors.mapping(Entry::statement, Collectors.toList())));
+  }
+
+  List<Statement<T>> of(int person, CoursePeople people) {
+    return entries.stream()
+        .filter(entry -> people.personOf(entry.student) == person)
+        .map(Entry::statement)
+        .toList();
+  }
+
+  /** Adds what a download says, unless it has come before. A repetition must undo nothing. */
+  void addIfNew(int person, Statement<T> statement, CoursePeople people) {
+    if (!of(person, people).contains(statement)) {
+      entries.add(new Entry<>(person, statement));
+    }
+  }
+
+  /** Replaces a person's correction; null only withdraws it. */
+  void correct(int person, @Nullable T value, CoursePeople people) {
+    entries.removeIf(
+        entry ->
+            entry.statement.source() == Source.CORRECTION
+                && people.personOf(entry.student) == person);
+    if (value != null) {
+      entries.add(new Entry<>(person, new Statement<>(Source.CORRECTION, value)));
+    }
+  }
+
+  void copy(int fromPerson, int toPerson, CoursePeople people) {
+    of(fromPerson, people).forEach(statement -> addIfNew(toPerson, statement, people));
+  }
+
+  /**
+   * Adds those of another folder that are missing here, given the index of each of its mentions.
+   */
+  void addMissing(PersonalStatements<T> other, List<Integer> newIndexes) {
+    other.entries.stream()
+        .map(entry -> new Entry<>(newIndexes.get(entry.student), entry.statement))
+        .filter(entry -> !entries.contains(entry))
+        .forEach(entries::add);
+  }
+
+  /** Takes back the step from one earlier state to another. Later statements stay. */
+  void undo(PersonalStatements<T> before, PersonalStatements<T> after) {
+    entries.removeIf(entry -> after.entries.contains(entry) && !before.entries.contains(entry));
+  }
+}
