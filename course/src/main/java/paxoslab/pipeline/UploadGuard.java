@@ -1,6 +1,7 @@
 package paxoslab.pipeline;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,7 +60,7 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
             && written.replaceable(sheet, cell.id).equals(Set.of(own))) {
           deducted.add(person);
         } else {
-          holds = holds(sheet, cell, own, person);
+          holds = holds(sheet, cell, own, person, difference(sheet, cell, grade));
         }
       }
       checked.add(grade.withHolds(holds));
@@ -76,7 +77,13 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
       Cell cell = cells.get(person);
       if (cell != null && !row.isEmpty() && row.isFinal()) {
         holds.put(
-            person, holds(sheet, cell, sheet.cellFor(sums.total(row), sums.maxPoints()), person));
+            person,
+            holds(
+                sheet,
+                cell,
+                sheet.cellFor(sums.total(row), sums.maxPoints()),
+                person,
+                /* suffix= */ ""));
       }
     }
     return holds;
@@ -99,7 +106,20 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
     return cells;
   }
 
-  private List<Hold> holds(Worksheet sheet, Cell cell, String own, int person) {
+  /** Says what a row of {@code changes.csv} needs to keep a teacher's grade, which is scaled. */
+  private static String difference(Worksheet sheet, Cell cell, Grade grade) {
+    BigDecimal maxPoints = BigDecimal.valueOf(grade.result().points());
+    return Worksheet.number(cell.grade)
+        .filter(number -> sheet.maximum().signum() > 0)
+        .map(number -> number.multiply(maxPoints).divide(sheet.maximum(), 2, RoundingMode.HALF_UP))
+        .map(
+            score ->
+                "; the difference is %s test points"
+                    .formatted(score.subtract(grade.score()).stripTrailingZeros().toPlainString()))
+        .orElse("");
+  }
+
+  private List<Hold> holds(Worksheet sheet, Cell cell, String own, int person, String suffix) {
     if (cell.grade.equals(own)
         || written.overrule(sheet, cell.id, cell.grade, confirmed.contains(person))) {
       return List.of();
@@ -108,7 +128,7 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
     return List.of(
         new Hold(
             Hold.Reason.CHANGED_ON_PLATFORM,
-            "%s has %s, not %s".formatted(place, cell.grade, own)));
+            "%s has %s, not %s%s".formatted(place, cell.grade, own, suffix)));
   }
 
   /**

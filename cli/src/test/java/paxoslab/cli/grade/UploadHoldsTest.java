@@ -70,9 +70,13 @@ class UploadHoldsTest {
     assertThat(upload("r")).isEqualTo(Map.of("101", "80", "102", "50"));
 
     export("EX,", "55.00,");
-    folder.grade(1, REFRESH);
+    assertThat(folder.grade(1, REFRESH)).containsPattern("Bob Birch.* 50 test points");
     assertThat(upload("r")).isEmpty();
     assertThat(folder.scores("r")).isEqualTo("Ada Ash 800, Bob Birch ");
+
+    folder.table("r/changes.csv", "student,points,reason|bob,50,From the teacher");
+    folder.grade(0, "--out r");
+    assertThat(upload("r")).isEqualTo(Map.of("102", "55"));
   }
 
   @Test

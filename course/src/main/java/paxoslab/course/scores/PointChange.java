@@ -113,21 +113,33 @@ public record PointChange(BigDecimal points, String reason, String by) {
       throw new CourseException(
           "%s%s may be %s; write an id or address that is unique"
               .formatted(location, reference, names(found, " or ")));
-    } else if (readings.disagree() && !areAllInDoubt && !row.mayBeAmbiguous) {
+    }
+    // A student without a result is a reading too.
+    List<Student> named =
+        roster.students().stream()
+            .filter(student -> namedPeople.contains(student.person()))
+            .toList();
+    boolean hasTwoReadings =
+        !named.isEmpty()
+            && !readings.authors().isEmpty()
+            && !people(named).equals(people(readings.authors()));
+    if (hasTwoReadings && !areAllInDoubt && !row.mayBeAmbiguous) {
       throw new CourseException(
           "%s%s may be %s, or the submission of %s; write a row for each student whom you mean, with a full name, id or address that is only theirs"
               .formatted(
-                  location,
-                  reference,
-                  names(readings.named, " or "),
-                  names(readings.authors(), " and ")));
+                  location, reference, names(named, " or "), names(readings.authors(), " and ")));
     }
     return found;
+  }
+
+  private static Set<Integer> people(List<Student> students) {
+    return students.stream().map(Student::person).collect(Collectors.toSet());
   }
 
   private static String names(List<Student> students, String separator) {
     return students.stream()
         .map(Student::distinguishingName)
+        .distinct()
         .collect(Collectors.joining(separator));
   }
 
@@ -185,10 +197,6 @@ public record PointChange(BigDecimal points, String reason, String by) {
                               SubmissionIndex.inferEntry(student.submission()).name(),
                               student.name()));
       return ofSubmission.isEmpty() && !isStudentsName ? ofGroup : ofSubmission;
-    }
-
-    boolean disagree() {
-      return !named.isEmpty() && !authors().isEmpty() && !named.equals(authors());
     }
   }
 }

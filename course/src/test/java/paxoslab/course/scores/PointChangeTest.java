@@ -99,6 +99,14 @@ class PointChangeTest {
         .hasMessageContainingAll("changes.csv:2", "bob@x", "roe@x");
   }
 
+  @ParameterizedTest
+  @CsvSource({"bob@x, doe-1", "cy@x, doe-1", "jd@x, Team 7"})
+  void loginThatIsAlsoTheNameOfOthersWorkIsRejected(String student, String login) {
+    String roster = ROSTER.replace(student + ",", student + "," + login);
+    assertThatThrownBy(() -> changes(roster, login + ";1;talked\n"))
+        .hasMessageContainingAll("changes.csv:2", student);
+  }
+
   @Test
   void everyRowCountsWithItsSign() throws IOException {
     String rows = "bob@x;15;a bonus\nbob@x;-2.50;copied\nbob@x;\u22121;late\n";
