@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import paxoslab.child.SandboxPolicy;
 import paxoslab.os.JvmArguments;
+import paxoslab.util.files.Folders;
 
 /**
  * Measures how long {@code ./lab test --watch} takes from a save to its first verdict, and how its
@@ -28,10 +28,7 @@ public record WatchBench(List<String> program, String lab, Path solution, int ro
   private static final long QUIET_MILLIS = 300;
 
   public List<Figure> measure() throws IOException, InterruptedException {
-    Path file;
-    try (Stream<Path> files = Files.list(solution)) {
-      file = files.filter(Files::isRegularFile).sorted().findFirst().orElseThrow();
-    }
+    Path file = Folders.entries(solution, "*.java").get(0);
     String source = Files.readString(file);
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of("test", "--watch", "--fail-fast", "--lab", lab));

@@ -1,5 +1,6 @@
 package paxoslab.bench;
 
+import java.io.IOException;
 import java.util.List;
 
 /**
@@ -11,5 +12,5 @@ public interface Workload {
   String name();
 
   /** Runs the benchmark; if {@code quick}, without its slowest parts. */
-  List<Figure> measure(boolean quick);
+  List<Figure> measure(boolean quick) throws IOException;
 }

@@ -7,7 +7,7 @@
  * <p>Imports {@code child}, {@code debug}, {@code diagnose}, {@code explore}, {@code graded},
  * {@code history}, {@code host}, {@code host.local}, {@code lab}, {@code net}, {@code os}, {@code
  * rules}, {@code runner}, {@code sim}, {@code solution}, {@code store}, {@code trace}, {@code
- * wire}.
+ * util.files}, {@code wire}.
  *
  * <pre>{@code
  * List<Figure> figures = HarnessBench.calls(pool);

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.commons.io.function.IORunnable;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 import paxoslab.child.SandboxPolicy.Trust;
 import paxoslab.cli.MavenOutput.Section;
@@ -97,12 +99,8 @@ public final class MavenReport implements LessonListener {
 
   MavenReport(PrintStream out) {
     this.out = out;
-    try {
-      course = CourseFile.ofProject(root);
-      editedTests = EditedTests.in(root);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    course = Uncheck.apply(CourseFile::ofProject, root);
+    editedTests = Uncheck.apply(EditedTests::in, root);
   }
 
   @Override
@@ -175,7 +173,7 @@ public final class MavenReport implements LessonListener {
     if (played != null && replayed.isEmpty()) {
       printResults(played);
     } else if (played != null) {
-      FileErrors.unchecked(() -> print(Section.GRADE, replay(played)));
+      Uncheck.run(() -> print(Section.GRADE, replay(played)));
     }
     IOException trouble = unwritten;
     if (trouble != null) {
@@ -184,7 +182,7 @@ public final class MavenReport implements LessonListener {
   }
 
   /** Writes a file of the report. If that fails the student still gets the report. */
-  private void write(FileErrors.IoAction file) {
+  private void write(IORunnable file) {
     try {
       file.run();
     } catch (IOException e) {

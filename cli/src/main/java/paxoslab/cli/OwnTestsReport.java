@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
@@ -19,7 +20,6 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 import org.opentest4j.AssertionFailedError;
 import paxoslab.cli.MavenOutput.Section;
-import paxoslab.cli.common.FileErrors;
 import paxoslab.config.ProjectRoot;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Service;
@@ -96,7 +96,7 @@ public final class OwnTestsReport implements TestExecutionListener {
     }
     hasRunTest |= test.isTest();
     if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-      FileErrors.unchecked(() -> MavenVerdict.recordFailure(root));
+      Uncheck.run(() -> MavenVerdict.recordFailure(root));
     }
     if (source instanceof MethodSource method && isSimulated(method)) {
       recordSimulatedTest(method, failure, test.isTest());

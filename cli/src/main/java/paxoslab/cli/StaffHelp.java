@@ -37,13 +37,7 @@ record StaffHelp(boolean shown) {
     for (OptionSpec option : List.copyOf(command.options())) {
       String text = String.join("", option.description());
       if (STAFF_ONLY.matcher(text).find()) {
-        String description = resolveMarks(text);
-        command.remove(option);
-        command.addOption(
-            OptionSpec.builder(option)
-                .description(description)
-                .hidden(description.isEmpty())
-                .build());
+        CourseHelp.replaceDescription(command, option.longestName(), resolveMarks(text));
       }
     }
     line.getSubcommands().values().forEach(this::adapt);

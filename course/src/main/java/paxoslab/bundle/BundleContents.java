@@ -1,7 +1,6 @@
 package paxoslab.bundle;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
+import paxoslab.util.files.Folders;
 
 /**
  * A bundle (the project that a course hands out to students), read from its zip or its unpacked
@@ -72,17 +72,15 @@ record BundleContents(Path from, BundleManifest manifest, SortedMap<String, byte
       return Optional.empty();
     }
     List<BundleContents> found = new ArrayList<>();
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(parent)) {
-      for (Path path : entries) {
-        boolean isCandidate =
-            path.toString().endsWith(".zip") || Files.exists(path.resolve(BundleManifest.NAME));
-        if (isCandidate && !path.equals(folder)) {
-          try {
-            found.add(read(path));
-          } catch (IOException notABundle) {
-            // The parent may also hold other downloads, and other people's folders.
-            continue;
-          }
+    for (Path path : Folders.entries(parent)) {
+      boolean isCandidate =
+          path.toString().endsWith(".zip") || Files.exists(path.resolve(BundleManifest.NAME));
+      if (isCandidate && !path.equals(folder)) {
+        try {
+          found.add(read(path));
+        } catch (IOException notABundle) {
+          // The parent may also hold other downloads, and other people's folders.
+          continue;
         }
       }
     }

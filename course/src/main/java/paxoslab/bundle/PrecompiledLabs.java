@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import paxoslab.lab.LabClasses;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
@@ -76,8 +75,6 @@ final class PrecompiledLabs {
         Files.write(path, file.getValue());
       }
     }
-    try (Stream<Path> folders = Files.list(labs)) {
-      return folders.filter(Labs::isLab).toList();
-    }
+    return Folders.entries(labs).stream().filter(Labs::isLab).toList();
   }
 }

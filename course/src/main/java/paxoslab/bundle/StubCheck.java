@@ -10,10 +10,10 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.SourcePositions;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.apache.commons.io.function.Uncheck;
 import paxoslab.bundle.source.ParsedSource;
 
 /**
@@ -43,11 +43,7 @@ public final class StubCheck {
 
   /** True for a source that is still as students get it. */
   public static boolean isStub(String text) {
-    try {
-      return check("", text).isEmpty();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Uncheck.get(() -> check("", text)).isEmpty();
   }
 
   static List<Problem> check(String path, String text) throws IOException {

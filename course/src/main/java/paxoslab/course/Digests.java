@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.commons.io.function.Uncheck;
 import paxoslab.graded.GradedSuite;
 import paxoslab.intake.Intake;
 import paxoslab.junit.Lesson;
@@ -48,16 +49,12 @@ public final class Digests {
    * is needed because a corrected check changes results even if the version stays the same.
    */
   public static String ofLab(String version) {
-    try {
-      // One class from each module that runs tests. A packaged build has all of them in one jar.
-      Set<Path> modules = new LinkedHashSet<>();
-      for (Class<?> type : List.of(Lesson.class, GradedSuite.class, Digests.class)) {
-        modules.add(CompileCache.location(type));
-      }
-      return version + " " + ofClasses(modules);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    // One class from each module that runs tests. A packaged build has all of them in one jar.
+    Set<Path> modules = new LinkedHashSet<>();
+    for (Class<?> type : List.of(Lesson.class, GradedSuite.class, Digests.class)) {
+      modules.add(CompileCache.location(type));
     }
+    return version + " " + Uncheck.get(() -> ofClasses(modules));
   }
 
   /** A digest of compiled classes, however they are distributed among directories and jars. */

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.ThreadRefusedException;
 import paxoslab.host.WorkMeter;
+import paxoslab.util.Daemons;
 
 /**
  * The grader's connection to one child JVM, which compiles or runs a student's code.
@@ -125,9 +126,7 @@ final class ChildProcess implements AutoCloseable {
     this.in = process.getInputStream();
     this.out = process.getOutputStream();
     this.limits = limits;
-    this.watchdog = new Thread(this::enforceDeadline, "paxoslab-child-watch");
-    watchdog.setDaemon(true);
-    watchdog.start();
+    this.watchdog = Daemons.start("paxoslab-child-watch", this::enforceDeadline);
   }
 
   /** Changes the name of the child's program in error messages. */

@@ -123,8 +123,7 @@ public final class Codec<T> {
         type,
         (out, record) -> {
           for (int i = 0; i < componentCodecs.length; i++) {
-            ((Codec<@Nullable Object>) componentCodecs[i])
-                .write(out, component(recordClass, record, i));
+            ((Codec<@Nullable Object>) componentCodecs[i]).write(out, recordClass.get(record, i));
           }
         },
         in -> {
@@ -138,14 +137,6 @@ public final class Codec<T> {
             throw new BrokenFrameException("no " + type.getSimpleName() + ": " + e.getCause());
           }
         });
-  }
-
-  private static @Nullable Object component(RecordClass type, Object record, int index) {
-    try {
-      return type.get(record, index);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("a record of the lab can be read", e);
-    }
   }
 
   /**

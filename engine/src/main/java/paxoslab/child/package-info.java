@@ -13,7 +13,7 @@
  *
  * <pre>{@code
  * try (ChildHosts hosts = new ChildHosts(solution, Jail.best(), ChildLimits.DEFAULT)) {
- *   Grading grading = new Grader(solution, options, hosts).grade(GradedSuite.lessons());
+ *   Grading grading = new Grader(solution, options, hosts).grade(GradedSuite.lessons(), listener);
  * }
  * }</pre>
  */

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import paxoslab.recorder.Tape.Shape;
+import paxoslab.util.BinarySearch;
 
 /**
  * Stores every version of every object that the debugger recorded at one node. Time is the number
@@ -141,16 +142,7 @@ final class Heap {
   }
 
   private static int versionIndexAt(Entry object, int atTime) {
-    int low = 0;
-    int high = object.versions.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (object.versions.get(middle).time <= atTime) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low - 1;
+    List<Version> versions = object.versions;
+    return BinarySearch.firstIndex(versions.size(), i -> versions.get(i).time > atTime) - 1;
   }
 }

@@ -12,10 +12,6 @@ public record LineValue(String name, String text, List<Difference> differences) 
   static final String RETURN = "return";
   static final String THROWS = "throws";
 
-  public LineValue(String name, String text) {
-    this(name, text, List.of());
-  }
-
   /** True for a line's result or exception. */
   public boolean isOutcome() {
     return name.equals(RETURN) || name.equals(THROWS);

@@ -9,6 +9,7 @@ import paxoslab.recorder.Tape;
 import paxoslab.recorder.Tape.Shape;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
@@ -118,7 +119,7 @@ final class OperationSearch {
     if (value instanceof Value.Text string) {
       return Stream.of(string.text())
           .filter(text -> text.length() <= Tape.MAX_TEXT_LENGTH)
-          .map(text -> TapeReader.printable('"' + text + '"'));
+          .map(text -> Brief.escaped('"' + text + '"'));
     }
     return value instanceof Value.Sequence ? Stream.of() : Stream.of(value.toString());
   }

@@ -14,6 +14,7 @@ import paxoslab.host.Stimulus;
 import paxoslab.host.local.TaskTracer;
 import paxoslab.recorder.Tape;
 import paxoslab.solution.bytecode.TracedClasses;
+import paxoslab.wire.Brief;
 import paxoslab.wire.Place;
 
 /**
@@ -111,29 +112,12 @@ final class TapeReader {
   TapeReader(
       Tape tape, TracedClasses code, String mainClass, List<ReplayedStimuli.Received> stimuli) {
     this.words = tape.words().duplicate();
-    this.heap = new Heap(tape.texts().stream().map(TapeReader::printable).toList());
+    this.heap = new Heap(tape.texts().stream().map(Brief::escaped).toList());
     this.code = code;
-    this.names = code.names().stream().map(TapeReader::printable).toList();
+    // Escaped, so that a student's strings can't move a terminal's cursor.
+    this.names = code.names().stream().map(Brief::escaped).toList();
     this.mainClass = mainClass;
     this.stimuli = stimuli;
-  }
-
-  /** Escapes control characters, so that a student's strings can't move a terminal's cursor. */
-  static String printable(String text) {
-    if (text.chars().noneMatch(Character::isISOControl)) {
-      return text;
-    }
-    StringBuilder escaped = new StringBuilder();
-    for (char c : text.toCharArray()) {
-      if (c == '\n') {
-        escaped.append("\\n");
-      } else if (Character.isISOControl(c)) {
-        escaped.append("\\u%04x".formatted((int) c));
-      } else {
-        escaped.append(c);
-      }
-    }
-    return escaped.toString();
   }
 
   /**

@@ -22,7 +22,7 @@ final class LookalikeValues {
 
   /** Indexes the values of one table, and the values nested in them. */
   LookalikeValues(Stream<Value> values) {
-    for (Value value : values.flatMap(LookalikeValues::withParts).toList()) {
+    for (Value value : values.flatMap(Value::withAllParts).toList()) {
       shortForm(value)
           .ifPresent(
               text -> byShortForm.computeIfAbsent(text, key -> new LinkedHashSet<>()).add(value));
@@ -52,7 +52,7 @@ final class LookalikeValues {
    */
   String distinguish(String text, Stream<Value> values) {
     StringBuilder result = new StringBuilder(text);
-    for (Value value : values.flatMap(LookalikeValues::withParts).distinct().toList()) {
+    for (Value value : values.flatMap(Value::withAllParts).distinct().toList()) {
       shortForm(value)
           .filter(text::contains)
           .map(shortened -> Brief.difference(value, byShortForm.getOrDefault(shortened, Set.of())))
@@ -71,16 +71,6 @@ final class LookalikeValues {
       return Optional.empty();
     }
     return Optional.of(value instanceof Value.Text ? text.substring(1, text.length() - 1) : text);
-  }
-
-  private static Stream<Value> withParts(Value value) {
-    Stream<Value> parts = Stream.empty();
-    if (value instanceof Value.Struct record) {
-      parts = record.fields().stream().map(Value.Field::value);
-    } else if (value instanceof Value.Sequence list) {
-      parts = list.items().stream();
-    }
-    return Stream.concat(Stream.of(value), parts.flatMap(LookalikeValues::withParts));
   }
 
   private static Stream<Value> valuesOf(Step row, TraceIndex index) {

@@ -12,11 +12,6 @@ public final class EventBudget {
   private final long otherWorkBefore;
   private long spent;
 
-  /** A budget for runs that cost only their events. */
-  public EventBudget(long maxEvents) {
-    this(maxEvents, () -> 0);
-  }
-
   /** A budget that is also charged for every later increase of the counter {@code otherWork}. */
   public EventBudget(long maxEvents, LongSupplier otherWork) {
     this.maxEvents = maxEvents;

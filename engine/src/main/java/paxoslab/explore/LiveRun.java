@@ -92,16 +92,12 @@ public final class LiveRun {
   }
 
   /**
-   * Replays a live run, possibly with changed choices.
+   * Replays a live run, possibly with changed choices. The listener gets each stimulus, and the id
+   * of the next event.
    *
    * @throws IllegalArgumentException if the trace's parameters or choices are not those of a live
    *     run
    */
-  public static Trace replay(Solution solution, CarrierPool pool, Trace recorded) {
-    return replay(solution, pool, new LocalHosts(solution), recorded, (stimulus, nextEvent) -> {});
-  }
-
-  /** Replays a live run, with a listener that gets each stimulus, and the id of the next event. */
   public static Trace replay(
       Solution solution,
       CarrierPool pool,

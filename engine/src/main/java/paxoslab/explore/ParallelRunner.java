@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import paxoslab.host.CarrierPool;
 import paxoslab.util.Daemons;
 
@@ -77,9 +78,7 @@ final class ParallelRunner implements AutoCloseable {
     try {
       return pendingBatches.remove().get();
     } catch (ExecutionException e) {
-      throw e.getCause() instanceof RuntimeException thrown
-          ? thrown
-          : new IllegalStateException("a schedule could not be run", e.getCause());
+      throw ExceptionUtils.asRuntimeException(e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the search was interrupted", e);

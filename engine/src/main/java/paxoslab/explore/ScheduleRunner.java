@@ -139,17 +139,10 @@ public final class ScheduleRunner {
   }
 
   /**
-   * Replays the trace of a random or exhaustive search.
+   * Replays the trace of a random or exhaustive search, and passes each input of a peer to the
+   * listener, with the id of the next event.
    *
    * @throws IllegalArgumentException if its header's parameters are not those of a search
-   */
-  public static Trace replay(Solution solution, CarrierPool pool, Trace recorded) {
-    return replay(solution, pool, new LocalHosts(solution), recorded, (stimulus, nextEvent) -> {});
-  }
-
-  /**
-   * Replays a trace, and passes each input of a peer to the listener, with the id of the next
-   * event.
    */
   public static Trace replay(
       Solution solution,

@@ -110,15 +110,10 @@ public final class Shrinker {
   }
 
   /**
-   * Shrinks a failing run of this experiment.
+   * Shrinks a failing run of this experiment, within a budget.
    *
    * @throws IllegalArgumentException if the run passed
    */
-  public static ShrinkResult shrink(Experiment experiment, RunResult failing) {
-    return shrink(experiment, failing, new EventBudget(DEFAULT_BUDGET_EVENTS));
-  }
-
-  /** As {@link #shrink(Experiment, RunResult)}, within a budget. */
   public static ShrinkResult shrink(Experiment experiment, RunResult failing, EventBudget budget) {
     Finding violation =
         failing.failure().orElseThrow(() -> new IllegalArgumentException("this run passed"));

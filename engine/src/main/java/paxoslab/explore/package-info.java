@@ -10,7 +10,7 @@
  * host.local}, {@code rules}, {@code sim}, {@code solution}, {@code trace}, {@code wire}.
  *
  * <pre>{@code
- * ShrinkResult shrunk = Shrinker.shrink(experiment, failing);
+ * ShrinkResult shrunk = Shrinker.shrink(experiment, failing, budget);
  * }</pre>
  */
 package paxoslab.explore;

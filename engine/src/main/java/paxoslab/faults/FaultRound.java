@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import paxoslab.solution.Solution;
 import paxoslab.util.Daemons;
 
@@ -62,10 +63,7 @@ public record FaultRound(FaultTrial trial) {
     try {
       return future.get();
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof RuntimeException cause) {
-        throw cause;
-      }
-      throw new IllegalStateException("a seeded bug could not be tried", e.getCause());
+      throw ExceptionUtils.asRuntimeException(e.getCause());
     }
   }
 }

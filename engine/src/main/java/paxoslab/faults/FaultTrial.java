@@ -120,11 +120,6 @@ public final class FaultTrial {
   }
 
   /** Ends at the first run that violates the bug's rule, so the verdict has no detection rate. */
-  public FaultVerdict runUntilDetected(FaultFile fault) {
-    return runUntilDetected(fault, broken(fault));
-  }
-
-  /** The same for any solution that has this bug. */
   public FaultVerdict runUntilDetected(FaultFile fault, Solution broken) {
     return run(fault, broken, Extent.DETECTING_RUN);
   }

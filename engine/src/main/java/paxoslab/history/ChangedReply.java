@@ -127,11 +127,7 @@ record ChangedReply(
   }
 
   private static @Nullable Value fieldValue(Reply reply, String name) {
-    return fields(reply)
-        .filter(field -> field.name().equals(name))
-        .map(Value.Field::value)
-        .findFirst()
-        .orElse(null);
+    return reply.msg() instanceof LabReply lab ? lab.body().field(name).orElse(null) : null;
   }
 
   private static Stream<Value.Field> fields(Reply reply) {

@@ -8,9 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.IntPredicate;
 import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.BinarySearch;
 
 /**
  * Checks histories for linearizability. A history is linearizable if all results can be explained
@@ -122,8 +122,8 @@ public final class Linearizability {
     List<Call> callsWithResults =
         calls.stream().filter(Call::hasResult).sorted(Call.BY_COMPLETION).toList();
     int wrongIndex =
-        firstIndexWhere(
-            callsWithResults.size(), i -> failsAt(callsWithResults.get(i), calls, limits));
+        BinarySearch.firstIndex(
+            callsWithResults.size() - 1, i -> failsAt(callsWithResults.get(i), calls, limits));
     Call wrongCall = callsWithResults.get(wrongIndex);
     CorrectResults correctResults = new CorrectResults(wrongCall, calls, limits.forExplaining());
     Optional<List<Call>> dependencies = correctResults.dependencies();
@@ -142,23 +142,6 @@ public final class Linearizability {
         operations(wrongCall.invokedBeforeCompletion(dependencies.orElse(List.of()))),
         smallest.minimal,
         validPrefix(callsWithResults, wrongIndex, calls, limits.forExplaining()));
-  }
-
-  /**
-   * Binary search for the first index at which a monotonic condition holds; it holds at the last.
-   */
-  static int firstIndexWhere(int size, IntPredicate holds) {
-    int first = 0;
-    int last = size - 1;
-    while (first < last) {
-      int middle = (first + last) >>> 1;
-      if (holds.test(middle)) {
-        last = middle;
-      } else {
-        first = middle + 1;
-      }
-    }
-    return last;
   }
 
   /** True if the history up to and including this operation's result is not linearizable. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import paxoslab.trace.Anomaly;
+import paxoslab.util.BinarySearch;
 
 /**
  * An operation that was complete before a wrong one began, and that the wrong result ignores.
@@ -49,8 +50,8 @@ record MissedOperation(Anomaly anomaly, Operation operation) {
       return Optional.empty();
     }
     int latest =
-        Linearizability.firstIndexWhere(
-            earlier.size(), i -> isCorrectIfConcurrent.test(earlier.get(i)));
+        BinarySearch.firstIndex(
+            earlier.size() - 1, i -> isCorrectIfConcurrent.test(earlier.get(i)));
     return Optional.of(earlier.get(latest));
   }
 

@@ -222,12 +222,8 @@ final class RepeatedExecutionReport {
         checks.describe(earlier)
             + (result == null ? " had completed" : " had returned " + Brief.of(result));
     List<Integer> evidence =
-        Stream.concat(
-                violation.evidence().stream(),
-                Stream.of(earlier.call().id(), earlier.result().id(), wrongOperation.call().id()))
-            .distinct()
-            .sorted()
-            .toList();
+        violation.evidenceWith(
+            Stream.of(earlier.call().id(), earlier.result().id(), wrongOperation.call().id()));
     return violation
         .extended(
             "%s Before that %s, %s."

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.BinarySearch;
 
 /**
  * Explains why a result isn't linearizable, in a sentence that a reader can verify against the
@@ -310,8 +311,7 @@ final class WrongResultExplainer {
             .toList();
     if (!later.isEmpty() && isProducibleWith(later)) {
       int last =
-          Linearizability.firstIndexWhere(
-              later.size(), i -> isProducibleWith(later.subList(0, i + 1)));
+          BinarySearch.firstIndex(later.size() - 1, i -> isProducibleWith(later.subList(0, i + 1)));
       Operation write = later.get(last).operation();
       return OperationText.call(write) + " was called only at " + mentionTime(write.invoked());
     }

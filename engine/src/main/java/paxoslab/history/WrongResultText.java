@@ -51,11 +51,7 @@ record WrongResultText(ClientResultChecks checks, ClientOperation wrongOperation
                 checks.describe(earlier),
                 result == null ? "completed" : "returned " + OperationText.value(result));
     List<Integer> evidence =
-        Stream.concat(
-                finding.evidence().stream(), Stream.of(earlier.call().id(), earlier.result().id()))
-            .sorted()
-            .distinct()
-            .toList();
+        finding.evidenceWith(Stream.of(earlier.call().id(), earlier.result().id()));
     return finding
         .saying(text)
         .with(Summary.NONE)

@@ -19,6 +19,7 @@ import paxoslab.scenario.Supervisor;
 import paxoslab.sim.World;
 import paxoslab.trace.DiskRecords;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Disk;
@@ -48,9 +49,7 @@ public final class PeerDisks {
   }
 
   private List<Disk> syncsAfter(int skipped) {
-    return supervisor.events().stream()
-        .filter(Disk.class::isInstance)
-        .map(Disk.class::cast)
+    return RunIndex.eventsOfType(supervisor.events(), Disk.class)
         .filter(disk -> disk.op() == DiskOp.SYNC)
         .skip(skipped)
         .toList();

@@ -27,7 +27,6 @@ import paxoslab.trace.SentRecords;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Decoder;
 import paxoslab.wire.Encoder;
-import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
@@ -198,13 +197,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   /** Returns true if the event sends this message, as a request or as a reply. */
   private static boolean carries(TraceEvent event, Record message) {
-    Value.Struct body = null;
-    if (event instanceof TraceEvent.Send send && send.msg() instanceof LabRequest request) {
-      body = request.body();
-    } else if (event instanceof TraceEvent.Reply reply
-        && reply.msg() instanceof LabReply labReply) {
-      body = labReply.body();
-    }
+    Value.Struct body = SentRecords.body(event);
     return body != null
         && body.type().equals(message.getClass().getName())
         && body.equals(Encoder.encode(message));

@@ -205,11 +205,7 @@ final class CandidateCauses {
    * evidence.
    */
   private static Finding reportedAt(Finding violation, int eventId, Severity severity) {
-    List<Integer> proof =
-        Stream.concat(violation.evidence().stream(), Stream.of(eventId))
-            .sorted()
-            .distinct()
-            .toList();
+    List<Integer> proof = violation.evidenceWith(Stream.of(eventId));
     return violation
         .as(severity)
         .at(eventId, violation.peer())

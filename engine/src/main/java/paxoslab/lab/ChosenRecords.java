@@ -48,11 +48,9 @@ final class ChosenRecords {
   }
 
   private void add(Result chosen, Value value) {
-    if (value instanceof Value.Sequence list) {
-      list.items().forEach(item -> add(chosen, item));
-    } else if (value instanceof Value.Struct record) {
+    if (value instanceof Value.Struct record) {
       firstInstance.merge(new NodeAndRecord(chosen.peer(), record), chosen.seq(), Math::min);
-      record.fields().forEach(field -> add(chosen, field.value()));
     }
+    value.parts().forEach(part -> add(chosen, part));
   }
 }

@@ -1,17 +1,16 @@
 package paxoslab.lab;
 
-import java.io.IOException;
 import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 import paxoslab.intake.Intake;
 import paxoslab.solution.SolutionException;
 import paxoslab.util.TextDecoder;
+import paxoslab.util.files.Folders;
 
 /**
  * Describes a lab in which students extend their classes from an earlier lab. It has its own tests,
@@ -65,17 +64,12 @@ public record Continuation(Path earlierLab, String begunWith, List<String> newCl
   /** The folder of a lab that continues this one and has a solution; else this folder itself. */
   public static Path lastLabFolder(Path folder) {
     String name = folder.getFileName().toString();
-    try (Stream<Path> others = Files.list(folder.resolve("..").normalize())) {
-      return others
-          .filter(other -> Files.isRegularFile(other.resolve(FILE)))
-          .filter(other -> setting(other, "lab").equals(Optional.of(name)))
-          .filter(other -> Files.isDirectory(other.resolve(InstalledLab.REFERENCE)))
-          .sorted()
-          .findFirst()
-          .orElse(folder);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Uncheck.apply(Folders::entries, folder.resolve("..").normalize()).stream()
+        .filter(other -> Files.isRegularFile(other.resolve(FILE)))
+        .filter(other -> setting(other, "lab").equals(Optional.of(name)))
+        .filter(other -> Files.isDirectory(other.resolve(InstalledLab.REFERENCE)))
+        .findFirst()
+        .orElse(folder);
   }
 
   private static Optional<String> setting(Path folder, String key) {
@@ -88,11 +82,7 @@ public record Continuation(Path earlierLab, String begunWith, List<String> newCl
       return Optional.empty();
     }
     Properties properties = new Properties();
-    try {
-      properties.load(new StringReader(TextDecoder.read(file)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Uncheck.run(() -> properties.load(new StringReader(TextDecoder.read(file))));
     return Optional.ofNullable(properties.getProperty(key))
         .map(String::strip)
         .filter(value -> !value.isEmpty());

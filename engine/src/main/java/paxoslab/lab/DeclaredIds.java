@@ -1,12 +1,11 @@
 package paxoslab.lab;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.apache.commons.io.function.Uncheck;
 import paxoslab.util.TextDecoder;
 
 /**
@@ -28,13 +27,9 @@ public final class DeclaredIds {
   public static Set<String> inFolder(Path folder) {
     Set<String> ids = new HashSet<>();
     for (Path source : HarnessCompiler.sources(folder)) {
-      try {
-        ID.matcher(TextDecoder.read(source))
-            .results()
-            .forEach(id -> ids.add(id.group(1).toUpperCase(Locale.ROOT)));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      ID.matcher(Uncheck.apply(TextDecoder::read, source))
+          .results()
+          .forEach(id -> ids.add(id.group(1).toUpperCase(Locale.ROOT)));
     }
     return ids;
   }

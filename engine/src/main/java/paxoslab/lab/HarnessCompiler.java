@@ -30,6 +30,7 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
+import org.apache.commons.io.function.Uncheck;
 import paxoslab.solution.ClassFiles;
 import paxoslab.solution.CompileErrorText;
 import paxoslab.solution.Javac;
@@ -56,14 +57,10 @@ public final class HarnessCompiler {
   public static List<Path> sources(Path folder) {
     // With "." appended, the search enters the folder even if it is a symbolic link.
     Path inside = folder.resolve(".");
-    try {
-      return Folders.files(inside).stream()
-          .filter(file -> file.getFileName().toString().matches("[^.].*\\.java"))
-          .map(file -> folder.resolve(inside.relativize(file)))
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Uncheck.get(() -> Folders.files(inside)).stream()
+        .filter(file -> file.getFileName().toString().matches("[^.].*\\.java"))
+        .map(file -> folder.resolve(inside.relativize(file)))
+        .toList();
   }
 
   /**

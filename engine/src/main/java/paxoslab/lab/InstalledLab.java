@@ -1,7 +1,5 @@
 package paxoslab.lab;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 import paxoslab.check.restart.UndoneWriteHint;
 import paxoslab.history.Model;
@@ -104,16 +103,12 @@ public record InstalledLab(
     if (!Files.isRegularFile(handout)) {
       return name;
     }
-    try {
-      return TextDecoder.read(handout)
-          .lines()
-          .filter(line -> line.startsWith("# "))
-          .map(line -> line.substring(2).strip())
-          .findFirst()
-          .orElse(name);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Uncheck.apply(TextDecoder::read, handout)
+        .lines()
+        .filter(line -> line.startsWith("# "))
+        .map(line -> line.substring(2).strip())
+        .findFirst()
+        .orElse(name);
   }
 
   /** A copy of this lab in which a search may crash servers of these kinds. */
@@ -284,7 +279,13 @@ public record InstalledLab(
             (file, text) ->
                 files.put(file, text.replace(reference.packageName(), studentPackage())));
     return new Sources(
-        reference.name(), studentPackage(), files, reference.leftOut(), kit, reference.peers());
+        reference.name(),
+        studentPackage(),
+        files,
+        reference.leftOut(),
+        kit,
+        reference.peers(),
+        SourceScope.EVERY_FILE);
   }
 
   /** The folder of the seeded bugs, each of which patches the reference solution. */

@@ -1,7 +1,5 @@
 package paxoslab.lab;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 import paxoslab.history.Model;
 import paxoslab.solution.LabKit;
@@ -60,13 +59,9 @@ public final class Labs {
     SortedMap<String, Path> labs = new TreeMap<>();
     for (Path parent : List.of(Path.of(""), root)) {
       Path labsFolder = parent.resolve(FOLDER).toAbsolutePath().normalize();
-      try {
-        Folders.entries(labsFolder).stream()
-            .filter(Labs::isLab)
-            .forEach(folder -> labs.put(folder.getFileName().toString(), folder));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      Uncheck.apply(Folders::entries, labsFolder).stream()
+          .filter(Labs::isLab)
+          .forEach(folder -> labs.put(folder.getFileName().toString(), folder));
     }
     return labs;
   }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.lang3.StringUtils;
 
 /** Implements {@link Moment#mustStay} and {@link Moment#mustNotFall} for one invariant and run. */
 final class LawMemory {
@@ -49,20 +50,12 @@ final class LawMemory {
     }
   }
 
-  private static Object quoteIfEmpty(Object value) {
-    return value.equals("") ? "\"\"" : value;
+  private static String quoteIfEmpty(Object value) {
+    return value.equals("") ? "\"\"" : value.toString();
   }
 
   private static String fillTemplate(String sentence, Object value, Object before) {
-    StringBuilder out = new StringBuilder();
-    for (String part : sentence.split("(?=\\{)|(?<=})")) {
-      out.append(
-          switch (part) {
-            case "{new}" -> quoteIfEmpty(value);
-            case "{old}" -> quoteIfEmpty(before);
-            default -> part;
-          });
-    }
-    return out.toString();
+    String[] values = {quoteIfEmpty(value), quoteIfEmpty(before)};
+    return StringUtils.replaceEach(sentence, new String[] {"{new}", "{old}"}, values);
   }
 }

@@ -2,7 +2,6 @@ package paxoslab.lab;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
@@ -50,12 +49,8 @@ public record RejectionContext(String text, List<Moment> evidence) {
   }
 
   private Finding addTo(Finding finding) {
-    List<Integer> proof =
-        Stream.concat(
-                finding.evidence().stream(), evidence.stream().map(moment -> moment.event().id()))
-            .sorted()
-            .distinct()
-            .toList();
-    return finding.followedBy(Sentence.of(text).text()).shownBy(proof, finding.where());
+    return finding
+        .followedBy(Sentence.of(text).text())
+        .alsoShownBy(evidence.stream().map(moment -> moment.event().id()));
   }
 }

@@ -397,7 +397,9 @@ public final class ClusterLauncher implements AutoCloseable {
                 solution.name(),
                 solution.sha256(),
                 Header.RPC_TIMEOUT_MICROS,
-                Header.REAL));
+                Header.REAL,
+                Header.Omitted.NOTHING,
+                List.of()));
   }
 
   @Override

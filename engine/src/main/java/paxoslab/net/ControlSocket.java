@@ -9,14 +9,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import paxoslab.os.HeldFiles;
 import paxoslab.util.Daemons;
+import paxoslab.util.files.WholeFile;
 
 /**
  * Lets another terminal inject faults, such as {@code kill s2}, into a run of real processes. The
@@ -49,20 +46,9 @@ public final class ControlSocket implements Closeable {
   public static ControlSocket open(Path folder, ClusterLauncher launcher) throws IOException {
     ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     Path file = folder.resolve(FILE);
-    boolean posix = FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
-    FileAttribute<?>[] ownerOnly =
-        posix
-            ? new FileAttribute<?>[] {
-              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-            }
-            : new FileAttribute<?>[0];
-    Files.createFile(file, ownerOnly);
-    Files.write(
-        file,
-        List.of(
-            String.valueOf(socket.getLocalPort()),
-            launcher.token,
-            String.valueOf(launcher.httpPort(0))));
+    String lines =
+        "%d\n%s\n%d\n".formatted(socket.getLocalPort(), launcher.token, launcher.httpPort(0));
+    WholeFile.writePrivately(file, lines.getBytes(StandardCharsets.UTF_8));
     ControlSocket control = new ControlSocket(launcher, file, socket);
     Daemons.start("paxoslab-control", control::listen);
     return control;

@@ -18,6 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.Conductor;
@@ -372,11 +373,8 @@ final class Reactor implements Conductor {
   @Override
   public void ended(Host host, List<Effect> effects) {
     Input turn = Objects.requireNonNull(currentInput, "a turn has a stimulus");
-    try {
-      log.write(new TurnFile.Turn(now, turn.to.number, turn.call, turn.stimulus, effects));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Uncheck.accept(
+        log::write, new TurnFile.Turn(now, turn.to.number, turn.call, turn.stimulus, effects));
     executeEffects(effects, this::send);
   }
 

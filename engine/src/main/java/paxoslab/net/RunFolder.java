@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import paxoslab.child.HostCodecs;
 import paxoslab.solution.Solution;
 import paxoslab.util.files.Folders;
@@ -30,15 +29,10 @@ public final class RunFolder {
 
   /** Deletes a run, unless a user has added a file, such as notes that need the trace. */
   public static void deleteIfUntouched(Path folder) throws IOException {
-    if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
-      return;
+    if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
+        && Folders.entries(folder).stream().allMatch(file -> belongsToRun(file, folder))) {
+      Folders.delete(folder);
     }
-    try (Stream<Path> files = Files.list(folder)) {
-      if (!files.allMatch(file -> belongsToRun(file, folder))) {
-        return;
-      }
-    }
-    Folders.delete(folder);
   }
 
   private static boolean belongsToRun(Path file, Path folder) {
@@ -58,14 +52,10 @@ public final class RunFolder {
 
   /** The turn files of all incarnations, oldest first. */
   static List<Path> turnFiles(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .filter(file -> file.toString().endsWith(TURNS_SUFFIX))
-          .sorted(
-              Comparator.comparingInt(
-                  file ->
-                      Integer.parseInt(file.getFileName().toString().replace(TURNS_SUFFIX, ""))))
-          .toList();
-    }
+    return Folders.entries(folder, "*" + TURNS_SUFFIX).stream()
+        .sorted(
+            Comparator.comparingInt(
+                file -> Integer.parseInt(file.getFileName().toString().replace(TURNS_SUFFIX, ""))))
+        .toList();
   }
 }

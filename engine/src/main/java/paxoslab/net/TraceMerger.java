@@ -278,17 +278,7 @@ final class TraceMerger {
       return journal.write(
           (id, t) -> new TraceEvent.Call(id, t, node, "start", start.seq(), start.value()));
     } else if (stimulus instanceof Stimulus.Invoke invoke) {
-      return journal.write(
-          (id, t) ->
-              new TraceEvent.Call(
-                  id,
-                  t,
-                  node,
-                  invoke.op(),
-                  invoke.call(),
-                  invoke.value(),
-                  invoke.key(),
-                  /* cause= */ TraceEvent.NONE));
+      return journal.writeCall(node, invoke);
     }
     return null;
   }
@@ -327,11 +317,7 @@ final class TraceMerger {
     if (effect instanceof Effect.SetTimer setTimer) {
       host.timerCauses.put(setTimer.timer(), cause);
     } else if (effect instanceof Effect.Completed completed) {
-      Stimulus.Invoke operation = Objects.requireNonNull(host.operation);
-      journal.write(
-          (id, t) ->
-              TraceEvent.Result.ofStore(
-                  id, t, node, operation.op(), operation.call(), completed.value(), cause));
+      journal.writeResult(node, Objects.requireNonNull(host.operation), completed, cause);
     } else if (effect instanceof Effect.Fault failure) {
       // This is a failure of the student's code, and not an injected fault.
       int lastEvent = journal.next() - 1;

@@ -1,13 +1,12 @@
 package paxoslab.report;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.apache.commons.io.function.Uncheck;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.Hints;
@@ -73,13 +72,9 @@ record FailureBlock(RunAgain again, Hints hints, CodeLines code) {
 
   /** The file's header is the only record of it: the run in memory is whole. */
   private static Header.Omitted omitted(Path trace) {
-    try {
-      return Files.isRegularFile(trace)
-          ? TraceReader.header(trace).omitted()
-          : Header.Omitted.NOTHING;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Files.isRegularFile(trace)
+        ? Uncheck.apply(TraceReader::header, trace).omitted()
+        : Header.Omitted.NOTHING;
   }
 
   /** Empty if the run's length is unknown. */

@@ -1,13 +1,12 @@
 package paxoslab.report;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.commons.io.function.Uncheck;
 import paxoslab.lab.HarnessCompiler;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
@@ -32,7 +31,10 @@ public final class TestSource {
       // Its file needn't be named after its class, or lie in the folder of its package.
       String declaration = "class " + test.method().getDeclaringClass().getSimpleName();
       HarnessCompiler.sources(paths.root().resolve(OwnLessons.SOURCES)).stream()
-          .filter(file -> read(file).matches("(?s).*\\b" + Pattern.quote(declaration) + "\\b.*"))
+          .filter(
+              file ->
+                  Uncheck.apply(TextDecoder::read, file)
+                      .matches("(?s).*\\b" + Pattern.quote(declaration) + "\\b.*"))
           .findFirst()
           .ifPresent(file -> files.add(0, file));
     }
@@ -43,16 +45,8 @@ public final class TestSource {
   }
 
   private static String line(Path file, LessonMethod test) {
-    String source = read(file);
+    String source = Uncheck.apply(TextDecoder::read, file);
     int method = source.indexOf("void " + test.method().getName() + "(");
     return method < 0 ? "" : ":" + source.substring(0, method + 1).lines().count();
-  }
-
-  private static String read(Path file) {
-    try {
-      return TextDecoder.read(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

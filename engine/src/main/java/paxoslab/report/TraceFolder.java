@@ -1,7 +1,6 @@
 package paxoslab.report;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -17,6 +16,7 @@ import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
+import paxoslab.util.files.Folders;
 import paxoslab.util.files.OutputFolder;
 import paxoslab.util.files.WrittenFiles;
 
@@ -98,17 +98,12 @@ public final class TraceFolder {
 
   /** Removes the temporary files that a killed run left behind. */
   private void removePartial(LessonMethod lesson) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      return;
-    }
     Pattern partial =
         Pattern.compile(
             "\\." + Pattern.quote(lesson.id()) + "-{1,2}\\d+(-whole)?\\.jsonl\\..*\\.partial");
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-      for (Path file : files) {
-        if (partial.matcher(file.getFileName().toString()).matches()) {
-          HeldFiles.delete(file);
-        }
+    for (Path file : Folders.entries(directory)) {
+      if (partial.matcher(file.getFileName().toString()).matches()) {
+        HeldFiles.delete(file);
       }
     }
   }

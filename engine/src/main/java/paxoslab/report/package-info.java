@@ -7,7 +7,7 @@
  * {@code wire}.
  *
  * <pre>{@code
- * Grading grading = new Grader(solution, options, hosts).grade(GradedSuite.lessons());
+ * Grading grading = new Grader(solution, options, hosts).grade(GradedSuite.lessons(), listener);
  * }</pre>
  */
 package paxoslab.report;

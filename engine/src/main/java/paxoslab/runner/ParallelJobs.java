@@ -18,6 +18,7 @@ import paxoslab.solution.Solution;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.util.Daemons;
 
 /**
  * Executes test runs on parallel threads (jobs), before {@link LessonRunner} asks for them. When
@@ -128,10 +129,7 @@ final class ParallelJobs {
       try {
         while (threads.size() < jobCount) {
           int job = threads.size();
-          Thread thread = new Thread(() -> runJob(job), "paxoslab-job-" + job);
-          thread.setDaemon(true);
-          thread.start();
-          threads.add(thread);
+          threads.add(Daemons.start("paxoslab-job-" + job, () -> runJob(job)));
         }
       } catch (OutOfMemoryError e) {
         // The system allows no more threads, so fewer jobs do the work.

@@ -3,6 +3,7 @@ package paxoslab.sim;
 import java.util.BitSet;
 import java.util.function.Consumer;
 import paxoslab.host.Effect;
+import paxoslab.host.Stimulus;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.trace.TraceEvent.Result;
@@ -94,5 +95,27 @@ public final class Journal {
     } else if (effect instanceof Effect.DiskSync s) {
       write((id, t) -> new TraceEvent.Disk(id, t, node, DiskOp.SYNC, null, null, cause, s.at()));
     }
+  }
+
+  /** Writes that a client begins an operation. */
+  public TraceEvent writeCall(int client, Stimulus.Invoke begun) {
+    return write(
+        (id, t) ->
+            new TraceEvent.Call(
+                id,
+                t,
+                client,
+                begun.op(),
+                begun.call(),
+                begun.value(),
+                begun.key(),
+                TraceEvent.NONE));
+  }
+
+  /** Writes that a client's operation is complete. */
+  public void writeResult(int client, Stimulus.Invoke begun, Effect.Completed end, int cause) {
+    write(
+        (id, t) ->
+            TraceEvent.Result.ofStore(id, t, client, begun.op(), begun.call(), end.value(), cause));
   }
 }

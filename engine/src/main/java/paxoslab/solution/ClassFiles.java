@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import paxoslab.util.files.Folders;
 
 /** Reads class files: those of one package, from a directory of classes or from a jar. */
 public final class ClassFiles {
@@ -58,11 +58,9 @@ public final class ClassFiles {
 
   private static Map<String, byte[]> inFolder(Path folder, String packageName) throws IOException {
     Map<String, byte[]> classes = new TreeMap<>();
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.class")) {
-      for (Path file : files) {
-        String name = String.valueOf(file.getFileName());
-        classes.put(packageName + name.replace(".class", ""), Files.readAllBytes(file));
-      }
+    for (Path file : Folders.entries(folder, "*.class")) {
+      String name = String.valueOf(file.getFileName());
+      classes.put(packageName + name.replace(".class", ""), Files.readAllBytes(file));
     }
     return classes;
   }

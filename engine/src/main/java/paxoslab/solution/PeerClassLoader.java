@@ -1,8 +1,5 @@
 package paxoslab.solution;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +12,7 @@ import paxoslab.guard.LocalFuture;
 import paxoslab.guard.LocalLock;
 import paxoslab.guard.LocalReadWriteLock;
 import paxoslab.os.RegionalSettings;
+import paxoslab.util.Resources;
 
 /**
  * Holds one peer's own copy of the student's classes and of the guard's templates.
@@ -37,11 +35,7 @@ final class PeerClassLoader extends ClassLoader implements Comparable<PeerClassL
         List.of(Guard.class, LocalFuture.class, LocalLock.class, LocalReadWriteLock.class)) {
       for (Class<?> member : template.getNestMembers()) {
         String file = "/" + member.getName().replace('.', '/') + ".class";
-        try (InputStream in = member.getResourceAsStream(file)) {
-          TEMPLATES.put(member.getName(), in.readAllBytes());
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        }
+        TEMPLATES.put(member.getName(), Resources.bytes(member, file));
       }
     }
   }

@@ -32,16 +32,6 @@ public record Sources(
     LabKit kit,
     @Nullable Sources peers,
     SourceScope scope) {
-  /** Sources of which every file must be free of errors. */
-  public Sources(
-      String name,
-      String packageName,
-      Map<String, String> files,
-      List<LeftOut> leftOut,
-      LabKit kit,
-      @Nullable Sources peers) {
-    this(name, packageName, files, leftOut, kit, peers, SourceScope.EVERY_FILE);
-  }
 
   /** Sources of a lab whose servers have no peers. */
   public Sources(
@@ -50,7 +40,7 @@ public record Sources(
       Map<String, String> files,
       List<LeftOut> leftOut,
       LabKit kit) {
-    this(name, packageName, files, leftOut, kit, null);
+    this(name, packageName, files, leftOut, kit, null, SourceScope.EVERY_FILE);
   }
 
   /**

@@ -1,6 +1,7 @@
 package paxoslab.trace;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,99 +77,60 @@ public record Facts(
   }
 
   public Facts withKey(String newKey) {
-    return new Facts(
-        newKey,
-        nodes,
-        values,
-        expected,
-        fields,
-        logIndex,
-        waited,
-        countsVotes,
-        duplicate,
-        anomaly,
-        tasks,
-        budget);
+    return edit(draft -> draft.key = newKey);
   }
 
   public Facts withValues(List<String> newValues, List<String> newExpected) {
-    return new Facts(
-        key,
-        nodes,
-        newValues,
-        newExpected,
-        fields,
-        logIndex,
-        waited,
-        countsVotes,
-        duplicate,
-        anomaly,
-        tasks,
-        budget);
+    return edit(
+        draft -> {
+          draft.values = newValues;
+          draft.expected = newExpected;
+        });
   }
 
   public Facts withWaited(long micros) {
-    return new Facts(
-        key,
-        nodes,
-        values,
-        expected,
-        fields,
-        logIndex,
-        micros,
-        countsVotes,
-        duplicate,
-        anomaly,
-        tasks,
-        budget);
+    return edit(draft -> draft.waited = micros);
   }
 
   public Facts withAnomaly(Anomaly newAnomaly) {
-    return new Facts(
-        key,
-        nodes,
-        values,
-        expected,
-        fields,
-        logIndex,
-        waited,
-        countsVotes,
-        duplicate,
-        newAnomaly,
-        tasks,
-        budget);
+    return edit(draft -> draft.anomaly = newAnomaly);
   }
 
   public Facts withTasks(List<String> newTasks) {
-    return new Facts(
-        key,
-        nodes,
-        values,
-        expected,
-        fields,
-        logIndex,
-        waited,
-        countsVotes,
-        duplicate,
-        anomaly,
-        newTasks,
-        budget);
+    return edit(draft -> draft.tasks = newTasks);
   }
 
   public Facts withBudget(Budget newBudget) {
+    return edit(draft -> draft.budget = newBudget);
+  }
+
+  private Facts edit(Consumer<Draft> change) {
+    Draft draft = new Draft();
+    change.accept(draft);
     return new Facts(
-        key,
+        draft.key,
         nodes,
-        values,
-        expected,
+        draft.values,
+        draft.expected,
         fields,
         logIndex,
-        waited,
+        draft.waited,
         countsVotes,
         duplicate,
-        anomaly,
-        tasks,
-        newBudget);
+        draft.anomaly,
+        draft.tasks,
+        draft.budget);
+  }
+
+  /** The components that a copy may change. */
+  private final class Draft {
+    String key = key();
+    List<String> values = values();
+    List<String> expected = expected();
+    long waited = waited();
+    Anomaly anomaly = anomaly();
+    List<String> tasks = tasks();
+    Budget budget = budget();
   }
 
   /**

@@ -262,6 +262,16 @@ public record Finding(
         });
   }
 
+  /** The ids of its evidence and of further events, rising. */
+  public List<Integer> evidenceWith(Stream<Integer> more) {
+    return Stream.concat(evidence.stream(), more).sorted().distinct().toList();
+  }
+
+  /** The same with further events in its evidence. */
+  public Finding alsoShownBy(Stream<Integer> more) {
+    return shownBy(evidenceWith(more), where);
+  }
+
   /** The same with the id of its cause. */
   public Finding because(@Nullable String why) {
     return edit(it -> it.cause = why);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,83 +75,58 @@ public record Header(
         needed = Math.max(needed, REAL);
       }
     }
-    return needed == version
-        ? this
-        : new Header(
-            scenario,
-            title,
-            seed,
-            params,
-            nodes,
-            solution,
-            solutionSha256,
-            rpcTimeoutMicros,
-            needed,
-            omitted,
-            scenarioSpans);
+    int fitting = needed;
+    return fitting == version ? this : edit(draft -> draft.version = fitting);
   }
 
   /** The same header for other nodes. */
   public Header with(List<Node> others) {
-    return new Header(
-        scenario,
-        title,
-        seed,
-        params,
-        others,
-        solution,
-        solutionSha256,
-        rpcTimeoutMicros,
-        version,
-        omitted,
-        scenarioSpans);
+    return edit(draft -> draft.nodes = others);
   }
 
   /** The same header with another title and other parameters. */
   public Header with(String otherTitle, Map<String, String> otherParams) {
-    return new Header(
-        scenario,
-        otherTitle,
-        seed,
-        otherParams,
-        nodes,
-        solution,
-        solutionSha256,
-        rpcTimeoutMicros,
-        version,
-        omitted,
-        scenarioSpans);
+    return edit(
+        draft -> {
+          draft.title = otherTitle;
+          draft.params = otherParams;
+        });
   }
 
   Header with(Omitted other) {
-    return new Header(
-        scenario,
-        title,
-        seed,
-        params,
-        nodes,
-        solution,
-        solutionSha256,
-        rpcTimeoutMicros,
-        version,
-        other,
-        scenarioSpans);
+    return edit(draft -> draft.omitted = other);
   }
 
   /** The same header for a run that executed these scenarios. */
   public Header withScenarios(List<ScenarioSpan> spans) {
+    return edit(draft -> draft.scenarioSpans = spans);
+  }
+
+  private Header edit(Consumer<Draft> change) {
+    Draft draft = new Draft();
+    change.accept(draft);
     return new Header(
         scenario,
-        title,
+        draft.title,
         seed,
-        params,
-        nodes,
+        draft.params,
+        draft.nodes,
         solution,
         solutionSha256,
         rpcTimeoutMicros,
-        version,
-        omitted,
-        spans);
+        draft.version,
+        draft.omitted,
+        draft.scenarioSpans);
+  }
+
+  /** The components that a copy may change. */
+  private final class Draft {
+    String title = title();
+    Map<String, String> params = params();
+    List<Node> nodes = nodes();
+    int version = version();
+    Omitted omitted = omitted();
+    List<ScenarioSpan> scenarioSpans = scenarioSpans();
   }
 
   /** True if the headers differ at most in their scenarios, as those of a run's what-ifs do. */
@@ -158,32 +134,7 @@ public record Header(
     return withScenarios(other.scenarioSpans).equals(other);
   }
 
-  /** The header of a whole run. */
-  public Header(
-      String scenario,
-      String title,
-      long seed,
-      Map<String, String> params,
-      List<Node> nodes,
-      @Nullable String solution,
-      @Nullable String solutionSha256,
-      long rpcTimeoutMicros,
-      int version) {
-    this(
-        scenario,
-        title,
-        seed,
-        params,
-        nodes,
-        solution,
-        solutionSha256,
-        rpcTimeoutMicros,
-        version,
-        Omitted.NOTHING,
-        List.of());
-  }
-
-  /** The header of a run in virtual time. */
+  /** The header of a whole run in virtual time. */
   public Header(
       String scenario,
       String title,
@@ -202,7 +153,9 @@ public record Header(
         solution,
         solutionSha256,
         rpcTimeoutMicros,
-        SIMULATED);
+        SIMULATED,
+        Omitted.NOTHING,
+        List.of());
   }
 
   public Header {

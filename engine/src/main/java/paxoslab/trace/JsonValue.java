@@ -140,26 +140,25 @@ public record JsonValue(String file, int line, String name, JsonElement json) {
     return has(field) && get(field).booleanValue();
   }
 
-  /** Returns an array of strings, or an empty list if the field is absent. */
-  List<String> strings(String field) throws TraceFormatException {
-    List<String> strings = new ArrayList<>();
-    if (has(field)) {
-      for (JsonValue item : get(field).items()) {
-        strings.add(item.string());
-      }
-    }
-    return strings;
+  /** Converts a value, or throws if it has another form. */
+  interface Converter<T> {
+    T convert(JsonValue value) throws TraceFormatException;
   }
 
-  /** Returns an array of integers, or an empty list if the field is absent. */
-  List<Integer> integers(String field) throws TraceFormatException {
-    List<Integer> integers = new ArrayList<>();
+  /** Converts the items of an array, or returns an empty list if the field is absent. */
+  <T> List<T> list(String field, Converter<T> converter) throws TraceFormatException {
+    List<T> list = new ArrayList<>();
     if (has(field)) {
       for (JsonValue item : get(field).items()) {
-        integers.add(item.intValue());
+        list.add(converter.convert(item));
       }
     }
-    return integers;
+    return list;
+  }
+
+  /** As {@link #list}, for an array of objects. */
+  <T> List<T> objects(String field, Converter<T> converter) throws TraceFormatException {
+    return list(field, item -> converter.convert(item.requireObject()));
   }
 
   /** Returns a required field that is an integer of at most 64 bits. */

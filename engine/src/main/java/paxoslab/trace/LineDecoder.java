@@ -81,22 +81,14 @@ final class LineDecoder {
         line.has("omitted")
             ? readOmitted(line.get("omitted").requireObject())
             : Header.Omitted.NOTHING,
-        readScenarioSpans(line));
+        line.objects("scenarioSpans", LineDecoder::readScenarioSpan));
   }
 
-  private static List<ScenarioSpan> readScenarioSpans(JsonValue line) throws TraceFormatException {
-    List<ScenarioSpan> spans = new ArrayList<>();
-    if (line.has("scenarioSpans")) {
-      for (JsonValue item : line.get("scenarioSpans").items()) {
-        JsonValue span = item.requireObject();
-        spans.add(
-            new ScenarioSpan(
-                span.string("title"),
-                span.intOrDefault("from", 0),
-                span.intOrDefault("to", ScenarioSpan.UNFINISHED)));
-      }
-    }
-    return spans;
+  private static ScenarioSpan readScenarioSpan(JsonValue span) throws TraceFormatException {
+    return new ScenarioSpan(
+        span.string("title"),
+        span.intOrDefault("from", 0),
+        span.intOrDefault("to", ScenarioSpan.UNFINISHED));
   }
 
   private static int readSupportedVersion(JsonValue line) throws TraceFormatException {
@@ -133,12 +125,12 @@ final class LineDecoder {
         line.intOrDefault("at", TraceEvent.NONE),
         line.has("peer") ? readNodeIndex(line, "peer") : TraceEvent.NONE,
         line.string("text"),
-        line.integers("evidence"),
+        line.list("evidence", JsonValue::intValue),
         line.stringOrNull("where"),
         line.stringOrNull("cause"),
-        line.integers("marks"),
+        line.list("marks", JsonValue::intValue),
         line.has("law") ? readLabInvariant(line) : null,
-        readSteps(line, "steps"),
+        line.objects("steps", LineDecoder::readStep),
         line.has("facts") ? readFacts(line.get("facts").requireObject()) : Facts.NONE,
         line.has("summary") ? readSummary(line.get("summary").requireObject()) : Summary.NONE,
         line.has("origin") ? readOrigin(line.get("origin").requireObject()) : Origin.DETECTED);
@@ -147,16 +139,16 @@ final class LineDecoder {
   private static Facts readFacts(JsonValue facts) throws TraceFormatException {
     return new Facts(
         facts.stringOrEmpty("key"),
-        facts.integers("nodes"),
-        facts.strings("values"),
-        facts.strings("expected"),
-        facts.strings("fields"),
+        facts.list("nodes", JsonValue::intValue),
+        facts.list("values", JsonValue::string),
+        facts.list("expected", JsonValue::string),
+        facts.list("fields", JsonValue::string),
         facts.intOrDefault("logIndex", 0),
         facts.has("waited") ? facts.longValue("waited") : 0,
         facts.isTrue("countsVotes"),
         facts.isTrue("duplicate"),
         Anomaly.fromId(facts.stringOrEmpty("anomaly")),
-        facts.strings("tasks"),
+        facts.list("tasks", JsonValue::string),
         facts.has("budget") ? readBudget(facts.get("budget").requireObject()) : Budget.NONE);
   }
 
@@ -185,17 +177,13 @@ final class LineDecoder {
         summary.stringOrEmpty("headline"),
         summary.stringOrEmpty("brief"),
         summary.stringOrEmpty("symptom"),
-        summary.strings("asides"),
-        readSteps(summary, "captions"));
+        summary.list("asides", JsonValue::string),
+        summary.objects("captions", LineDecoder::readStep));
   }
 
   private static Origin readOrigin(JsonValue origin) throws TraceFormatException {
-    List<LineNote> notes = new ArrayList<>();
-    if (origin.has("notes")) {
-      for (JsonValue note : origin.get("notes").items()) {
-        notes.add(new LineNote(note.requireObject().string("line"), note.string("text")));
-      }
-    }
+    List<LineNote> notes =
+        origin.objects("notes", note -> new LineNote(note.string("line"), note.string("text")));
     return new Origin(
         origin.isTrue("proved"),
         origin.intOrDefault("event", TraceEvent.NONE),
@@ -203,24 +191,15 @@ final class LineDecoder {
         List.copyOf(notes));
   }
 
-  /** Reads the steps of a violation's explanation, each of which describes one event. */
-  private static List<Finding.Step> readSteps(JsonValue line, String field)
-      throws TraceFormatException {
-    List<Finding.Step> steps = new ArrayList<>();
-    if (line.has(field)) {
-      for (JsonValue step : line.get(field).items()) {
-        step.requireObject();
-        steps.add(
-            new Finding.Step(
-                step.get("event").intValue(),
-                step.string("text"),
-                step.stringOrEmpty("label"),
-                step.isTrue("blamed"),
-                Finding.Clue.NONE,
-                step.stringOrNull("line")));
-      }
-    }
-    return steps;
+  /** Reads a step of a violation's explanation, which describes one event. */
+  private static Finding.Step readStep(JsonValue step) throws TraceFormatException {
+    return new Finding.Step(
+        step.get("event").intValue(),
+        step.string("text"),
+        step.stringOrEmpty("label"),
+        step.isTrue("blamed"),
+        Finding.Clue.NONE,
+        step.stringOrNull("line"));
   }
 
   private static Severity readSeverity(JsonValue line) throws TraceFormatException {

@@ -84,11 +84,7 @@ record RecordType(String name, Class<?> type, List<RecordComponent> components) 
   }
 
   @Nullable Object value(Object record, int component) {
-    try {
-      return RecordClass.of(type).get(record, component);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("can't read " + components.get(component), e);
-    }
+    return RecordClass.of(type).get(record, component);
   }
 
   Object create(List<@Nullable Object> values) {

@@ -52,7 +52,8 @@ public final class SentRecords<M extends Record> {
     return Optional.empty();
   }
 
-  private static Value.@Nullable Struct body(TraceEvent event) {
+  /** The lab's request or reply that an event sends; null for any other event. */
+  public static Value.@Nullable Struct body(TraceEvent event) {
     if (event instanceof TraceEvent.Send send && send.msg() instanceof LabRequest request) {
       return request.body();
     }

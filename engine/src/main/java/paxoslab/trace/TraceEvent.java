@@ -290,10 +290,6 @@ public sealed interface TraceEvent {
       int cause,
       @Nullable String at)
       implements TraceEvent {
-    /** A line that is no claim. */
-    public Log(int id, long t, int peer, String text, int cause, @Nullable String at) {
-      this(id, t, peer, text, null, null, cause, at);
-    }
 
     public boolean isClaim() {
       return name != null;

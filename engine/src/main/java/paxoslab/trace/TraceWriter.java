@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.zip.GZIPOutputStream;
+import org.apache.commons.io.function.Uncheck;
 import paxoslab.util.files.WholeFile;
 
 /** Writes trace files. A file appears under its name only when it is complete. */
@@ -194,11 +195,7 @@ public final class TraceWriter implements TraceSink {
   }
 
   private void line(StringBuilder line) {
-    try {
-      out.append(line.append('\n'));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Uncheck.run(() -> out.append(line.append('\n')));
   }
 
   /** An event's line in a trace file. */

@@ -10,6 +10,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.apache.commons.io.function.IOFunction;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
  * Applies a task to many files on a thread pool. A parallel stream would balance the load badly,
@@ -21,16 +23,11 @@ public final class Parallel {
 
   private Parallel() {}
 
-  /** The work on one item. */
-  public interface Task<T, R> {
-    R apply(T item) throws IOException;
-  }
-
   /**
    * Returns the results in the order of the items. If a task fails, this waits for all others and
    * then throws the first failure.
    */
-  public static <T, R> List<R> map(Collection<T> items, Task<T, R> task) throws IOException {
+  public static <T, R> List<R> map(Collection<T> items, IOFunction<T, R> task) throws IOException {
     ExecutorService threads =
         Executors.newFixedThreadPool(
             Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()));
@@ -46,14 +43,8 @@ public final class Parallel {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof IOException cause) {
-        throw cause;
-      } else if (e.getCause() instanceof RuntimeException cause) {
-        throw cause;
-      } else if (e.getCause() instanceof Error cause) {
-        throw cause;
-      }
-      throw new IllegalStateException(e);
+      // A task can throw no checked exception but IOException.
+      throw ExceptionUtils.asRuntimeException(e.getCause());
     } finally {
       threads.shutdownNow();
     }

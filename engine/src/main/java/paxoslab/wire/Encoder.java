@@ -212,7 +212,7 @@ public final class Encoder {
     Value.Field[] fields = new Value.Field[type.componentNames.length];
     for (int i = 0; i < fields.length; i++) {
       Value was = old == null ? null : old.fields().get(i).value();
-      Value part = encode(type.getUnchecked(record, i), nesting + 1, was);
+      Value part = encode(type.get(record, i), nesting + 1, was);
       same &= part == was;
       fields[i] = new Value.Field(type.componentNames[i], part);
     }

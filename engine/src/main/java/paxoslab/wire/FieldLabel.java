@@ -18,12 +18,7 @@ public record FieldLabel(String name, List<String> fields, String number) {
   public static Optional<FieldLabel> of(Object message) {
     if (message instanceof LabRequest request && request.own()) {
       Value.Struct body = request.body();
-      String number =
-          body.fields().stream()
-              .filter(field -> field.name().equals("opId"))
-              .map(field -> " op " + Brief.ofField(field.value()))
-              .findFirst()
-              .orElse("");
+      String number = body.field("opId").map(opId -> " op " + Brief.ofField(opId)).orElse("");
       // The message's arrow in a diagram already shows which client sent it.
       List<String> hiddenFields = number.isEmpty() ? List.of() : List.of("opId", "clientId");
       return Optional.of(

@@ -50,14 +50,9 @@ public final class RecordClass {
   }
 
   /** Returns a record's component at this index. */
-  public @Nullable Object get(Object record, int component) throws IllegalAccessException {
-    return fields[component].get(record);
-  }
-
-  /** Like {@link #get}, but without the checked exception. */
-  public @Nullable Object getUnchecked(Object record, int component) {
+  public @Nullable Object get(Object record, int component) {
     try {
-      return get(record, component);
+      return fields[component].get(record);
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("the field was made accessible", e);
     }
@@ -75,7 +70,7 @@ public final class RecordClass {
   /** True if no component of a record can change. */
   boolean isImmutable(Record record) {
     for (int i = 0; i < fields.length && !isFlat; i++) {
-      if (!Encoder.isFixed(getUnchecked(record, i))) {
+      if (!Encoder.isFixed(get(record, i))) {
         return false;
       }
     }

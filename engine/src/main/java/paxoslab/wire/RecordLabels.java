@@ -162,7 +162,8 @@ public final class RecordLabels {
   }
 
   private static boolean isList(MatchResult placeholder, Value.Struct record) {
-    return fieldValue(record, placeholder.group(FIELD)).anyMatch(Value.Sequence.class::isInstance);
+    return record.field(placeholder.group(FIELD)).stream()
+        .anyMatch(Value.Sequence.class::isInstance);
   }
 
   /**
@@ -205,7 +206,7 @@ public final class RecordLabels {
 
   private static List<Value> placeholderValues(MatchResult placeholder, Value.Struct record) {
     Stream<Value> items =
-        fieldValue(record, placeholder.group(FIELD))
+        record.field(placeholder.group(FIELD)).stream()
             .flatMap(
                 value ->
                     value instanceof Value.Sequence list
@@ -219,16 +220,9 @@ public final class RecordLabels {
         .flatMap(
             item ->
                 item instanceof Value.Struct nested
-                    ? fieldValue(nested, nestedField)
+                    ? nested.field(nestedField).stream()
                     : Stream.of(item))
         .toList();
-  }
-
-  /** Returns the value of a field as a stream, which is empty if the record has no such field. */
-  private static Stream<Value> fieldValue(Value.Struct record, String name) {
-    return record.fields().stream()
-        .filter(field -> field.name().equals(name))
-        .map(Value.Field::value);
   }
 
   /** Fills a template's placeholders with the record's fields. */

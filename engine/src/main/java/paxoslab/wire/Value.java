@@ -1,8 +1,10 @@
 package paxoslab.wire;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +28,22 @@ public sealed interface Value {
     return this;
   }
 
+  /** A record's field values or a list's items; none for other values. */
+  default Stream<Value> parts() {
+    if (this instanceof Struct record) {
+      return record.fields().stream().map(Field::value);
+    }
+    return this instanceof Sequence list ? list.items().stream() : Stream.empty();
+  }
+
+  /** This value, and then its parts at any depth. */
+  default Stream<Value> withAllParts() {
+    return Stream.concat(Stream.of(this), parts().flatMap(Value::withAllParts));
+  }
+
   /** True if this value equals the other, or has it as a part at any depth. */
   default boolean contains(Value part) {
-    return equals(part)
-        || (this instanceof Sequence list
-            && list.items().stream().anyMatch(item -> item.contains(part)))
-        || (this instanceof Struct struct
-            && struct.fields().stream().anyMatch(field -> field.value().contains(part)));
+    return equals(part) || parts().anyMatch(value -> value.contains(part));
   }
 
   record Text(String text) implements Value {
@@ -129,6 +140,16 @@ public sealed interface Value {
   record Struct(String type, List<Field> fields) implements Value {
     public Struct {
       fields = List.copyOf(fields);
+    }
+
+    /** The value of the field with this name, if there is one. */
+    public Optional<Value> field(String name) {
+      for (Field field : fields) {
+        if (field.name().equals(name)) {
+          return Optional.of(field.value());
+        }
+      }
+      return Optional.empty();
     }
 
     /** The name of the record's class, without its package or the enclosing class's name. */

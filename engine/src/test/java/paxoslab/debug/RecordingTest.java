@@ -30,7 +30,7 @@ class RecordingTest {
         .extracting(line -> COUNTER.code(line.place()))
         .containsSubsequence(ADDITION, "return done.reply();");
     assertThat(step.lines().get(0).locals())
-        .contains(new LineValue("args", "AddArgs(clientId=0, opId=2, by=2)"));
+        .contains(new LineValue("args", "AddArgs(clientId=0, opId=2, by=2)", List.of()));
     assertThat(step.changes().get(0).text()).isEqualTo("sum 5 → 7");
     assertThat(COUNTER.code(step.changes().get(0).place())).isEqualTo(ADDITION);
     assertThat(step.changes().get(1).path()).isEqualTo("latest[0]");
@@ -43,7 +43,8 @@ class RecordingTest {
     assertThat(server.executions(server.history("sum").get(1).place()))
         .extracting(ExecutedLine::locals)
         .containsExactly(
-            List.of(new LineValue("args.by()", "5")), List.of(new LineValue("args.by()", "2")));
+            List.of(new LineValue("args.by()", "5", List.of())),
+            List.of(new LineValue("args.by()", "2", List.of())));
   }
 
   @Test
@@ -190,7 +191,7 @@ class RecordingTest {
     assertThat(server.step(requests.get(1)).orElseThrow().lines())
         .filteredOn(line -> run.code(line.place()).equals(pattern))
         .flatMap(ExecutedLine::locals)
-        .contains(new LineValue("number", "7"));
+        .contains(new LineValue("number", "7", List.of()));
   }
 
   @Test

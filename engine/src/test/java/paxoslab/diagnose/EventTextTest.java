@@ -212,7 +212,7 @@ class EventTextTest {
         .isEqualTo("p1 hears no requests from now on");
     assertThat(alone(new TraceEvent.Deaf(0, 0, 1, false))).isEqualTo("p1 hears requests again");
     assertThat(alone(new TraceEvent.Kill(0, 0, 1))).isEqualTo("p1 crashes");
-    assertThat(alone(new TraceEvent.Log(0, 0, 1, "hello\nthere", -1, null)))
+    assertThat(alone(new TraceEvent.Log(0, 0, 1, "hello\nthere", null, null, -1, null)))
         .isEqualTo("p1 logs: hello there");
     assertThat(alone(new TraceEvent.Note(0, 0, "and now"))).isEqualTo("and now");
     assertThat(alone(new TraceEvent.Note(0, 0, 1, "resumes", true))).isEqualTo("p1 resumes");

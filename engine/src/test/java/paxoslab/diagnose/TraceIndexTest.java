@@ -18,7 +18,19 @@ class TraceIndexTest {
         Stream.of("s0", "s1", "s2", "s3", "c0", "c1")
             .map(name -> new Node(name, name.startsWith("s") ? Node.SERVER : Node.CLIENT))
             .toList();
-    Header header = new Header("K01", "t", 1, Map.of(), nodes, null, null, 1, Header.SIMULATED);
+    Header header =
+        new Header(
+            "K01",
+            "t",
+            1,
+            Map.of(),
+            nodes,
+            null,
+            null,
+            1,
+            Header.SIMULATED,
+            Header.Omitted.NOTHING,
+            List.of());
     TraceIndex index = new TraceIndex(new Trace(header, List.of(), List.of(), List.of()));
 
     assertThat(index.partition(NetworkCut.parse("0 1 4 | 2 3 5")))

@@ -69,7 +69,10 @@ class ExhaustiveSearchTest {
     assertThat(failing.failure()).map(Finding::rule).contains("promise-kept");
     ShrinkResult shrunk = new ScheduleRunner(flawed, pool, new Scope(3, 2, 1)).shrink(failing);
     assertThat(shrunk.steps()).isLessThanOrEqualTo(10);
-    assertThat(ScheduleRunner.replay(flawed, pool, shrunk.trace()).events())
+    assertThat(
+            ScheduleRunner.replay(
+                    flawed, pool, new LocalHosts(flawed), shrunk.trace(), (input, next) -> {})
+                .events())
         .isEqualTo(shrunk.trace().events());
   }
 
@@ -79,9 +82,15 @@ class ExhaustiveSearchTest {
     ExhaustiveSearch all =
         new ExhaustiveSearch(flawed, pool, new LocalHosts(flawed), new Scope(3, 2, 1));
     RunResult failing = all.run(() -> true, traces -> {}).orElseThrow();
-    assertThat(ScheduleRunner.replay(flawed, pool, failing.trace()).findings())
+    assertThat(
+            ScheduleRunner.replay(
+                    flawed, pool, new LocalHosts(flawed), failing.trace(), (input, next) -> {})
+                .findings())
         .isEqualTo(failing.trace().findings());
-    assertThat(ScheduleRunner.replay(flawed, pool, failing.trace()).events())
+    assertThat(
+            ScheduleRunner.replay(
+                    flawed, pool, new LocalHosts(flawed), failing.trace(), (input, next) -> {})
+                .events())
         .isEqualTo(failing.trace().events());
   }
 
@@ -108,7 +117,8 @@ class ExhaustiveSearchTest {
             .orElseThrow();
 
     Trace shortest = new ScheduleRunner(flawed, pool, scope).shrink(failing).trace();
-    Trace replayed = ScheduleRunner.replay(flawed, pool, shortest);
+    Trace replayed =
+        ScheduleRunner.replay(flawed, pool, new LocalHosts(flawed), shortest, (input, next) -> {});
     assertThat(replayed.events()).isEqualTo(shortest.events());
     assertThat(replayed.failure()).isEqualTo(shortest.failure());
   }
@@ -133,6 +143,10 @@ class ExhaustiveSearchTest {
     ExhaustiveSearch all =
         new ExhaustiveSearch(flawed, pool, new LocalHosts(flawed), new Scope(3, 2, 1));
     Trace failing = all.run(() -> true, traces -> {}).orElseThrow().trace();
-    assertThat(ScheduleRunner.replay(flawed, pool, failing).failure()).isEqualTo(failing.failure());
+    assertThat(
+            ScheduleRunner.replay(
+                    flawed, pool, new LocalHosts(flawed), failing, (input, next) -> {})
+                .failure())
+        .isEqualTo(failing.failure());
   }
 }

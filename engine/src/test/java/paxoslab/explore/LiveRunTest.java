@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
+import paxoslab.host.local.LocalHosts;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Header;
@@ -34,7 +35,12 @@ class LiveRunTest {
   private Trace with(Trace run, Choice... more) {
     List<Choice> choices = new ArrayList<>(run.choices());
     choices.addAll(Arrays.asList(more));
-    return LiveRun.replay(good, pool, new Trace(run.header(), choices, List.of(), List.of()));
+    return LiveRun.replay(
+        good,
+        pool,
+        new LocalHosts(good),
+        new Trace(run.header(), choices, List.of(), List.of()),
+        (input, next) -> {});
   }
 
   @Test
@@ -112,7 +118,8 @@ class LiveRunTest {
             h.solutionSha256(),
             h.rpcTimeoutMicros());
     Trace odd = new Trace(header, run.choices(), List.of(), List.of());
-    assertThatThrownBy(() -> LiveRun.replay(good, pool, odd))
+    assertThatThrownBy(
+            () -> LiveRun.replay(good, pool, new LocalHosts(good), odd, (input, next) -> {}))
         .hasMessage("the trace's parameter peers is \"many\", and not a number");
     assertThatThrownBy(() -> LiveRun.begin(good, pool, 0))
         .hasMessage("peers must be 1 to 9, not 0");

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.local.LocalHosts;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Trace;
@@ -24,7 +25,9 @@ class ReplayedSchedulesTest {
       ScheduleRunner schedules = new ScheduleRunner(solution, pool, new Scope(3, 2, 0));
       for (long seed = 1; seed <= SEEDS; seed++) {
         Trace original = schedules.run(seed).trace();
-        Trace replayed = ScheduleRunner.replay(solution, pool, original);
+        Trace replayed =
+            ScheduleRunner.replay(
+                solution, pool, new LocalHosts(solution), original, (input, next) -> {});
         assertThat(replayed.events()).as("seed " + seed).isEqualTo(original.events());
       }
     }

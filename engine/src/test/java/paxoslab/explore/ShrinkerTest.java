@@ -125,7 +125,8 @@ class ShrinkerTest {
     for (String rule : List.of("promise-kept", "rpc-budget")) {
       Experiment cycles = new Cycles(rule);
       Trace shrunk =
-          Shrinker.shrink(cycles, cycles.redraw(Map.of(), 0), new EventBudget(3_000)).trace();
+          Shrinker.shrink(cycles, cycles.redraw(Map.of(), 0), new EventBudget(3_000, () -> 0))
+              .trace();
 
       assertThat(shrunk.length()).as(rule).isEqualTo(200);
       assertThat(cycles.run(shrunk.choiceValues(), 0).trace()).isEqualTo(shrunk);
@@ -136,7 +137,7 @@ class ShrinkerTest {
   void onlyTheChoicesAndStepsThatTheViolationNeedsRemain() {
     List<String> needed = List.of("a3", "s4", "a17", "s29");
     Experiment experiment = scenario(happens -> happens.containsAll(needed) ? "promise-kept" : "");
-    ShrinkResult shrunk = Shrinker.shrink(experiment, runWithAllChoices(experiment));
+    ShrinkResult shrunk = shrink(experiment, runWithAllChoices(experiment));
     assertThat(noteTexts(shrunk)).containsExactlyElementsOf(needed);
     assertThat(shrunk.complete()).isTrue();
   }
@@ -150,8 +151,7 @@ class ShrinkerTest {
               return happens.contains("s9") && !disturbed ? "promise-kept" : "";
             });
 
-    assertThat(noteTexts(Shrinker.shrink(experiment, runWithAllChoices(experiment))))
-        .containsExactly("s9");
+    assertThat(noteTexts(shrink(experiment, runWithAllChoices(experiment)))).containsExactly("s9");
   }
 
   @Test
@@ -168,7 +168,7 @@ class ShrinkerTest {
           return run(choices, events, fails ? List.of(finding("promise-kept")) : List.of());
         };
 
-    ShrinkResult shrunk = Shrinker.shrink(experiment, experiment.run(Map.of(), Integer.MAX_VALUE));
+    ShrinkResult shrunk = shrink(experiment, experiment.run(Map.of(), Integer.MAX_VALUE));
 
     assertThat(shrunk.trace().choices()).containsExactly(new Choice(silent, 701));
   }
@@ -194,7 +194,7 @@ class ShrinkerTest {
           return run(choices, events, fails ? List.of(finding("promise-kept")) : List.of());
         };
 
-    ShrinkResult shrunk = Shrinker.shrink(experiment, experiment.run(Map.of(), Integer.MAX_VALUE));
+    ShrinkResult shrunk = shrink(experiment, experiment.run(Map.of(), Integer.MAX_VALUE));
 
     assertThat(shrunk.trace().choiceValues()).containsOnlyKeys(losses.get(0), losses.get(2));
   }
@@ -213,7 +213,7 @@ class ShrinkerTest {
           return run(choices, List.of(), List.of(finding(rule).because(cause)));
         };
     RunResult failing = experiment.run(Map.of("a0", 1L), Integer.MAX_VALUE);
-    return Shrinker.shrink(experiment, failing).trace().failure().orElseThrow().cause();
+    return shrink(experiment, failing).trace().failure().orElseThrow().cause();
   }
 
   @Test
@@ -232,7 +232,7 @@ class ShrinkerTest {
   void shorterRunThatViolatesAnotherRuleIsDiscarded() {
     Experiment experiment =
         scenario(happens -> happens.contains("s7") ? "promise-kept" : "promise-rises");
-    ShrinkResult shrunk = Shrinker.shrink(experiment, runWithAllChoices(experiment));
+    ShrinkResult shrunk = shrink(experiment, runWithAllChoices(experiment));
     assertThat(noteTexts(shrunk)).containsExactly("s7");
     assertThat(shrunk.trace().findings().get(0).rule()).isEqualTo("promise-kept");
   }
@@ -247,14 +247,14 @@ class ShrinkerTest {
           return new RunResult(new Trace(HEADER, made, List.of(), findings), List.of());
         };
     RunResult failing = experiment.run(Map.of("latency/x", 999_999L), Integer.MAX_VALUE);
-    ShrinkResult shrunk = Shrinker.shrink(experiment, failing);
+    ShrinkResult shrunk = shrink(experiment, failing);
     assertThat(shrunk.trace().choices().get(0).value()).isBetween(300L, 599L);
   }
 
   @Test
   void noStepIsOmittedFromARunThatMissedALimit() {
     Experiment experiment = scenario(happens -> "rpc-budget");
-    ShrinkResult shrunk = Shrinker.shrink(experiment, runWithAllChoices(experiment));
+    ShrinkResult shrunk = shrink(experiment, runWithAllChoices(experiment));
     assertThat(noteTexts(shrunk)).as("no fault is left, every step is").hasSize(30).contains("s0");
   }
 
@@ -267,7 +267,7 @@ class ShrinkerTest {
           return new RunResult(run.trace(), run.steps(), List.of(List.of("skip/cycle/0")), null);
         };
 
-    assertThat(noteTexts(Shrinker.shrink(withParts, runWithAllChoices(withParts)))).hasSize(30);
+    assertThat(noteTexts(shrink(withParts, runWithAllChoices(withParts)))).hasSize(30);
   }
 
   @Test
@@ -283,7 +283,7 @@ class ShrinkerTest {
     RunResult failing =
         new RunResult(new Trace(HEADER, made, many, List.of(finding("stable"))), List.of());
     RunResult passing = new RunResult(new Trace(HEADER, made, many, List.of()), List.of());
-    ShrinkResult shrunk = Shrinker.shrink((choices, most) -> passing, failing);
+    ShrinkResult shrunk = shrink((choices, most) -> passing, failing);
     assertThat(shrunk.complete()).isFalse();
     assertThat(shrunk.runs()).isEqualTo(3);
     assertThat(shrunk.trace()).isSameAs(failing.trace());
@@ -293,7 +293,12 @@ class ShrinkerTest {
   void passingRunIsRejected() {
     Experiment experiment = scenario(happens -> "");
     RunResult passed = runWithAllChoices(experiment);
-    assertThatThrownBy(() -> Shrinker.shrink(experiment, passed))
+    assertThatThrownBy(() -> shrink(experiment, passed))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  static ShrinkResult shrink(Experiment experiment, RunResult failing) {
+    return Shrinker.shrink(
+        experiment, failing, new EventBudget(Shrinker.DEFAULT_BUDGET_EVENTS, () -> 0));
   }
 }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
+import paxoslab.report.GradingListener;
 import paxoslab.report.Palette;
 import paxoslab.report.Report;
 import paxoslab.report.ResultsFile;
@@ -35,7 +36,7 @@ class DesignLabTest {
         LessonMethod.of(lab).stream().filter(test -> test.topic().equals("Costs")).toList();
     return new Grader(
             SolutionCompiler.compile(lab.sources("reference", ROOT)), RunOptions.defaults())
-        .grade(tests);
+        .grade(tests, GradingListener.SILENT);
   }
 
   @Test

@@ -22,6 +22,7 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
+import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 
 /**
@@ -50,7 +51,13 @@ class ShardRoutesTest {
       files.put(file.getFileName().toString(), Files.readString(file));
     }
     return new Sources(
-        staff.name(), staff.packageName(), files, List.of(), staff.kit(), staff.peers());
+        staff.name(),
+        staff.packageName(),
+        files,
+        List.of(),
+        staff.kit(),
+        staff.peers(),
+        SourceScope.EVERY_FILE);
   }
 
   @ParameterizedTest

@@ -42,7 +42,7 @@ class ShortSwarmTest {
               .orElseThrow();
 
       Trace shortened =
-          runner.shrink(swarm, failing, new EventBudget(15L * failing.events())).trace();
+          runner.shrink(swarm, failing, new EventBudget(15L * failing.events(), () -> 0)).trace();
 
       assertThat(shortened.length()).isLessThan(failing.events());
       assertThat(shortened.choices())

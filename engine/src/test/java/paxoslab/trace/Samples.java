@@ -148,8 +148,8 @@ final class Samples {
       Value value = isNamed ? new Value.Text("x") : null;
       all.add(new TraceEvent.Disk(all.size(), 11, 1, op, name, value, 5, "Acceptor.java:44"));
     }
-    all.add(new TraceEvent.Log(all.size(), 11, 1, "a\nb\tc\r\"\\", 3, AT));
-    all.add(new TraceEvent.Log(all.size(), 11, 1, "", -1, null));
+    all.add(new TraceEvent.Log(all.size(), 11, 1, "a\nb\tc\r\"\\", null, null, 3, AT));
+    all.add(new TraceEvent.Log(all.size(), 11, 1, "", null, null, -1, null));
     all.add(new TraceEvent.Note(all.size(), Long.MAX_VALUE, "é € 😀 \u2028 \u0000 \u0085 \ud83d"));
     return all;
   }

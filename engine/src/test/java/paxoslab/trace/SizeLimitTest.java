@@ -43,7 +43,7 @@ class SizeLimitTest {
       case "disk" -> write(id, text);
       case "send" -> new TraceEvent.Send(id, id, id, 0, 1, new AcceptArgs(0, 1, text), -1, null);
       case "call" -> new TraceEvent.Call(id, id, 0, "start", id, text);
-      case "log" -> new TraceEvent.Log(id, id, 0, noise(id), -1, null);
+      case "log" -> new TraceEvent.Log(id, id, 0, noise(id), null, null, -1, null);
       case "name" ->
           new TraceEvent.Disk(id, id, 0, TraceEvent.DiskOp.DELETE, noise(id), null, -1, null);
       case "escaped" -> new TraceEvent.Note(id, id, "\0".repeat(300) + noise(id));

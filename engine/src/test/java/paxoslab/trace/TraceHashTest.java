@@ -39,13 +39,13 @@ class TraceHashTest {
   void logEventsDoNotCountThoughTheyTakeIds() {
     List<TraceEvent> logged =
         List.of(
-            new TraceEvent.Log(0, 0, 0, "hello", -1, null),
+            new TraceEvent.Log(0, 0, 0, "hello", null, null, -1, null),
             new TraceEvent.Call(1, 0, 0, "start", 1, Samples.X),
-            new TraceEvent.Log(2, 0, 0, "hello", 1, null),
-            new TraceEvent.Log(3, 0, 0, "hello", 1, null),
+            new TraceEvent.Log(2, 0, 0, "hello", null, null, 1, null),
+            new TraceEvent.Log(3, 0, 0, "hello", null, null, 1, null),
             new TraceEvent.Send(4, 0, 7, 0, 1, new PrepareArgs(1, 5), 1, null),
             new TraceEvent.Deliver(5, 1, 7, 0, 1, 4),
-            new TraceEvent.Log(6, 1, 1, "hello", 5, null),
+            new TraceEvent.Log(6, 1, 1, "hello", null, null, 5, null),
             new TraceEvent.Reply(7, 1, 7, 1, 0, new PrepareReply(true, 5, -1, null), 5, null));
     Trace trace = Samples.trace(exchange("PaxosPeer.java:1"));
 
@@ -78,7 +78,7 @@ class TraceHashTest {
     List<TraceEvent> right =
         List.of(
             CALL,
-            new TraceEvent.Log(1, 0, 0, "hello", -1, null),
+            new TraceEvent.Log(1, 0, 0, "hello", null, null, -1, null),
             new TraceEvent.Heal(2, 5),
             new TraceEvent.Heal(3, 7));
     Trace a = new Trace(Samples.header(), List.of(new Choice("k", 1)), left, List.of());

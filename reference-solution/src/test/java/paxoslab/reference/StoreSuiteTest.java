@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
+import paxoslab.report.GradingListener;
 import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
@@ -19,7 +20,9 @@ class StoreSuiteTest {
   void theReferenceGetsAllPoints() {
     Solution reference = SolutionFinder.find("reference", ProjectRoot.ofProcess());
 
-    Grading grading = new Grader(reference, RunOptions.defaults()).grade(Part.B.lessons());
+    Grading grading =
+        new Grader(reference, RunOptions.defaults())
+            .grade(Part.B.lessons(), GradingListener.SILENT);
 
     assertThat(grading.results())
         .filteredOn(result -> !result.passed())

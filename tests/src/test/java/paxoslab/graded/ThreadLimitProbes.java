@@ -11,6 +11,7 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceHash;
@@ -114,7 +115,14 @@ final class ThreadLimitProbes {
                         + probe.members
                         + "\n}"));
     return SolutionFinder.compile(
-        new Sources(probe.name(), reference.packageName(), files, List.of(), reference.kit(), null),
+        new Sources(
+            probe.name(),
+            reference.packageName(),
+            files,
+            List.of(),
+            reference.kit(),
+            null,
+            SourceScope.EVERY_FILE),
         root);
   }
 }

@@ -14,6 +14,7 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.SolutionCompiler;
+import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Finding;
@@ -46,7 +47,8 @@ class DurableGroupsTest {
             correct.files(),
             List.of(),
             correct.kit(),
-            forgetful);
+            forgetful,
+            SourceScope.EVERY_FILE);
     LessonMethod crashes =
         LessonMethod.of(lab).stream()
             .filter(candidate -> candidate.id().equals("W18"))

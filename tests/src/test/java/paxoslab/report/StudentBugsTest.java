@@ -39,7 +39,9 @@ class StudentBugsTest {
     // Shortening takes time, but the searches for these causes need it.
     boolean shortens = testIds.equals("B19") || lab.equals("D");
     Grading grading =
-        shortens ? grader.grade(tests) : grader.score(tests, new GradingListener() {});
+        shortens
+            ? grader.grade(tests, GradingListener.SILENT)
+            : grader.score(tests, new GradingListener() {});
     return new Graded(grading, new CodeLines(solution.sources()));
   }
 

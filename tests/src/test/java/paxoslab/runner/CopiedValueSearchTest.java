@@ -24,6 +24,7 @@ import paxoslab.solution.ReferenceComparisons;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
@@ -100,7 +101,14 @@ class CopiedValueSearchTest {
     files.computeIfPresent(
         "BankServer.java", (name, text) -> text.replaceAll("\\.equals\\((\\w+)\\)", " == $1"));
     Sources buggy =
-        new Sources("buggy", correct.packageName(), files, List.of(), correct.kit(), null);
+        new Sources(
+            "buggy",
+            correct.packageName(),
+            files,
+            List.of(),
+            correct.kit(),
+            null,
+            SourceScope.EVERY_FILE);
     Solution solution = SolutionFinder.compile(buggy, ROOT);
 
     Finding failure = failure(backup.lesson("V05", ROOT).orElseThrow(), solution);

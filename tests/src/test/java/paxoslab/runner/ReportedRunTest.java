@@ -33,6 +33,7 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Finding;
@@ -224,7 +225,15 @@ class ReportedRunTest {
     Map<String, String> files = new TreeMap<>(correct.files());
     files.putAll(replaced);
     return SolutionFinder.compile(
-        new Sources("buggy", correct.packageName(), files, List.of(), correct.kit(), null), ROOT);
+        new Sources(
+            "buggy",
+            correct.packageName(),
+            files,
+            List.of(),
+            correct.kit(),
+            null,
+            SourceScope.EVERY_FILE),
+        ROOT);
   }
 
   private static Finding failure(Trace trace) {

@@ -25,7 +25,17 @@ class AssignmentTest {
   private static Assignment recorded(String solution, int version) {
     Header header =
         new Header(
-            "R01", "", 1, Map.of(), List.of(), solution, "", Header.RPC_TIMEOUT_MICROS, version);
+            "R01",
+            "",
+            1,
+            Map.of(),
+            List.of(),
+            solution,
+            "",
+            Header.RPC_TIMEOUT_MICROS,
+            version,
+            Header.Omitted.NOTHING,
+            List.of());
     return Assignment.of(header, ROOT);
   }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -13,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import paxoslab.os.HeldFiles;
+import paxoslab.util.files.Folders;
 
 /**
  * Manages the class data sharing archive that makes Java start faster. While there is no archive,
@@ -105,7 +105,10 @@ public final class ClassArchive {
         FileLock lock = file.tryLock()) {
       if (lock != null && Files.notExists(folder.resolve(FILE)) && hasRequiredClasses(classList)) {
         dump(classList, folder.resolve(FILE));
-        deleteLists(folder);
+        // These are the lists of other gradings, whether killed or still running.
+        for (Path other : Folders.entries(folder, "classes.[0-9]*")) {
+          HeldFiles.delete(other);
+        }
       }
     } finally {
       HeldFiles.delete(classList);
@@ -137,15 +140,6 @@ public final class ClassArchive {
       HeldFiles.move(unfinished, archive, StandardCopyOption.REPLACE_EXISTING);
     } else {
       HeldFiles.delete(unfinished);
-    }
-  }
-
-  /** Deletes the class lists of other gradings, whether killed or still running. */
-  private static void deleteLists(Path folder) throws IOException {
-    try (DirectoryStream<Path> lists = Files.newDirectoryStream(folder, "classes.[0-9]*")) {
-      for (Path classList : lists) {
-        HeldFiles.delete(classList);
-      }
     }
   }
 }

@@ -1,7 +1,6 @@
 package paxoslab.cli.common;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -20,20 +19,6 @@ public final class FileErrors {
       Pattern.compile("No space left on device|not enough space on the disk|Disk quota exceeded");
 
   private FileErrors() {}
-
-  /** A {@link Runnable} that may throw {@link IOException}. */
-  public interface IoAction {
-    void run() throws IOException;
-  }
-
-  /** Runs I/O where no checked exception is allowed; the command line still reports a failure. */
-  public static void unchecked(IoAction action) {
-    try {
-      action.run();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
 
   public static String describe(IOException e) {
     String message = e.getMessage() == null ? e.toString() : e.getMessage();

@@ -1,12 +1,11 @@
 package paxoslab.cli.common;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
 import paxoslab.bundle.TestSources;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
@@ -153,15 +152,8 @@ public record LabContents(
     for (String prefix : gallery) {
       int fileNameStart = prefix.lastIndexOf('/') + 1;
       Path folder = root.resolve(prefix.substring(0, fileNameStart));
-      try {
-        Folders.entries(folder).stream()
-            .filter(
-                file -> file.getFileName().toString().startsWith(prefix.substring(fileNameStart)))
-            .filter(file -> file.toString().endsWith(".jsonl"))
-            .forEach(runs::add);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      runs.addAll(
+          Uncheck.apply(Folders::entries, folder, prefix.substring(fileNameStart) + "*.jsonl"));
     }
     return runs;
   }

@@ -1,10 +1,11 @@
 package paxoslab.cli.common;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.StringReader;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Digests;
+import paxoslab.util.Resources;
 import picocli.CommandLine.IVersionProvider;
 
 /** The output of {@code lab --version}. */
@@ -27,11 +28,7 @@ public final class LabVersion implements IVersionProvider {
   /** Such as {@code 0.1.0}. */
   private static String number() throws IOException {
     Properties build = new Properties();
-    try (InputStream in = LabVersion.class.getResourceAsStream("build.properties")) {
-      if (in != null) {
-        build.load(in);
-      }
-    }
-    return build.getProperty("version", "(unknown)");
+    build.load(new StringReader(Resources.text(LabVersion.class, "build.properties")));
+    return build.getProperty("version");
   }
 }

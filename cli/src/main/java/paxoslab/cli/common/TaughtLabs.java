@@ -1,13 +1,13 @@
 package paxoslab.cli.common;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.apache.commons.io.function.Uncheck;
 import paxoslab.course.CourseException;
 import paxoslab.course.rubric.CourseLabs;
 import paxoslab.lab.Labs;
@@ -55,11 +55,7 @@ public final class TaughtLabs {
 
   /** The names of the labs that the project's course teaches. */
   static List<String> names(Path root) {
-    try {
-      return listedOrAll(root).stream().map(LabContents::name).toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Uncheck.apply(TaughtLabs::listedOrAll, root).stream().map(LabContents::name).toList();
   }
 
   private static String asPartName(String name) {

@@ -113,7 +113,7 @@ public final class Debuggers {
                 : servers.onPeersOf(Assignment.compilePeers(base, assignment.lab(), root));
           };
       String digest = header.solutionSha256();
-      boolean sourcesChanged = digest != null && !matchesDigest(sources, digest, root);
+      boolean sourcesChanged = digest != null && !SolutionFinder.wereIn(sources, digest, root);
       return new Debugger(
           new Debuggee(
               trace,
@@ -129,10 +129,6 @@ public final class Debuggers {
     }
   }
 
-  private static boolean matchesDigest(Sources sources, String recordedDigest, Path root) {
-    return SolutionFinder.wereIn(sources, recordedDigest, root);
-  }
-
   /**
    * True if the trace was recorded with the student's current code, the "skeleton". This compares
    * checksums, because a trace from the grader names a submitted file.
@@ -142,7 +138,7 @@ public final class Debuggers {
     String digest = header.solutionSha256();
     try {
       return digest != null
-          && matchesDigest(assignment.sources(SKELETON, includeBase, root), digest, root);
+          && SolutionFinder.wereIn(assignment.sources(SKELETON, includeBase, root), digest, root);
     } catch (SolutionException noSkeleton) {
       return false;
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.io.function.IORunnable;
 import org.jspecify.annotations.Nullable;
-import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.os.HeldFiles;
 import paxoslab.report.Grading;
@@ -89,7 +89,7 @@ final class RoundFiles {
   }
 
   /** Runs a write, and defers its error until {@link #rethrowFirstError}. */
-  void tryWrite(FileErrors.IoAction write) {
+  void tryWrite(IORunnable write) {
     try {
       write.run();
     } catch (IOException e) {

@@ -1,7 +1,6 @@
 package paxoslab.cli.run;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,12 +109,11 @@ final class SourceWatcher {
             return FileVisitResult.CONTINUE;
           }
         };
-    try {
-      for (Path path : watchedPaths) {
-        Files.walkFileTree(path, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    for (Path path : watchedPaths) {
+      Uncheck.run(
+          () ->
+              Files.walkFileTree(
+                  path, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor));
     }
     return versions;
   }

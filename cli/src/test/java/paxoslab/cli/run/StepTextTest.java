@@ -56,7 +56,8 @@ class StepTextTest {
         IntStream.rangeClosed(1, 200)
             .mapToObj(
                 n -> {
-                  List<LineValue> locals = n < 50 ? List.of() : List.of(new LineValue("term", "7"));
+                  List<LineValue> locals =
+                      n < 50 ? List.of() : List.of(new LineValue("term", "7", List.of()));
                   return new ExecutedLine(
                       new Place("A.java", n), "a", 0, 0, 0, false, locals, List.of());
                 })
@@ -144,7 +145,7 @@ class StepTextTest {
   void executionWithOtherValuesIsNotFoldedWhileThereIsRoom() {
     List<ExecutedLine> lines =
         IntStream.range(0, 8)
-            .mapToObj(n -> call(9, new LineValue("i", n == 5 ? "7" : "1")))
+            .mapToObj(n -> call(9, new LineValue("i", n == 5 ? "7" : "1", List.of())))
             .toList();
 
     assertThat(listing(List.of(), lines)).contains("i = 7", "…");
@@ -164,9 +165,9 @@ class StepTextTest {
                             0,
                             9,
                             false,
-                            List.of(new LineValue("i", "" + n)),
+                            List.of(new LineValue("i", "" + n, List.of())),
                             List.of())
-                        : call(9, new LineValue("return", "" + (n == 301))))
+                        : call(9, new LineValue("return", "" + (n == 301), List.of())))
             .toList();
 
     assertThat(listing(List.of(), lines)).contains("returns true").doesNotContain("more lines");
@@ -174,7 +175,7 @@ class StepTextTest {
 
   @Test
   void hiddenFirstLineOfAStepIsMarkedBelowItsHeading() {
-    LineValue value = new LineValue("i", "1");
+    LineValue value = new LineValue("i", "1", List.of());
 
     assertThat(
             listing(Collections.nCopies(3, call(4, value)), Collections.nCopies(2, call(9, value))))

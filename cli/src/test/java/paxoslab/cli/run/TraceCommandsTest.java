@@ -24,6 +24,7 @@ import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
+import paxoslab.host.local.LocalHosts;
 import paxoslab.report.Palette;
 import paxoslab.report.QuietPeer;
 import paxoslab.rules.Severity;
@@ -100,7 +101,9 @@ class TraceCommandsTest {
       List<Choice> choices = new ArrayList<>(run.choices());
       choices.add(LiveRun.stepChoice(run, LiveStep.start(1, 3, "x")));
       Trace started = new Trace(run.header(), choices, List.of(), List.of());
-      TraceWriter.write(file, LiveRun.replay(solution, pool, started));
+      TraceWriter.write(
+          file,
+          LiveRun.replay(solution, pool, new LocalHosts(solution), started, (input, next) -> {}));
     }
 
     assertThat(lab.run("replay", "live.jsonl")).as(lab.err()).isZero();

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
+import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 import paxoslab.child.ChildCompiler;
 import paxoslab.child.ChildHosts;
@@ -318,11 +319,7 @@ public record SubmissionGrader(
       if (currentKind == SeedKind.VISIBLE) {
         result.measurements().forEach(cost -> costs.add(new Measure(cost.name(), cost.value())));
       }
-      try {
-        GradingAttempts.save(folder, resultSoFar());
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      Uncheck.run(() -> GradingAttempts.save(folder, resultSoFar()));
     }
   }
 }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -53,12 +54,9 @@ record DeletedRecordExplainer(Header header, List<TraceEvent> events, DiskHistor
 
   /** Also matches substrings, because a snapshot may hold the value as part of a longer string. */
   private static boolean mentions(@Nullable Value value, String subject) {
-    if (value instanceof Value.Struct struct) {
-      return struct.fields().stream().anyMatch(field -> mentions(field.value(), subject));
-    } else if (value instanceof Value.Sequence list) {
-      return list.items().stream().anyMatch(item -> mentions(item, subject));
-    }
-    return value instanceof Value.Text text && text.text().contains(subject);
+    return Stream.ofNullable(value)
+        .flatMap(Value::withAllParts)
+        .anyMatch(part -> part instanceof Value.Text text && text.text().contains(subject));
   }
 
   private Finding withDeletion(Finding finding, Disk deletion) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -134,11 +133,8 @@ public final class UndoneWriteHint {
   }
 
   private static Finding withClue(Finding finding, Clue clue) {
-    List<Integer> evidence =
-        Stream.concat(finding.evidence().stream(), clue.evidence().stream().map(TraceEvent::id))
-            .sorted()
-            .distinct()
-            .toList();
-    return finding.followedBy(clue.sentence()).shownBy(evidence, finding.where());
+    return finding
+        .followedBy(clue.sentence())
+        .alsoShownBy(clue.evidence().stream().map(TraceEvent::id));
   }
 }

@@ -49,14 +49,8 @@ public final class OperationMatcher {
       }
       return;
     }
-    List<Value> fields = List.of();
-    if (value instanceof Value.Sequence list) {
-      fields = list.items();
-    } else if (value instanceof Value.Struct struct) {
-      fields = struct.fields().stream().map(Value.Field::value).toList();
-    }
-    records.add(fields.stream().flatMap(OperationMatcher::stringOrNumber).collect(toSet()));
-    fields.forEach(this::index);
+    records.add(value.parts().flatMap(OperationMatcher::stringOrNumber).collect(toSet()));
+    value.parts().forEach(this::index);
   }
 
   private static Stream<Object> stringOrNumber(Value value) {

@@ -329,12 +329,7 @@ public final class StoreChecks extends ClientResultChecks {
     if (lastWrite.isEmpty()) {
       return finding;
     }
-    List<Integer> evidence =
-        Stream.concat(finding.evidence().stream(), Stream.of(lastWrite.get().call().id()))
-            .distinct()
-            .sorted()
-            .toList();
-    return finding.shownBy(evidence, finding.where());
+    return finding.alsoShownBy(Stream.of(lastWrite.get().call().id()));
   }
 
   private Optional<Finding> explainEarlyReply(Finding finding, ClientOperation write) {

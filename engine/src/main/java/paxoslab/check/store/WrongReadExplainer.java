@@ -343,12 +343,8 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
   static Finding attributeTo(
       TraceEvent causeEvent, Finding finding, Cause cause, TraceEvent... moreEvidence) {
     List<Integer> evidence =
-        Stream.concat(
-                finding.evidence().stream(),
-                Stream.concat(Stream.of(causeEvent), Stream.of(moreEvidence)).map(TraceEvent::id))
-            .distinct()
-            .sorted()
-            .toList();
+        finding.evidenceWith(
+            Stream.concat(Stream.of(causeEvent), Stream.of(moreEvidence)).map(TraceEvent::id));
     return finding
         .at(finding.at(), causeEvent.peer())
         .shownBy(evidence, causeEvent.at())

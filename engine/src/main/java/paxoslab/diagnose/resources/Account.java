@@ -66,12 +66,7 @@ final class Account {
     return violation
         .saying(violation.text(), allSteps)
         .at(proof.isEmpty() ? violation.at() : proof.get(proof.size() - 1), diagnosis.peer())
-        .shownBy(
-            Stream.concat(violation.evidence().stream(), proof.stream())
-                .sorted()
-                .distinct()
-                .toList(),
-            diagnosis.where())
+        .shownBy(violation.evidenceWith(proof.stream()), diagnosis.where())
         .withNotes(diagnosis.notes())
         .because(diagnosis.cause().id());
   }

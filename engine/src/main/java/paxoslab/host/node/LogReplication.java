@@ -103,11 +103,8 @@ final class LogReplication implements LabGroup.Replication {
   private void expectEntriesIn(Value part) {
     if (part instanceof Value.Text entry && entry.text().indexOf(END) >= 0) {
       expected.add(entry.text());
-    } else if (part instanceof Value.Struct record) {
-      record.fields().forEach(field -> expectEntriesIn(field.value()));
-    } else if (part instanceof Value.Sequence list) {
-      list.items().forEach(this::expectEntriesIn);
     }
+    part.parts().forEach(this::expectEntriesIn);
   }
 
   /**

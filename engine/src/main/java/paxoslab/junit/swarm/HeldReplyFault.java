@@ -21,22 +21,12 @@ import paxoslab.wire.Messages;
  * reply. By the time it rejoins and a duplicate of the request arrives, its group is in a later
  * exchange of the same type, and must not confuse the two. Times are in microseconds.
  */
-final class HeldReplyFault {
+record HeldReplyFault(SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload) {
   private static final int MAX_WAIT_FOR_REQUEST = 1_500_000;
   private static final int HOLD_TIME = 2_500_000;
 
   /** The time in which the caller catches up with its group, and acts on the reply. */
   private static final int CATCH_UP_TIME = 1_200_000;
-
-  private final SwarmNetwork network;
-  private final SwarmFaults faults;
-  private final SwarmWorkload workload;
-
-  HeldReplyFault(SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload) {
-    this.network = network;
-    this.faults = faults;
-    this.workload = workload;
-  }
 
   void run(SwarmRandom random) {
     network.settle();

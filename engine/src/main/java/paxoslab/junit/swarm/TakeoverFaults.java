@@ -19,7 +19,8 @@ import paxoslab.wire.Messages;
  * such as a prepare. It <em>takes over</em> when it then sends another type, such as an accept.
  * Times are in microseconds.
  */
-final class TakeoverFaults {
+record TakeoverFaults(
+    SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload, List<Integer> crashable) {
   private enum Failure {
     /** The server's own calls fail, but it still handles requests. */
     MUTE,
@@ -39,19 +40,6 @@ final class TakeoverFaults {
   private static final int ROUND_TRIP_TIME = 10_000;
   private static final int ELECTION_TIME = 1_000_000;
   private static final int MAX_FAILED_TAKEOVERS = 3;
-
-  private final SwarmNetwork network;
-  private final SwarmFaults faults;
-  private final SwarmWorkload workload;
-  private final List<Integer> crashable;
-
-  TakeoverFaults(
-      SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload, List<Integer> crashable) {
-    this.network = network;
-    this.faults = faults;
-    this.workload = workload;
-    this.crashable = crashable;
-  }
 
   /**
    * The first candidate's requests, or their replies, are held while a rival wins. The rival is cut

@@ -13,19 +13,9 @@ import paxoslab.trace.TraceEvent.DiskOp;
  * keeps only the first. Beforehand it lets the server fall behind and cuts off the leader, because
  * a server writes the most while it catches up.
  */
-final class TornWriteFault {
+record TornWriteFault(SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload) {
   private static final int OPERATIONS_MICROS = 300_000;
   private static final int RECOVERY_MICROS = 1_500_000;
-
-  private final SwarmNetwork network;
-  private final SwarmFaults faults;
-  private final SwarmWorkload workload;
-
-  TornWriteFault(SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload) {
-    this.network = network;
-    this.faults = faults;
-    this.workload = workload;
-  }
 
   void run(SwarmRandom random) {
     List<Integer> group = faults.pickTarget(random);

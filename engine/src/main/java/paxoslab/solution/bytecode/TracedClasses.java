@@ -1,8 +1,5 @@
 package paxoslab.solution.bytecode;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,6 +16,7 @@ import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodNode;
 import paxoslab.guard.Traced;
 import paxoslab.guard.Tracer;
+import paxoslab.util.Resources;
 
 /**
  * A solution's classes, instrumented for the debugger by {@link MethodTracer}, so that they report
@@ -72,7 +70,7 @@ public record TracedClasses(
     StudentClasses types = StudentClasses.read(rewritten, api, "");
     traced.classes.replaceAll(
         (name, bytes) -> shouldTrace.test(name) ? traced.trace(bytes, types) : bytes);
-    traced.classes.put(Traced.class.getName(), hooksClassFile());
+    traced.classes.put(Traced.class.getName(), Resources.bytes(Traced.class, "Traced.class"));
     return traced;
   }
 
@@ -150,13 +148,5 @@ public record TracedClasses(
         && (node.superName.equals("java/lang/Record") || node.superName.equals("java/lang/Enum"))
         && (GENERATED_METHODS.contains(method.name)
             || node.fields.stream().anyMatch(field -> field.name.equals(method.name)));
-  }
-
-  private static byte[] hooksClassFile() {
-    try (InputStream in = Traced.class.getResourceAsStream("Traced.class")) {
-      return in.readAllBytes();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -27,7 +27,19 @@ class CrashExplainerTest {
   @Test
   void storeOfRealProcessesIsNotExplainedByItsDisk() {
     List<Header.Node> nodes = List.of(new Header.Node("s0", "server"));
-    Header run = new Header(Header.PROCESSES, "t", 0, Map.of(), nodes, "", "", 1, Header.DISKS);
+    Header run =
+        new Header(
+            Header.PROCESSES,
+            "t",
+            0,
+            Map.of(),
+            nodes,
+            "",
+            "",
+            1,
+            Header.DISKS,
+            Header.Omitted.NOTHING,
+            List.of());
     List<TraceEvent> events =
         List.of(
             new TraceEvent.Reply(0, 0, 0, 0, 1, new SeqReply(true), NONE, null),

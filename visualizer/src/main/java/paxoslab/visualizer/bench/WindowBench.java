@@ -3,7 +3,6 @@ package paxoslab.visualizer.bench;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,26 +46,22 @@ public final class WindowBench implements Workload {
   }
 
   @Override
-  public List<Figure> measure(boolean quick) {
+  public List<Figure> measure(boolean quick) throws IOException {
     int events = quick ? EVENTS_QUICK : EVENTS;
-    try {
-      Path trace = Files.createTempFile("long", ".jsonl");
-      trace.toFile().deleteOnExit();
-      Files.write(trace, repeatRun(ProjectRoot.ofProcess().resolve(RUN), events));
-      Stopwatch opening = new Stopwatch();
-      Timeline run = new Timeline(TraceFile.open(trace).trace());
-      Diagram diagram = new Diagram(run, ImagePainter.measure());
-      Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
-      steps.get(0); // The overview is part of opening.
-      String label = String.format("opening %,d events", events);
-      return List.of(
-          opening.figure(label, opening.cpuSeconds(), "CPU-s", "2"),
-          measureFrames(steps, diagram, DEFAULT_ZOOM, "a frame"),
-          measureFrames(steps, diagram, DEFAULT_ZOOM.zoomed(0), "a frame with the whole run"),
-          measureExport());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Path trace = Files.createTempFile("long", ".jsonl");
+    trace.toFile().deleteOnExit();
+    Files.write(trace, repeatRun(ProjectRoot.ofProcess().resolve(RUN), events));
+    Stopwatch opening = new Stopwatch();
+    Timeline run = new Timeline(TraceFile.open(trace).trace());
+    Diagram diagram = new Diagram(run, ImagePainter.measure());
+    Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
+    steps.get(0); // The overview is part of opening.
+    String label = String.format("opening %,d events", events);
+    return List.of(
+        opening.figure(label, opening.cpuSeconds(), "CPU-s", "2"),
+        measureFrames(steps, diagram, DEFAULT_ZOOM, "a frame"),
+        measureFrames(steps, diagram, DEFAULT_ZOOM.zoomed(0), "a frame with the whole run"),
+        measureExport());
   }
 
   /**

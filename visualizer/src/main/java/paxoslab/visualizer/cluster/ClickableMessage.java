@@ -43,7 +43,7 @@ public record ClickableMessage(Arrow arrow, Box box, String title, List<Field> f
     }
     List<Field> fields = new ArrayList<>();
     for (var component : message.getClass().getRecordComponents()) {
-      Object value = RecordClass.of(message.getClass()).getUnchecked(message, fields.size());
+      Object value = RecordClass.of(message.getClass()).get(message, fields.size());
       String text = value instanceof String ? "\"" + value + '"' : String.valueOf(value);
       fields.add(field(component.getName(), text));
     }

@@ -14,12 +14,7 @@ import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
 /** Reports when a client or a Paxos proposer retries, and when a proposer adopts a value. */
-final class RetryHeadlines {
-  private final Timeline run;
-
-  RetryHeadlines(Timeline run) {
-    this.run = run;
-  }
+record RetryHeadlines(Timeline run) {
 
   /** The headline of an event, if it has one. */
   Optional<String> headlineAt(int index) {

@@ -46,18 +46,12 @@ record GalleryFolders(Path runs, Path scripts) {
 
   /** The script files, sorted by name. */
   List<Path> scriptFiles() throws IOException {
-    return files(scripts, SCRIPT_EXTENSION);
+    return Folders.entries(scripts, "*" + SCRIPT_EXTENSION);
   }
 
   /** The trace files, sorted by name. */
   List<Path> runFiles() throws IOException {
-    return files(runs, TRACE_EXTENSION);
-  }
-
-  private static List<Path> files(Path folder, String extension) throws IOException {
-    return Folders.entries(folder).stream()
-        .filter(file -> file.toString().endsWith(extension))
-        .toList();
+    return Folders.entries(runs, "*" + TRACE_EXTENSION);
   }
 
   Path traceFile(String name) {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import paxoslab.util.BinarySearch;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -103,16 +104,6 @@ final class MomentAxis {
   }
 
   private int firstEventAt(long time) {
-    int low = 0;
-    int high = run.size() - 1;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (run.time(middle) < time) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return BinarySearch.firstIndex(run.size() - 1, event -> run.time(event) >= time);
   }
 }

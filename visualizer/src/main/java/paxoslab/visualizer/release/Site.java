@@ -2,14 +2,12 @@ package paxoslab.visualizer.release;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +18,7 @@ import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.util.Parallel;
+import paxoslab.util.Resources;
 import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.image.ExportKind;
@@ -74,9 +73,7 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
   /** Writes everything but the zip, and returns the sections of the download page. */
   List<Chapter> write(Consumer<String> progress) throws IOException {
     Files.createDirectories(folder);
-    try (InputStream style = Objects.requireNonNull(Site.class.getResourceAsStream(STYLE))) {
-      Files.copy(style, folder.resolve(STYLE));
-    }
+    Files.write(folder.resolve(STYLE), Resources.bytes(Site.class, STYLE));
 
     List<Chapter> chapters = chapters();
     SiteContents contents = new SiteContents(chapters);

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.explore.LiveRun;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.local.LocalHosts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceReader;
@@ -96,7 +97,16 @@ class TwoClustersTest {
     try (CarrierPool pool = new CarrierPool()) {
       var read = TraceReader.read(file).trace();
       assertThat(read.findings()).extracting(Finding::rule).containsOnly(rule.rule());
-      assertThat(TraceDiff.first(read, LiveRun.replay(rule.solution(ROOT), pool, read))).isEmpty();
+      assertThat(
+              TraceDiff.first(
+                  read,
+                  LiveRun.replay(
+                      rule.solution(ROOT),
+                      pool,
+                      new LocalHosts(rule.solution(ROOT)),
+                      read,
+                      (input, next) -> {})))
+          .isEmpty();
     }
   }
 

@@ -74,7 +74,19 @@ class CourseGalleryTest {
     List<TraceEvent> events = TraceReader.read(trace).trace().events();
     int first = events.get(0).id();
     int last = events.get(events.size() - 1).id();
-    Note asked = new Note("Look.", "Who asks?", List.of("p0", "p1"), 1, "p0.", List.of(first));
+    Note asked =
+        new Note(
+            "Look.",
+            "Who asks?",
+            List.of("p0", "p1"),
+            1,
+            List.of(),
+            "p0.",
+            List.of(first),
+            null,
+            null,
+            List.of(),
+            null);
     Notes.of(trace).put(first, asked);
     CourseGallery own = own();
 

@@ -81,7 +81,8 @@ class ReplayPageTest {
   @Test
   void studentTextCannotCloseTheScriptElement() throws IOException {
     List<TraceEvent> events = new java.util.ArrayList<>(run.events());
-    events.add(new TraceEvent.Log(1_000, 9_000_000, 0, "</script><b>", TraceEvent.NONE, null));
+    events.add(
+        new TraceEvent.Log(1_000, 9_000_000, 0, "</script><b>", null, null, TraceEvent.NONE, null));
     Trace evil = new Trace(run.header(), List.of(), events, List.of());
     Path file = directory.resolve("evil.html");
     new RunExporter(new Timeline(evil), SnapshotOptions.DEFAULT)
@@ -187,7 +188,9 @@ class ReplayPageTest {
    */
   private void writeLecture(Note.View view) throws IOException {
     lecture = Notes.of(directory.resolve("run.jsonl"));
-    lecture.put(2, new Note("First", "", List.of(), 0, List.of(), "", List.of(), view));
+    lecture.put(
+        2,
+        new Note("First", "", List.of(), 0, List.of(), "", List.of(), view, null, List.of(), null));
     lecture.put(
         14,
         new Note(
@@ -197,6 +200,9 @@ class ReplayPageTest {
             2,
             List.of("It is <b>slow", ""),
             "p1 is",
+            List.of(),
+            null,
+            null,
             List.of(),
             null));
     lecture.put(24, new Note("Last"));

@@ -169,7 +169,7 @@ public final class TraceBuilder {
   }
 
   public int log(int peer, String text, int cause) {
-    return add(new TraceEvent.Log(next(), t, peer, text, cause, "PaxosPeer.java:70"));
+    return add(new TraceEvent.Log(next(), t, peer, text, null, null, cause, "PaxosPeer.java:70"));
   }
 
   public void finding(

@@ -171,7 +171,7 @@ class DebuggerTest {
         new Trace(
             named.header(),
             List.of(),
-            List.of(new TraceEvent.Log(0, 1_000, 1, text, TraceEvent.NONE, null)),
+            List.of(new TraceEvent.Log(0, 1_000, 1, text, null, null, TraceEvent.NONE, null)),
             List.of());
     debug(run, 0);
     Toolkit.await(pane, () -> notices().contains("--solution"));

@@ -17,6 +17,7 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
+import paxoslab.report.GradingListener;
 import paxoslab.report.Palette;
 import paxoslab.report.Report;
 import paxoslab.report.RunAgain;
@@ -82,7 +83,9 @@ public final class Decisions {
     List<String> ids = List.of(tests.split(" "));
     Grading grading =
         new Grader(broken, RunOptions.defaults())
-            .grade(assignment.lessons().stream().filter(test -> ids.contains(test.id())).toList());
+            .grade(
+                assignment.lessons().stream().filter(test -> ids.contains(test.id())).toList(),
+                GradingListener.SILENT);
 
     Decisions decisions = new Decisions();
     decisions.all.put("points", grading.earned() + " of " + grading.points());

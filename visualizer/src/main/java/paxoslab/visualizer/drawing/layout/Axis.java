@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import paxoslab.trace.TraceEvent;
+import paxoslab.util.BinarySearch;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Vote;
@@ -122,16 +123,6 @@ public record Axis(
 
   /** The index of the first event that lies at or after a place. */
   public int firstEventFrom(double position) {
-    int low = 0;
-    int high = timeline.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (at(middle) >= position) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+    return BinarySearch.firstIndex(timeline.size(), event -> at(event) >= position);
   }
 }

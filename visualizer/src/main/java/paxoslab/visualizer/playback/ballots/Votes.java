@@ -91,10 +91,6 @@ public final class Votes {
     }
   }
 
-  public List<Vote> all() {
-    return all;
-  }
-
   /** The number of votes that make a majority. */
   public int quorum() {
     return run.peerLanes().size() / 2 + 1;

@@ -96,19 +96,6 @@ public record Note(
     terms = List.copyOf(terms);
   }
 
-  /** A note without {@code whatIf}, terms or link. */
-  public Note(
-      String text,
-      String ask,
-      List<String> choices,
-      int right,
-      List<String> why,
-      String answer,
-      List<Integer> marks,
-      @Nullable View view) {
-    this(text, ask, choices, right, why, answer, marks, view, null, List.of(), null);
-  }
-
   /** A statement that points to no events; a bookmark if the text is empty. */
   public Note(String text) {
     this(text, "", List.of(), 0, "");
@@ -116,18 +103,7 @@ public record Note(
 
   /** A question that points to no events. */
   public Note(String text, String ask, List<String> choices, int right, String answer) {
-    this(text, ask, choices, right, answer, List.of());
-  }
-
-  /** A question that keeps the current view and doesn't explain its wrong choices. */
-  public Note(
-      String text,
-      String ask,
-      List<String> choices,
-      int right,
-      String answer,
-      List<Integer> marks) {
-    this(text, ask, choices, right, List.of(), answer, marks, null);
+    this(text, ask, choices, right, List.of(), answer, List.of(), null, null, List.of(), null);
   }
 
   /**

@@ -47,7 +47,9 @@ final class LeaderFields {
   private record LeaderTemplate(
       String leaderField, String title, String verb, String epochName, String epochField) {
     @Nullable Value leader(Value.Struct record, String sender) {
-      return leaderField.isEmpty() ? new Value.Text(sender) : Records.field(record, leaderField);
+      return leaderField.isEmpty()
+          ? new Value.Text(sender)
+          : record.field(leaderField).orElse(null);
     }
 
     Role leaderRole(int epoch) {

@@ -210,7 +210,7 @@ final class LogInference {
     MatchResult template = body == null ? null : templates.get(Value.shortType(body.type()));
     if (body == null
         || template == null
-        || !(Records.field(body, template.group(ENTRIES_GROUP))
+        || !(body.field(template.group(ENTRIES_GROUP)).orElse(null)
             instanceof Value.Sequence entries)) {
       return null;
     }

@@ -54,19 +54,9 @@ final class Records {
     }
   }
 
-  /** The value of a record's field; null if it has no such field. */
-  static @Nullable Value field(Value.Struct record, String name) {
-    for (Value.Field field : record.fields()) {
-      if (field.name().equals(name)) {
-        return field.value();
-      }
-    }
-    return null;
-  }
-
   /** The value of a numeric field; empty if the field is missing or isn't a number. */
   static Optional<Integer> intField(Value.Struct record, String name) {
-    return field(record, name) instanceof Value.Scalar scalar
+    return record.field(name).orElse(null) instanceof Value.Scalar scalar
             && scalar.boxed() instanceof Number number
         ? Optional.of(number.intValue())
         : Optional.empty();

@@ -17,10 +17,10 @@ public record RequestedOperation(Id id, TimelineOperation operation) {
 
   /** The id in a record's fields {@code clientId} and {@code opId}; empty if it lacks them. */
   static Optional<Id> id(Value.Struct record) {
-    Value client = Records.field(record, "clientId");
+    Value client = record.field("clientId").orElse(null);
     String name = client instanceof Value.Text text ? text.text() : String.valueOf(client);
     return client != null
-            && Records.field(record, "opId") instanceof Value.Scalar scalar
+            && record.field("opId").orElse(null) instanceof Value.Scalar scalar
             && scalar.boxed() instanceof Number number
         ? Optional.of(new Id(name, number.longValue()))
         : Optional.empty();

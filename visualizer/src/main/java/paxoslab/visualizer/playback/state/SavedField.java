@@ -92,7 +92,7 @@ record SavedField(List<String> path) {
     }
     Value value = write.value();
     for (String field : path.subList(1, path.size())) {
-      value = value instanceof Value.Struct record ? Records.field(record, field) : null;
+      value = value instanceof Value.Struct record ? record.field(field).orElse(null) : null;
     }
     return Optional.ofNullable(value);
   }

@@ -78,7 +78,7 @@ public final class ServerTable {
     }
 
     Cell read(Value.Struct record) {
-      Value value = Records.field(record, field);
+      Value value = record.field(field).orElse(null);
       String text = value instanceof Value.Text name ? name.text() : String.valueOf(value);
       Optional<Integer> term =
           termField == null ? Optional.empty() : Records.intField(record, termField);

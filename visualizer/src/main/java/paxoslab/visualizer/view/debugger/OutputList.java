@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import javafx.application.Platform;
 import javafx.scene.control.skin.VirtualFlow;
 import paxoslab.debug.Position;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Timeline;
@@ -29,11 +30,7 @@ final class OutputList extends RowList {
   }
 
   void show(Timeline run) {
-    logs =
-        run.trace().events().stream()
-            .filter(TraceEvent.Log.class::isInstance)
-            .map(TraceEvent.Log.class::cast)
-            .toList();
+    logs = RunIndex.eventsOfType(run.trace().events(), TraceEvent.Log.class).toList();
     show(
         logs.isEmpty()
             ? List.of(

@@ -42,7 +42,8 @@ class MovedNotesTest {
   }
 
   private static Note marking(int event) {
-    return new Note("mine", "", List.of(), 0, "", List.of(event));
+    return new Note(
+        "mine", "", List.of(), 0, List.of(), "", List.of(event), null, null, List.of(), null);
   }
 
   @Test

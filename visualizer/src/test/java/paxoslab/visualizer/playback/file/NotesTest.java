@@ -50,11 +50,33 @@ class NotesTest {
     Notes notes = Notes.of(trace());
     notes.put(
         run.event(2).id(),
-        new Note("a", "", List.of(), 0, List.of(), "", List.of(), Note.View.CLUSTER));
+        new Note(
+            "a",
+            "",
+            List.of(),
+            0,
+            List.of(),
+            "",
+            List.of(),
+            Note.View.CLUSTER,
+            null,
+            List.of(),
+            null));
     notes.put(run.event(4).id(), new Note("b"));
     notes.put(
         run.event(6).id(),
-        new Note("c", "", List.of(), 0, List.of(), "", List.of(), Note.View.DIAGRAM));
+        new Note(
+            "c",
+            "",
+            List.of(),
+            0,
+            List.of(),
+            "",
+            List.of(),
+            Note.View.DIAGRAM,
+            null,
+            List.of(),
+            null));
     LectureStops stops = LectureStops.of(Notes.of(trace()), run);
 
     assertThat(Stream.of(0, 2, 4, 6, 7).map(stops::view))
@@ -146,7 +168,19 @@ class NotesTest {
     Notes notes = Notes.of(trace());
     assertThat(notes.all().get(3)).isEqualTo(new Note("für alle"));
     assertThat(notes.all().get(7))
-        .isEqualTo(new Note("", "Who?", List.of("p0", "p1"), 2, "", List.of(3)));
+        .isEqualTo(
+            new Note(
+                "",
+                "Who?",
+                List.of("p0", "p1"),
+                2,
+                List.of(),
+                "",
+                List.of(3),
+                null,
+                null,
+                List.of(),
+                null));
     assertThat(notes.warnings(Samples.brokenPromise())).isEmpty();
   }
 
@@ -220,11 +254,37 @@ class NotesTest {
 
   @Test
   void editedQuestionKeepsItsChoicesAndMarks() {
-    Note note = new Note("", "Woh?", List.of("p0", "p1"), 2, "", List.of(3));
+    Note note =
+        new Note(
+            "",
+            "Woh?",
+            List.of("p0", "p1"),
+            2,
+            List.of(),
+            "",
+            List.of(3),
+            null,
+            null,
+            List.of(),
+            null);
 
     assertThat(note.withWording("", "Who?", "p1"))
-        .isEqualTo(new Note("", "Who?", List.of("p0", "p1"), 2, "p1", List.of(3)));
+        .isEqualTo(
+            new Note(
+                "",
+                "Who?",
+                List.of("p0", "p1"),
+                2,
+                List.of(),
+                "p1",
+                List.of(3),
+                null,
+                null,
+                List.of(),
+                null));
     assertThat(note.withWording("Look.", "", ""))
-        .isEqualTo(new Note("Look.", "", List.of(), 0, "", List.of(3)));
+        .isEqualTo(
+            new Note(
+                "Look.", "", List.of(), 0, List.of(), "", List.of(3), null, null, List.of(), null));
   }
 }

@@ -16,6 +16,7 @@ import paxoslab.faults.DemoBug;
 import paxoslab.faults.FaultTrial;
 import paxoslab.graded.GradedSuite;
 import paxoslab.report.Grader;
+import paxoslab.report.GradingListener;
 import paxoslab.rules.Rules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.RunOptions;
@@ -39,7 +40,8 @@ class DemoRunTest {
     LessonMethod test = demo.order(GradedSuite.lessons()).get(0);
     Grader grader = new Grader(SolutionFinder.find(peer, root), RunOptions.defaults());
 
-    Trace run = grader.grade(List.of(test)).results().get(0).told().orElseThrow();
+    Trace run =
+        grader.grade(List.of(test), GradingListener.SILENT).results().get(0).told().orElseThrow();
 
     Finding violation = run.failure().orElseThrow();
     assertThat(violation.rule()).isEqualTo(Rules.VALUE_ADOPTED.id());

@@ -98,7 +98,7 @@ class RaftProofsTest {
       assertThat(ServerTable.of(run).log().at(at, lane))
           .as(run.laneName(lane))
           .extracting(LogHistory.Entry::value)
-          .isEqualTo(((Value.Sequence) Records.field(disk, "log")).items());
+          .isEqualTo(((Value.Sequence) disk.field("log").orElseThrow()).items());
     }
   }
 
@@ -253,7 +253,7 @@ class RaftProofsTest {
 
     assertThat(ServerTable.of(run).log().at(at, finding.peer()))
         .extracting(LogHistory.Entry::value)
-        .isEqualTo(((Value.Sequence) Records.field(disk, "log")).items());
+        .isEqualTo(((Value.Sequence) disk.field("log").orElseThrow()).items());
     assertThat(diagram.draw(DrawingOptions.of(1920, 1080, Theme.DARK), at).marks(Mark.Path.class))
         .as("two entries have the word, so only the one at the violation's index is marked")
         .filteredOn(frame -> frame.ink() == Theme.DARK.violation())

@@ -121,7 +121,7 @@ class StateFromDiskTest {
     int accepted = 0;
     for (int i : run.where(TraceEvent.Reply.class::isInstance).stream().toArray()) {
       Value.Struct asked = Records.body((Record) run.matter().requestMessage(i));
-      if (Records.field(asked, "snapshot") instanceof Value.Struct snapshot
+      if (asked.field("snapshot").orElse(null) instanceof Value.Struct snapshot
           && !run.isScripted(i, run.lane(i))
           && Records.intField(asked, "term")
               .equals(Records.intField(Records.body(run.carries(i)), "term"))) {
