@@ -267,8 +267,11 @@ public final class FolderMigration implements Closeable {
     if (conversion.outdated.contains(top) && FolderVersion.of(top).version() < 2) {
       conversion.files.putAll(UploadsMigration.convert(top, folders));
     }
-    // The staff may have taken this file from a backup of any age.
+    // The staff may have deleted this file, or taken it from a backup of any age.
     conversion.files.putAll(RecordsMigration.convertPeople(top));
+    if (top.hasGraderFiles() || conversion.outdated.contains(top)) {
+      conversion.files.putAll(PeopleMigration.convert(top, folders));
+    }
     conversion.files.putAll(RecordsMigration.convertPartRecord(top));
     if (conversion.outdated.contains(top)
         && FolderVersion.of(top).version() < 1

@@ -15,6 +15,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import paxoslab.course.RosterTable;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.SubmissionIndex;
+import paxoslab.course.people.SubmissionIndex.LabSubmission;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.ResultFolder;
@@ -112,7 +115,11 @@ final class RecordsMigration {
     }
     saved.addProperty("version", 4);
     saved.asMap().putIfAbsent("listed", new JsonArray());
+    boolean lacksMixedUp = saved.asMap().putIfAbsent("mixedUp", new JsonArray()) == null;
     CoursePeople people = CoursePeople.of(saved);
+    if (lacksMixedUp) {
+      saved.add("mixedUp", ignoredSubmissions(people));
+    }
     saved.addProperty(
         "hasClassList", people.peopleOnClassList().stream().anyMatch(people::identifiesPerson));
 
@@ -131,6 +138,26 @@ final class RecordsMigration {
     waiting.csv().ifPresent(csv -> files.put(top.root().resolve(WaitingDates.FILE), csv));
     files.putAll(content(file, saved.toString()));
     return files;
+  }
+
+  /**
+   * The first lists took ids such as u1234 and g1234 for one person's, and graded only one of them.
+   */
+  private static JsonArray ignoredSubmissions(CoursePeople people) {
+    JsonArray ignored = new JsonArray();
+    SubmissionIndex index = people.submissions();
+    for (LabSubmission submission : index.all()) {
+      if (!submission.hasResult()) {
+        Set<Integer> graded = index.resultsByPerson(submission.lab()).keySet();
+        if (Collections.disjoint(graded, index.authorPeople(submission.lab(), submission.name()))
+            && !Collections.disjoint(
+                graded, people.peopleSharingIdentifier(submission.authors()))) {
+          ignored.add(
+              new Gson().toJsonTree(Map.of("lab", submission.lab(), "folder", submission.name())));
+        }
+      }
+    }
+    return ignored;
   }
 
   private static Set<Integer> peopleWithOpenGrade(ResultFolder folder) throws IOException {

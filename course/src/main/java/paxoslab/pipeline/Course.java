@@ -72,15 +72,6 @@ public record Course(
         .orElse(null);
   }
 
-  /**
-   * Loads the list of people from {@link #results}, or from another folder with the same layout.
-   */
-  CoursePeople loadPeople(ResultFolder folder) throws IOException {
-    Map<String, ResultFolder> folders = new LinkedHashMap<>();
-    labs.forEach(lab -> folders.put(lab.key(), lab.folderIn(folder)));
-    return CoursePeople.load(folder, folders, new SavedWorksheets(folder).all());
-  }
-
   public boolean hasResults(ResultFolder folder) throws IOException {
     for (CourseLab lab : labs) {
       if (!lab.folderIn(folder).names().isEmpty()) {

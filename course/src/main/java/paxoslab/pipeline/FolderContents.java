@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.WrittenGrades;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ChangesFile;
@@ -34,7 +35,7 @@ final class FolderContents {
 
   FolderContents(Course course, ResultFolder top, boolean holdsOnlyForResults) throws IOException {
     this.topFolder = top;
-    facts = new CourseFacts(course.loadPeople(top), course.rubrics(), holdsOnlyForResults);
+    facts = new CourseFacts(CoursePeople.load(top), course.rubrics(), holdsOnlyForResults);
     for (CourseLab lab : course.labs()) {
       stores.put(lab.key(), new ResultStore(lab.folderIn(top), facts, lab.key()));
       changes.put(lab.key(), new ChangesFile(lab.folderIn(top)));

@@ -22,6 +22,7 @@ import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.scores.PointChange;
+import paxoslab.course.scores.ScoreHistory;
 import paxoslab.course.versions.CourseFacts;
 import paxoslab.course.versions.LabResults;
 import paxoslab.course.versions.ResultImporter;
@@ -76,7 +77,12 @@ final class ResultStore {
     Map<String, GradeResult> results = new HashMap<>();
     current.forEach((name, stored) -> results.put(name, stored.result()));
     new ResultImporter(facts, lab, new SavedGradingInputs(folder).roster())
-        .reconcile(folder.names(), results);
+        .reconcile(
+            folder.names(),
+            results,
+            facts.people.savedFacts().isEmpty()
+                ? ScoreHistory.open(folder, /* replaced= */ null)::wasFinal
+                : name -> false);
   }
 
   List<GradeResult> currentResults() {

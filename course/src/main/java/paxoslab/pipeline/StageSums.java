@@ -46,7 +46,7 @@ record StageSums(Course course, List<Path> named) {
       if (Files.exists(later.root().resolve("sum.csv"))) {
         course.migration().migrateOther(later);
         try (Closeable lock = later.lock()) {
-          files.add(writeSum(later, course.loadPeople(later)));
+          files.add(writeSum(later, CoursePeople.load(later)));
         }
       }
     }

@@ -53,7 +53,7 @@ import paxoslab.util.files.WholeFile;
  */
 public final class CoursePeople {
 
-  private static final String FILE = ".people.json";
+  public static final String FILE = ".people.json";
 
   private static final String FORMAT = "paxoslab-people";
   private static final int VERSION = 4;
@@ -65,7 +65,6 @@ public final class CoursePeople {
    * @param tables the mentions in each table or download
    * @param listed the class list
    * @param works the submissions
-   * @param mixedUp null if nobody has looked for them yet
    */
   private record Saved(
       String format,
@@ -75,7 +74,7 @@ public final class CoursePeople {
       List<Integer> listed,
       List<LabSubmission> works,
       List<Question> answers,
-      @Nullable List<MixedUpResults.Entry> mixedUp,
+      List<MixedUpResults.Entry> mixedUp,
       boolean hasClassList,
       @Nullable JsonElement facts) {}
 
@@ -98,19 +97,13 @@ public final class CoursePeople {
   private boolean hasClassList;
 
   /**
-   * Loads a folder's list and the staff's answers. If there is no list, builds one from the
-   * folder's other files.
+   * Loads a folder's list, which is empty if it has none, and the staff's answers.
    *
-   * @param labs each lab's results folder by the lab's name, in course order
-   * @param sheets the most recent worksheets from the learning platforms
    * @throws CourseException if one of the staff's answers is invalid
    */
-  public static CoursePeople load(
-      ResultFolder results, Map<String, ResultFolder> labs, List<Worksheet> sheets)
-      throws IOException {
+  public static CoursePeople load(ResultFolder results) throws IOException {
     Path file = results.fileToRead(FILE);
-    CoursePeople people =
-        Files.isRegularFile(file) ? read(file) : PeopleMigration.migrate(results, labs, sheets);
+    CoursePeople people = Files.isRegularFile(file) ? read(file) : new CoursePeople();
     PeopleFile.read(results.root(), people.known.questions);
     return people;
   }
@@ -144,11 +137,7 @@ public final class CoursePeople {
     people.savedFacts = saved.facts;
     saved.works.forEach(people.submissions::put);
     people.hasClassList = saved.hasClassList;
-    if (saved.mixedUp == null) {
-      people.mixedUp.findIgnored();
-    } else {
-      people.mixedUp.entries.addAll(saved.mixedUp);
-    }
+    people.mixedUp.entries.addAll(saved.mixedUp);
     return people;
   }
 
@@ -166,7 +155,11 @@ public final class CoursePeople {
         .filter(question -> !known.questions.contains(question))
         .forEach(known.questions::add);
     PeopleFile.write(results.root(), this, known.questions, unanswered);
-    Path file = results.root().resolve(FILE);
+    WholeFile.writeDurably(results.root().resolve(FILE), toJson(facts));
+  }
+
+  /** The content of the list's file. */
+  public byte[] toJson(@Nullable JsonElement facts) {
     List<LabSubmission> sortedSubmissions = new ArrayList<>(submissions.all());
     sortedSubmissions.sort(
         Comparator.comparing(LabSubmission::lab).thenComparing(LabSubmission::name));
@@ -182,8 +175,7 @@ public final class CoursePeople {
             List.copyOf(mixedUp.entries),
             hasClassList,
             facts);
-    WholeFile.writeDurably(
-        file, (new Gson().toJson(saved) + "\n").getBytes(StandardCharsets.UTF_8));
+    return (new Gson().toJson(saved) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   /**
@@ -276,7 +268,7 @@ public final class CoursePeople {
   }
 
   /** Replaces the class list with rows of which several may be the same person. */
-  void replaceClassList(List<Student> rows) {
+  public void replaceClassList(List<Student> rows) {
     classList =
         rows.stream()
             .map(
@@ -335,6 +327,11 @@ public final class CoursePeople {
   public void syncWithResults(String lab, List<String> results, Set<String> accountedFor) {
     submissions.syncWithResults(lab, results, accountedFor);
     mixedUp.forgetGraded(lab);
+  }
+
+  /** The people who share an id, login or email with one of these mentions. */
+  public Set<Integer> peopleSharingIdentifier(Collection<Integer> mentions) {
+    return known.peopleSharingIdentifier(mentions);
   }
 
   /** The people who have ever had this name, email, login or id. */

@@ -34,24 +34,6 @@ final class MixedUpResults {
   }
 
   /**
-   * Finds submissions that were ignored as a late resubmission by someone with a similar id. They
-   * occur only in lists from earlier releases, which didn't distinguish ids such as u1234 and
-   * g1234.
-   */
-  void findIgnored() {
-    for (LabSubmission submission : index.all()) {
-      if (!submission.hasResult()) {
-        Set<Integer> peopleWithResults = index.resultsByPerson(submission.lab()).keySet();
-        if (Collections.disjoint(peopleWithResults, known.people(submission.authors()))
-            && !Collections.disjoint(
-                peopleWithResults, known.peopleSharingIdentifier(submission.authors()))) {
-          entries.add(new Entry(submission.lab(), submission.name()));
-        }
-      }
-    }
-  }
-
-  /**
    * Finds the results that are assigned to several unrelated people. Unassigns them, marks the
    * submissions for regrading, and returns the results' names.
    */

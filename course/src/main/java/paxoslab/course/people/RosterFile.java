@@ -107,7 +107,7 @@ public record RosterFile(
   }
 
   /** A roster with only students, and no information about columns or groups. */
-  static RosterFile of(List<Student> students) {
+  public static RosterFile of(List<Student> students) {
     List<RosterEntry> rows =
         students.stream().map(student -> new RosterEntry(student.toRow(), List.of())).toList();
     return new RosterFile(Path.of(""), rows, List.of(), Set.of(), Source.STAFF, false);
@@ -145,7 +145,7 @@ public record RosterFile(
   }
 
   /** The roster in a platform's worksheet. */
-  static RosterFile fromWorksheet(Worksheet sheet, CourseZone zone) {
+  public static RosterFile fromWorksheet(Worksheet sheet, CourseZone zone) {
     Source source = sheet.isFromMoodle() ? Source.MOODLE : Source.PLATFORM_WITH_STABLE_IDS;
     return new RosterFile(
         Path.of(sheet.table().file()),

@@ -98,7 +98,7 @@ public record SavedWorksheets(ResultFolder results) {
     return files;
   }
 
-  /** The file's sequence number; 0 for a file from an earlier version, which has none. */
+  /** The file's sequence number; 0 if its name has none. */
   private static int sequenceNumber(Path file) {
     return Integer.parseInt("0" + String.valueOf(file.getFileName()).replaceAll("\\D", ""));
   }

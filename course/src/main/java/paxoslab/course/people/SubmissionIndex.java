@@ -142,7 +142,7 @@ public final class SubmissionIndex {
    * @param entries the students as the download names them, at least one per submission
    * @param roster the roster given with them, or null
    */
-  void recordDownload(String lab, List<DownloadEntry> entries, @Nullable RosterFile roster) {
+  public void recordDownload(String lab, List<DownloadEntry> entries, @Nullable RosterFile roster) {
     recordDownload(
         lab,
         entries,

@@ -119,6 +119,13 @@ public record ScoreHistory(
     return scores;
   }
 
+  /** False if a result's grade was open, or has never been exported while others were. */
+  public boolean wasFinal(String result) {
+    return previousScores.isEmpty()
+        || previousScores.stream()
+            .anyMatch(score -> score.submission().equals(result) && !score.isOnHold());
+  }
+
   /**
    * Appends a row for each score that is new, changed or gone, and saves the scores for the next
    * comparison.

@@ -61,8 +61,10 @@ public final class ResultImporter {
    *
    * @param names the folders in {@code submissions}
    * @param results the readable results in them
+   * @param standing in a folder without facts, the results whose grades stand as they are
    */
-  public void reconcile(List<String> names, Map<String, GradeResult> results) {
+  public void reconcile(
+      List<String> names, Map<String, GradeResult> results, Predicate<String> standing) {
     List<SubmittedVersion> labVersions = facts.lab(lab).versions();
     // Forget versions imported from a result that turns out to be shared by unrelated people.
     Set<String> mixedUp = people.separateMixedUp(lab);
@@ -93,6 +95,9 @@ public final class ResultImporter {
       importDatesWithoutResults();
     }
     activateAll(unknownResults);
+    if (people.savedFacts().isEmpty()) {
+      labVersions.forEach(version -> version.isExempt = standing.test(version.resultName));
+    }
     setAsideOthers();
   }
 
@@ -247,8 +252,7 @@ public final class ResultImporter {
             .findFirst()
             .orElse(person);
     SubmittedVersion version = new SubmittedVersion(files, author, Instant.now());
-    // Without facts, the saved grade is all that is known.
-    version.isExempt = people.savedFacts().isEmpty();
+
     version.isImported = true;
     version.downloads.add(SubmittedVersion.UNKNOWN_DOWNLOAD);
     version.lastVerdict = VersionVerdict.COUNTS;

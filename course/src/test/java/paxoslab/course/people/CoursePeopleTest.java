@@ -2,27 +2,19 @@ package paxoslab.course.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonObject;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DownloadEntry;
-import paxoslab.course.Hold;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterTable;
 import paxoslab.course.Student;
 import paxoslab.course.download.DownloadFormat;
-import paxoslab.course.results.ResultFolder;
 
 /** Tests how students are recognized across rosters and downloads. */
 class CoursePeopleTest {
@@ -123,25 +115,6 @@ class CoursePeopleTest {
     assertThat(staffs("a,Kim Lee,a@u,2,,|b,Kim Lee,b@u,1,,"))
         .isEqualTo(first)
         .doesNotHaveDuplicates();
-  }
-
-  /** An earlier list took Bob's submission for a late second one of Ann's, and didn't grade it. */
-  @Test
-  void submissionOnceIgnoredForASimilarIdIsListedForRegrading(@TempDir Path root)
-      throws IOException {
-    staffs("a,Ann Lee,a@u,s77,,");
-    people.submissions().setResultName("A", "a", "a");
-    staffs("b,Bob Roe,b@u,t77,,|c,Cy Young,c@u,t78,,");
-    ResultFolder results = new ResultFolder(root);
-    people.save(results, new JsonObject());
-    Path file = root.resolve(".people.json");
-    assertThat(CoursePeople.load(results, Map.of(), List.of()).mixedUp("A")).isEmpty();
-
-    Files.writeString(file, Files.readString(file).replace(",\"mixedUp\":[]", ""));
-
-    assertThat(CoursePeople.load(results, Map.of(), List.of()).mixedUp("A").values())
-        .extracting(Hold::detail)
-        .containsExactly("b");
   }
 
   @Test

@@ -1,33 +1,54 @@
-package paxoslab.course.people;
+package paxoslab.migration;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.Student;
+import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.PersonName;
+import paxoslab.course.people.Roster;
+import paxoslab.course.people.RosterFile;
+import paxoslab.course.people.SavedWorksheets;
+import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
 
 /**
- * Builds the list of people for a results folder from an earlier release, using its rosters and
- * result names. It doesn't modify the folder.
+ * Builds the list of people for a results folder that has none, from its saved rosters and the
+ * names of its results.
  *
  * @param namesInDownloads the result names without their numbers, such as {@code Jane Doe} for
  *     {@code Jane Doe_12345}
  */
 record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
-  /**
-   * Builds the list.
-   *
-   * @param labs each lab's results folder, in course order
-   * @param sheets the most recent worksheets from the learning platforms
-   */
-  static CoursePeople migrate(
+  /** Returns the list's file with its content, unless the folder has a list or no students. */
+  static Map<Path, byte[]> convert(ResultFolder results, List<ResultFolder> folders)
+      throws IOException {
+    Path file = results.root().resolve(CoursePeople.FILE);
+    if (Files.isRegularFile(file)) {
+      return Map.of();
+    }
+    Map<String, ResultFolder> labs = new LinkedHashMap<>();
+    for (ResultFolder folder : folders) {
+      if (!results.hasLabs()) {
+        labs.put("", folder);
+      } else if (!folder.equals(results)) {
+        labs.put(folder.root().getFileName().toString(), folder);
+      }
+    }
+    CoursePeople people = build(results, labs, new SavedWorksheets(results).all());
+    return people.mentionCount() == 0 ? Map.of() : Map.of(file, people.toJson(/* facts= */ null));
+  }
+
+  /** The labs are by their keys, and the platforms' worksheets newest first. */
+  static CoursePeople build(
       ResultFolder results, Map<String, ResultFolder> labs, List<Worksheet> sheets)
       throws IOException {
     PeopleMigration migration = new PeopleMigration(new CoursePeople(), new HashSet<>());

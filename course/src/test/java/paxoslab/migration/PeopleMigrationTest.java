@@ -1,8 +1,11 @@
-package paxoslab.course.people;
+package paxoslab.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -11,6 +14,11 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.course.DownloadEntry;
+import paxoslab.course.Hold;
+import paxoslab.course.Student;
+import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.RosterFile;
 import paxoslab.course.results.ResultFolder;
 
 /** The rosters that an earlier release left behind when it mixed students up. */
@@ -28,7 +36,7 @@ class PeopleMigrationTest {
   }
 
   private CoursePeople people() throws IOException {
-    return CoursePeople.load(new ResultFolder(root), labs, List.of());
+    return PeopleMigration.build(new ResultFolder(root), labs, List.of());
   }
 
   private List<String> students(String lab) throws IOException {
@@ -57,7 +65,7 @@ class PeopleMigrationTest {
     lab("A", "Ann Archer_3001,Ann Archer,ann@x,3001\nAnn Archer_3001,Ann Archer,archer@x,3002\n");
 
     assertThat(students("A")).containsExactly("ann@x: Ann Archer_3001", "archer@x: ");
-    assertThat(people().openQuestions()).isEmpty();
+    assertThat(people().doubts()).isEmpty();
   }
 
   @Test
@@ -66,7 +74,7 @@ class PeopleMigrationTest {
         "A",
         "Ann Archer_90002,Ann Archer,ann@x,\nAnn Archer_90002,Ann Archer,archer@x,\nAnn Archer_90003,Ann Archer,,\n");
 
-    assertThat(people().openQuestions()).hasSize(4);
+    assertThat(people().doubts()).hasSize(4);
   }
 
   @Test
@@ -75,8 +83,41 @@ class PeopleMigrationTest {
     lab("B", "Lena Fischer_3126,Lena Meier,meier@x,3126\n,Lena Fischer,fischer@x,3026\n");
     Files.copy(root.resolve("B/.roster.csv"), root.resolve(".roster.csv"));
 
-    assertThat(people().openQuestions())
-        .map(people()::describe)
-        .containsExactly(List.of("Lena Fischer (fischer@x)", "Lena Meier (meier@x)"));
+    assertThat(people().doubts().values())
+        .flatMap(holds -> holds)
+        .map(Hold::detail)
+        .containsExactly("may be Lena Meier (meier@x)", "may be Lena Fischer (fischer@x)");
+  }
+
+  /** An earlier list took Bob's submission for a late second one of Ann's, and didn't grade it. */
+  @Test
+  void submissionOnceIgnoredForASimilarIdIsHeld() throws IOException {
+    CoursePeople people = new CoursePeople();
+    for (Student student :
+        List.of(
+            Student.undated("a", "Ann Lee", "a@u", "s77", "", "", ""),
+            Student.undated("b", "Bob Roe", "b@u", "t77", "", "", ""),
+            Student.undated("c", "Cy Young", "c@u", "t78", "", "", ""))) {
+      people
+          .submissions()
+          .recordDownload(
+              "A",
+              List.of(DownloadEntry.of(student.submission())),
+              RosterFile.of(List.of(student)));
+    }
+    people.submissions().setResultName("A", "a", "a");
+    JsonObject saved =
+        JsonParser.parseString(new String(people.toJson(null), StandardCharsets.UTF_8))
+            .getAsJsonObject();
+    saved.addProperty("version", 1);
+    saved.remove("mixedUp");
+    Path file = Files.writeString(root.resolve(CoursePeople.FILE), saved.toString());
+    ResultFolder results = new ResultFolder(root);
+
+    Files.write(file, RecordsMigration.convertPeople(results).get(file));
+
+    assertThat(CoursePeople.load(results).mixedUp("A").values())
+        .map(Hold::detail)
+        .containsExactly("b");
   }
 }
