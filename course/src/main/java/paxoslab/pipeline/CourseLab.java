@@ -10,6 +10,7 @@ import paxoslab.course.grading.Repricing;
 import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseRubric;
+import paxoslab.course.rubric.LabPoints;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.runner.LessonMethod;
@@ -74,6 +75,11 @@ public record CourseLab(
   /** This lab's folder within another results folder of the same course, such as a shard's. */
   public ResultFolder folderIn(ResultFolder top) {
     return isGradedAlone() ? top : top.lab(key);
+  }
+
+  /** The points of all its tests, including those that the command omits. */
+  LabPoints points() {
+    return LabPoints.resolve(options.labTests(), rubric);
   }
 
   SavedGradingInputs savedInputs() {

@@ -16,13 +16,16 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.Digests;
 import paxoslab.course.DownloadEntry;
+import paxoslab.course.Hold;
 import paxoslab.course.download.HandedInFolder;
+import paxoslab.course.grading.CurrentTests;
+import paxoslab.course.grading.GradingSettings;
 import paxoslab.course.grading.Repricing;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
-import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.rubric.LabPoints;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.versions.CourseFacts;
 import paxoslab.course.versions.Delivery;
@@ -190,7 +193,13 @@ public final class GradingPipeline implements Closeable {
     // Read the old rubrics before the new ones overwrite them.
     Map<CourseLab, Repricing> repricings = new LinkedHashMap<>();
     for (CourseLab lab : activeLabs()) {
-      repricings.put(lab, lab.repricing(lab.results()));
+      Repricing repricing = lab.repricing(lab.results());
+      repricings.put(lab, repricing);
+      course
+          .migration()
+          .recordPoints(
+              lab.name(),
+              lab.savedInputs().rubric().isPresent() ? repricing.oldPoints() : lab.points());
     }
     checkManualChanges();
     new StageSums(course, export.stages()).check();
@@ -267,7 +276,8 @@ public final class GradingPipeline implements Closeable {
     List<LabGrades> labs = new ArrayList<>();
     Map<SubmissionId, InspectedSubmission> notGraded = new LinkedHashMap<>(delivered);
     for (CourseLab lab : activeLabs()) {
-      LabOutcome outcome = Objects.requireNonNull(outcomes.get(lab.key()));
+      LabOutcome outcome =
+          holdOutdatedResults(lab, Objects.requireNonNull(outcomes.get(lab.key())));
       contents.store(lab).makeCurrent(outcome.counting());
       contents.store(lab).writeEarned(lab.rubric());
       allowUndo(lab, outcome);
@@ -290,9 +300,7 @@ public final class GradingPipeline implements Closeable {
     facts.save(course.results());
 
     listener.finished(facts.people, labs);
-    for (LabGrades grades : labs) {
-      warnAboutOldPoints(grades);
-    }
+
     return labs;
   }
 
@@ -320,29 +328,21 @@ public final class GradingPipeline implements Closeable {
     }
   }
 
-  /** Warns about results whose points couldn't be converted to the current rubric. */
-  private void warnAboutOldPoints(LabGrades grades) throws IOException {
-    CourseLab lab = grades.lab();
-    List<GradeResult> counting =
-        Grade.bySubmission(grades.grades()).stream().map(Grade::result).toList();
-    long count =
-        new Repricing(lab.options().settings(), lab.rubric(), lab.options().labTests())
-            .countOutdated(counting);
-    if (count > 0) {
-      int maximum = lab.options().settings().points().maximum();
-      String otherMaximum =
-          counting.stream()
-              .filter(result -> result.points() != maximum)
-              .findFirst()
-              .map(result -> " (a maximum of %d, not %d)".formatted(result.points(), maximum))
-              .orElse("");
-      listener.warn(
-          "%s: %s the points of another rubric%s; to change them, grade their submissions again"
-              .formatted(
-                  lab.title(),
-                  count == 1 ? "1 result has" : count + " results have",
-                  otherMaximum));
+  /** Holds the grades whose results are for other tests or points than the course has now. */
+  private LabOutcome holdOutdatedResults(CourseLab lab, LabOutcome outcome) throws IOException {
+    GradingSettings settings = lab.options().settings();
+    LabPoints points = lab.points().countedIn(lab.savedInputs().stage().orElse(null));
+    CurrentTests tests =
+        new CurrentTests(settings, points, outcome.grades().stream().map(Grade::result).toList());
+    boolean acceptsEarlier = course.migration().acceptsAnyTests(lab.name(), lab.points());
+    List<Grade> grades = new ArrayList<>();
+    for (Grade grade : outcome.grades()) {
+      boolean isAccepted =
+          acceptsEarlier && !grade.result().inputs().lab().equals(settings.graderVersion());
+      List<Hold> holds = isAccepted ? List.of() : tests.hold(grade.result()).stream().toList();
+      grades.add(grade.withHolds(holds));
     }
+    return new LabOutcome(outcome.roster(), grades, outcome.counting(), outcome.decisions());
   }
 
   @Override

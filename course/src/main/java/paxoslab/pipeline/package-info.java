@@ -5,6 +5,6 @@
  * <p>Imports {@code config}, {@code course}, {@code course.download}, {@code course.grading},
  * {@code course.people}, {@code course.results}, {@code course.rubric}, {@code course.scores},
  * {@code course.versions}, {@code gradebook}, {@code intake}, {@code lab}, {@code migration},
- * {@code os}, {@code runner}, {@code solution}, {@code store}, {@code util.files}.
+ * {@code os}, {@code report}, {@code runner}, {@code solution}, {@code store}, {@code util.files}.
  */
 package paxoslab.pipeline;

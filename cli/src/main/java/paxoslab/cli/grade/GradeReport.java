@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,6 @@ import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.course.results.ResultInputs;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreComparison;
@@ -108,9 +106,11 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
       note("nothing new; " + Phrases.count(allResults.size(), "earlier result"));
     } else {
       surroundings.out().println("\n" + summary(newGrades));
-      printOtherResults(
-          newResults,
-          allResults.stream().filter(result -> !newNames.contains(result.submission())).toList());
+      long others =
+          allResults.stream().filter(result -> !newNames.contains(result.submission())).count();
+      if (others > 0) {
+        note("the files below also include " + Phrases.count(others, "earlier result"));
+      }
     }
     if (newResults.size() == 1 && newResults.get(0).status() == Status.NEEDS_A_LOOK) {
       note("Does it hold several submissions? Name it with --in to grade each.");
@@ -177,23 +177,6 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     return status == Status.NEEDS_A_LOOK && count != 1
         ? "need a look"
         : status.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-  }
-
-  /** Mentions the folder's other results, because the exported files include them too. */
-  private void printOtherResults(List<GradeResult> graded, List<GradeResult> others) {
-    if (others.isEmpty()) {
-      return;
-    }
-    note("the files below also include " + Phrases.count(others.size(), "earlier result"));
-    if (!graded.isEmpty()) {
-      ResultInputs currentInputs = graded.get(0).inputs();
-      others.stream()
-          .map(result -> String.join(", ", currentInputs.differencesTo(result.inputs())))
-          .filter(difference -> !difference.isEmpty())
-          .collect(
-              Collectors.groupingBy(difference -> difference, TreeMap::new, Collectors.counting()))
-          .forEach((difference, count) -> note(count + " of these were graded with " + difference));
-    }
   }
 
   private void printComparison(List<ScoreComparison> changes) {

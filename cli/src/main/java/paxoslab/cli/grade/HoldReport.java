@@ -168,7 +168,9 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
                   ? " To repair an upload, unpack it beside its archive in %s."
                       .formatted(surroundings.named(handedIn()))
                   : "");
-      case OTHER_TESTS -> "Grade the files again.";
+      case OTHER_TESTS ->
+          "Grade their download again%s, or undo the change of the tests."
+              .formatted(lab.isGradedAlone() ? "" : " with --lab " + lab.name());
       case CHANGED_RESULT ->
           "Delete the row in %s, or confirm it by editing any cell.".formatted(changes);
       case CHANGED_ON_PLATFORM ->

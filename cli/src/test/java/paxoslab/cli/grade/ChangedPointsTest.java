@@ -26,7 +26,9 @@ class ChangedPointsTest {
         "course.json", folder.read("course.json").replace("60,", "60, unsafe: {share: 100},"));
     folder.handIn("in", "right");
     HandedIn.promiseBreaker(root.resolve("in"), "wrong");
-    folder.table("roster.csv", "submission,name,login|right,Kim Lee,kim1|wrong,Kim Lee,kim2");
+    folder.table(
+        "roster.csv",
+        "submission,name,login,submitted|right,Kim Lee,kim1,@10-28|wrong,Kim Lee,kim2,@10-28");
     folder.grade(0, "--out r --in in --roster roster.csv");
   }
 
@@ -55,6 +57,6 @@ class ChangedPointsTest {
 
     assertThat(setPointsOfFailedTest(0, 1))
         .contains("changes.csv")
-        .containsPattern("kim2.*\\+10.*5 of 5");
+        .containsPattern("(?s)wrong.*\\+10.*5 of 5");
   }
 }

@@ -70,7 +70,7 @@ class FolderMigrationTest {
             .replace("B26", "B26 B30")
             .replace("M0", "M0 M20")
             .replace("1}]", "1}, {id: B27, points: 0}]"));
-    assertThat(folder.grade(0, "--out results")).doesNotContain("B27", "another rubric");
+    assertThat(folder.grade(0, "--out results")).doesNotContain("B27");
     assertThat(tables(root.resolve("results"))).isEqualTo(grades);
   }
 
@@ -89,9 +89,10 @@ class FolderMigrationTest {
   void regradingUsesTheSettingsOfTheFolderButANewFolderDoesNot() throws IOException {
     folder.handIn("in", "cy");
 
-    folder.grade(0, "--in in --out results");
+    folder.table("cy.csv", "submission,name,submitted|cy,cy,@10-28");
+    folder.grade(0, "--in in --out results --lab A --roster cy.csv");
     for (int time = 0; time < 2; time++) {
-      folder.grade(0, "--in in --out new");
+      folder.grade(0, "--in in --out new --roster cy.csv");
       assertThat(folder.read("new/labs/A/grades.csv")).contains("B30");
     }
 

@@ -61,16 +61,6 @@ class GradingGuardsTest {
   }
 
   @Test
-  void mergeWarnsOfResultsThatANewRubricCannotReprice() throws IOException {
-    folder.grade(0, "--in in --out r");
-    assertThat(folder.grade(0, "--out r")).doesNotContain("another rubric");
-    String moreSeeds = "60, \"lessons\": [{\"id\": \"A01\", \"seeds\": 7}],";
-    folder.write("course.json", folder.read("course.json").replace("60,", moreSeeds));
-
-    assertThat(folder.grade(0, "--out r")).contains("2 results", "another rubric");
-  }
-
-  @Test
   void loweredWeightIsNamedOnce() throws IOException {
     folder.grade(0, "--in in --out r");
     folder.write("course.json", folder.read("course.json").replace("60,", "30,"));
@@ -114,7 +104,7 @@ class GradingGuardsTest {
             .read("rubric.json")
             .replace("60,", "60, \"lessons\": [{\"id\": \"A01\", \"points\": 77}],"));
 
-    assertThat(folder.grade(0, "--rubric new.json --out results")).doesNotContain("another rubric");
+    folder.grade(0, "--rubric new.json --out results");
     assertThat(folder.read("results/labs/A/grades.csv")).contains(",77,");
   }
 

@@ -46,7 +46,7 @@ class LeftOutTestsTest {
     String result = folder.read(lab + "/submissions/bob/result.json");
 
     leaveOut("B05");
-    assertThat(folder.grade(0, "--out r")).doesNotContain("another rubric");
+    folder.grade(0, "--out r");
     assertThat(folder.scores(lab)).isEqualTo("ada 6, bob 6");
     assertThat(folder.read(lab + "/grades.csv")).doesNotContain("B05");
     assertThat(folder.gradeWithSecret(secret, 0, "--in in --out r " + options))
@@ -74,14 +74,15 @@ class LeftOutTestsTest {
   }
 
   @Test
-  void resultThatNeverHadTheTestIsReportedUntilItIsGradedAgain() throws IOException {
+  void resultThatNeverHadTheTestIsHeldUntilItIsGradedAgain() throws IOException {
     leaveOut("B05");
     folder.grade(0, "--in in --out r");
     leaveOut("");
 
-    assertThat(folder.grade(0, "--out r")).contains("2 results");
-    assertThat(folder.grade(0, "in/ada --out r")).contains("1 result has");
-    assertThat(folder.grade(0, "--in in --out r")).doesNotContain("another rubric");
+    folder.grade(1, "--out r");
+    folder.grade(1, "in/ada --out r --lab A");
+    assertThat(folder.scores("r/labs/A")).isEqualTo("ada 10, bob ");
+    folder.grade(0, "--in in --out r --lab A");
     assertThat(folder.scores("r/labs/A")).isEqualTo("ada 10, bob 6");
   }
 
@@ -90,7 +91,7 @@ class LeftOutTestsTest {
     folder.grade(0, "--in in --out r");
     for (String ids : List.of("A01", "")) {
       folder.write("course.json", COURSE.formatted(ids).replace("\"seeds\": 1", "\"seeds\": 2"));
-      folder.grade(0, "--out r");
+      folder.grade(ids.isEmpty() ? 1 : 0, "--out r");
     }
 
     assertThat(folder.grade(0, "--in in --out r")).contains("2 to be graded again");
@@ -101,7 +102,8 @@ class LeftOutTestsTest {
     folder.grade(0, "--in in --out r");
     for (String ids : List.of("", "B05")) {
       folder.write("course.json", COURSE.formatted(ids).replace("\"seeds\": 1", "\"seeds\": 2"));
-      assertThat(folder.grade(0, "--out r")).contains("2 results");
+      folder.grade(1, "--out r");
+      assertThat(folder.scores("r/labs/A")).isEqualTo("ada , bob ");
     }
   }
 
@@ -114,6 +116,18 @@ class LeftOutTestsTest {
     folder.grade(0, "--merge p1 p2 --out r");
 
     assertThat(folder.scores("r/labs/A")).isEqualTo("ada 6, bob 6");
+  }
+
+  @Test
+  void resultWithFewerTestsOrSeedsThanAClassmatesIsHeld() throws IOException {
+    folder.grade(0, "--in in --out r --lab A --only A01");
+    folder.grade(0, "--out r");
+    folder.grade(1, "in/ada --out r --lab A");
+    assertThat(folder.scores("r")).isEqualTo("ada 10, bob ");
+
+    folder.grade(0, "--in in --out r --lab A");
+    folder.gradeWithSecret("s", 1, "in/bob.zip --out r --lab A");
+    assertThat(folder.scores("r")).startsWith("ada , bob ");
   }
 
   @Test

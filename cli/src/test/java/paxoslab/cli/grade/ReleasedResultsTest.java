@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -106,21 +105,16 @@ class ReleasedResultsTest {
   }
 
   @Test
-  void resultKeepsTheDefaultPointsThatItWasGradedWith() throws IOException {
+  void resultWithOtherTestsCountsOnlyWhileTheCourseKeepsItsPoints() throws IOException {
     folder.unpack("cli/src/test/released/213036229/counter.zip");
     VerdictWorkers.copy(
         ProjectRoot.ofProcess().resolve("labs/counter"), root.resolve("labs/counter"));
-    List<String> scores = new ArrayList<>();
-
     for (String setting :
-        List.of("", "leaveOut: Z07", "", "topics: [{topic: Z, points: 60}]", "leaveOut: Z05", "")) {
+        List.of("", "leaveOut: Z07", "", "topics: [{topic: Z, points: 60}]", "")) {
       folder.write("course.json", "{labs: counter, " + setting + "}");
-      boolean isReported = folder.grade(0, "--out results").contains("another rubric");
-      scores.add(folder.scores("results").split(" ")[1] + (isReported ? "?" : ""));
+      folder.grade(setting.isEmpty() ? 0 : 1, "--out results");
+      assertThat(folder.scores("results")).endsWith(setting.isEmpty() ? " 30" : " ");
     }
-
-    // Where Z10 would earn points of its own, the result lacks them until it is graded again.
-    assertThat(scores).containsExactly("30", "27", "30", "58?", "26?", "30");
   }
 
   @Test

@@ -21,7 +21,7 @@ class UnsafeLimitTest {
   private static final String COURSE =
       """
       {%s, stages: [{stage: all, lessons: "A01 B05"}], due: "2020-10-29T23:59:00Z",
-       late: {percentPerDay: 10}, lessons: [{id: A01, points: 90}, {id: B05 %s}]}
+       lessons: [{id: A01, points: 90}, {id: B05 %s}]}
       """;
 
   @TempDir private Path root;
@@ -44,22 +44,22 @@ class UnsafeLimitTest {
 
   @Test
   void limitComesBeforePenaltyAndAppealAndCanChangeAfterGrading() throws IOException {
-    writeCourse("unsafe: {share: 100}", "");
+    String late = "late: {percentPerDay: 10}";
+    writeCourse(late + ", unsafe: {share: 100}", "");
     folder.table("roster.csv", "submission,name,submitted|ada,ada,@10-28|bob,bob,@10-30");
     assertThat(folder.grade(0, "--in in --out r --roster roster.csv"))
         .containsPattern("bob .*unsafe");
     assertThat(folder.scores("r")).isEqualTo("ada 100, bob 81");
     assertThat(folder.read("r/html/index.html")).contains("1 unsafe");
     folder.table("r/changes.csv", "student,points,reason|bob,+20,explained the bug");
-
-    writeCourse("hints: full", "");
+    writeCourse(late, "");
     folder.grade(0, "--out r");
     assertThat(folder.scores("r")).isEqualTo("ada 100, bob 83");
     assertThat(folder.read("r/grades.csv")).contains(",83,70,100,");
     assertThat(json(folder.read("r/submissions/bob/result.json")).get("earned").getAsInt())
         .isEqualTo(70);
 
-    writeCourse("unsafe: {share: 70}, labs: [{lab: A, unsafe: {}}]", "");
+    writeCourse(late + ", unsafe: {share: 70}, labs: [{lab: A, unsafe: {}}]", "");
     folder.grade(0, "--out r");
     assertThat(folder.scores("r")).isEqualTo("ada 100, bob 101");
     assertThat(json(folder.read("r/submissions/bob/result.json")).get("earned").getAsInt())

@@ -23,7 +23,6 @@ public record ResultInputs(
     String lessons,
     String submission,
     @Nullable String base) {
-  public static final String OTHER_RUBRIC = "another rubric";
 
   public ResultInputs(String lab, String rubric, String secret, String lessons, String submission) {
     this(lab, rubric, secret, lessons, submission, null);
@@ -51,7 +50,7 @@ public record ResultInputs(
     // The rubric's digest also covers the tests and their defaults, so it is comparable only if the
     // version and tests are the same.
     if (lab.equals(other.lab) && lessons.equals(other.lessons) && !rubric.equals(other.rubric)) {
-      differences.add(OTHER_RUBRIC);
+      differences.add("another rubric");
     }
     if (!secret.equals(other.secret)) {
       if (other.secret.isEmpty()) {

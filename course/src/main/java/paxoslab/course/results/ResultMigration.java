@@ -38,6 +38,11 @@ final class ResultMigration {
         JsonArray rules = new JsonArray();
         rules.add(failure.get("rule"));
         part.add("hardViolations", rules);
+      } else if (part.has("failure")
+          && part.get("earned") instanceof JsonPrimitive earned
+          && earned.getAsInt() > 0) {
+        // A hard violation would have forfeited the partial credit.
+        part.asMap().putIfAbsent("hardViolations", new JsonArray());
       }
     }
   }

@@ -23,26 +23,18 @@ import paxoslab.scenario.Bounds;
 final class PointsResolver {
   private final List<LessonMethod> suite;
   private final CourseRubric rubric;
-  private final Map<String, Integer> otherDefaults;
 
   /** The shares of their topics' totals, by id, of the tests without points of their own. */
   private final Map<String, Integer> shares = new HashMap<>();
 
-  /** The parameters are those of {@link LabPoints#resolve(List, CourseRubric, Map)}. */
-  PointsResolver(
-      List<LessonMethod> suite, CourseRubric rubric, Map<String, Integer> otherDefaults) {
+  PointsResolver(List<LessonMethod> suite, CourseRubric rubric) {
     this.suite = suite;
     this.rubric = rubric;
-    this.otherDefaults = otherDefaults;
   }
 
   List<TestPoints> resolve() {
     rubric.topics().forEach(this::divide);
     return suite.stream().map(this::describe).toList();
-  }
-
-  private int defaultPoints(LessonMethod test) {
-    return otherDefaults.getOrDefault(test.id(), test.points());
   }
 
   private void divide(TopicTotal topic) {
@@ -55,8 +47,8 @@ final class PointsResolver {
       Integer fixed = rubric.settingsOf(test.id()).points();
       if (fixed != null) {
         rest -= fixed;
-      } else if (defaultPoints(test) > 0) {
-        weights.put(test.id(), defaultPoints(test));
+      } else if (test.points() > 0) {
+        weights.put(test.id(), test.points());
       }
     }
     shares.putAll(TopicTotal.apportion(Math.max(0, rest), weights));
@@ -80,7 +72,7 @@ final class PointsResolver {
 
   private TestPoints describe(LessonMethod test) {
     TestSettings settings = rubric.settingsOf(test.id());
-    int points = orDefault(settings.points(), shares.getOrDefault(test.id(), defaultPoints(test)));
+    int points = orDefault(settings.points(), shares.getOrDefault(test.id(), test.points()));
     Source unlisted = shares.containsKey(test.id()) ? Source.TOPIC : Source.ANNOTATION;
     int visiblePoints = points * (100 - rubric.secret().share()) / 100;
     LessonMethod configured = configure(test, points, settings);
