@@ -2,7 +2,7 @@
 #
 # Copy it to .github/workflows/grade.yml of a repository that staff alone can read, with the lab at
 # the top, the submissions in submissions/, and names and submission times in roster.csv, without
-# which late work may count as on time. LAB_SECRET_SEED is one of its secrets. The lab's .gitignore
+# which a late penalty holds the grades. LAB_SECRET_SEED is one of its secrets. The lab's .gitignore
 # ignores submissions/, so commit it with "git add --force submissions".
 #
 # Each run starts with empty results: it grades everything again, and knows no earlier version,
