@@ -144,7 +144,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     }
     return members.stream().allMatch(member -> member.student().holds().isEmpty())
         ? ""
-        : "<p><b>This is not a grade yet: the staff must first confirm whose submission it is.</b></p>\n";
+        : "<p><b>This is not a grade yet: the staff must first review it.</b></p>\n";
   }
 
   /** Notes that some results are withheld, and when more will follow. */

@@ -70,8 +70,8 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
             .map(Upload::sheet)
             .toList();
     Set<ExportFormat> allFormats = formatsToWrite(course, folder, sheets);
-    Roster roster = withPlatformIds(outcome.roster(), sheets, contents.facts.people);
     CoursePeople people = contents.facts.people;
+    Roster roster = withPlatformIds(outcome.roster(), sheets, people);
     CanvasGroups canvasGroups = people.canvasGroups(lab.key());
     CorrectedResults.Checked changed =
         contents.changes(lab).check(withIdsFromRoster(outcome.grades(), roster), people, lab.key());
@@ -97,6 +97,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     List<ResultFolder> backups = folder.earlier().recent();
     ScoreHistory history = ScoreHistory.open(folder, backups.isEmpty() ? null : backups.get(0));
 
+    Set<String> sharedNumbers = outcome.sharedUploadNumbers();
     Gradebook book =
         new Gradebook(
             folder,
@@ -105,10 +106,12 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
             isPublished,
             lab.rubric().closingTime(roster.students()),
             sheets,
-            moodleGroups(lab, sheets, roster, contents.facts.people),
-            canvasGroups::isShared);
+            moodleGroups(lab, sheets, roster, people),
+            student ->
+                canvasGroups.isShared(student)
+                    || sharedNumbers.contains(student.canvasAttachment()));
     if (allFormats.contains(ExportFormat.CANVAS) && book.areUploadsChecked()) {
-      grades = UploadGuard.holdUnequalGroups(grades, canvasGroups);
+      grades = UploadGuard.holdUnequalGroups(grades, canvasGroups, sheets);
     }
     List<Path> files = book.write(allFormats, grades, deducted);
     contents.writtenGrades.addUploads(files).save();

@@ -49,7 +49,7 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
       Cell cell = cells.get(person);
       List<Hold> holds = List.of();
       if (cell != null && grade.isFinal()) {
-        String own = sheet.cellFor(grade.score(), BigDecimal.valueOf(grade.result().points()));
+        String own = cellFor(sheet, grade);
         boolean isLower =
             Worksheet.number(cell.grade)
                 .filter(number -> number.compareTo(new BigDecimal(own)) < 0)
@@ -87,6 +87,10 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
       }
     }
     return holds;
+  }
+
+  private static String cellFor(Worksheet sheet, Grade grade) {
+    return sheet.cellFor(grade.score(), BigDecimal.valueOf(grade.result().points()));
   }
 
   private record Cell(String id, String grade) {}
@@ -133,9 +137,21 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
 
   /**
    * Canvas gives an imported grade to the student's whole group, unless the assignment grades the
-   * members individually. In that case, the download names the files after the members.
+   * members individually. In that case, the download names the files after the members. An import
+   * that changes no member's grade is harmless too.
    */
-  static List<Grade> holdUnequalGroups(List<Grade> grades, CanvasGroups groups) {
+  static List<Grade> holdUnequalGroups(
+      List<Grade> grades, CanvasGroups groups, List<Worksheet> sheets) {
+    Set<Integer> unchanged = new HashSet<>();
+    for (Worksheet sheet : sheets) {
+      Map<String, String> exported = sheet.isFromMoodle() ? Map.of() : sheet.grades();
+      grades.stream()
+          .filter(
+              grade ->
+                  grade.isFinal()
+                      && cellFor(sheet, grade).equals(exported.get(grade.student().id())))
+          .forEach(grade -> unchanged.add(grade.student().person()));
+    }
     Map<String, List<Grade>> byUpload =
         grades.stream().collect(Collectors.groupingBy(grade -> grade.student().replyTo()));
     byUpload.remove("");
@@ -148,7 +164,10 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
                             .distinct()
                             .count()
                         == 1
-                    || members.stream().map(Grade::student).anyMatch(groups::isNamedAfter));
+                    || members.stream().map(Grade::student).anyMatch(groups::isNamedAfter)
+                    || members.stream()
+                        .filter(Grade::isFinal)
+                        .allMatch(member -> unchanged.contains(member.student().person())));
     return grades.stream()
         .map(
             grade ->

@@ -52,7 +52,7 @@ final class UploadAdvice {
     }
     if (!sheet.isChecked()) {
       lines.add(
-          "it may replace teachers' grades or have another maximum; to check that, export the table again and give it as --roster");
+          "it isn't checked against teachers' grades, groups or the maximum; for that, export the table again and give it as --roster");
     }
     Map<String, String> before = sheet.grades();
     Map<String, String> after =

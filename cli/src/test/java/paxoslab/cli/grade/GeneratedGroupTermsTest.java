@@ -41,7 +41,7 @@ class GeneratedGroupTermsTest {
   private final MoodleModel moodle = new MoodleModel();
 
   /** The start of the names of each team's newest files on Canvas. */
-  private final Map<Team, String> canvasFiles = new HashMap<>();
+  private final Map<Team, List<String>> canvasFiles = new HashMap<>();
 
   private Random random;
   private GroupClass course;
@@ -111,7 +111,7 @@ class GeneratedGroupTermsTest {
                 "",
                 "1000",
                 "Yes",
-                "2020-10-28 10:00",
+                "2020-10-28T10:00Z",
                 "-",
                 ""));
         authors.add(List.of(prefix, member.name()));
@@ -123,14 +123,15 @@ class GeneratedGroupTermsTest {
             + "Last modified (submission),Last modified (grade),Feedback comments",
         rows);
     if (random.nextInt(3) == 0) {
-      grade(0, "--in in");
+      grade(1, "--in in");
     }
     if (Set.copyOf(folderNames).size() < folderNames.size()) {
-      assertThat(grade(1, "--in in --roster sheet.csv")).contains("\"submission\"");
+      assertThat(grade(1, "--in in --roster sheet.csv")).contains("submission,name");
       moodle.importGrades(labFolder.resolve("moodle.csv"));
       assertThat(course.expectedGrades()).containsAllEntriesOf(moodle.grades);
       writeTable("teams.csv", "submission,name", authors);
-      grade(0, "--roster teams.csv");
+      // The teams have no times until the worksheet comes again.
+      grade(1, "--roster teams.csv");
     }
     assertThat(grade(0, "--in in --roster sheet.csv")).doesNotContain("no feedback page");
     moodle.importGrades(labFolder.resolve("moodle.csv"));
@@ -162,18 +163,17 @@ class GeneratedGroupTermsTest {
     course.alone.daysLate = 1;
     course.teams().forEach(team -> submitToCanvas(team, team.members.get(0)));
     downloadFromCanvas("first");
+    // The late student has no time yet.
     switch (random.nextInt(3)) {
-      case 0 -> {
-        grade(0, "--in first --roster groups.csv");
-        grade(0, "--in first --roster gradebook.csv");
-      }
+      case 0 -> grade(1, "--in first --roster groups.csv --roster gradebook.csv");
       case 1 -> {
-        grade(0, "--in first --roster gradebook.csv");
-        grade(0, "--in first --roster groups.csv");
+        grade(1, "--in first --roster gradebook.csv");
+        grade(1, "--in first --roster groups.csv");
       }
       default -> {
-        assertThat(grade(0, "--in first --roster gradebook.csv")).contains("groups' CSV");
-        assertThat(grade(0, "--roster groups.csv")).doesNotContain("groups' CSV");
+        assertThat(grade(1, "--in first --roster gradebook.csv").contains("may be a group's"))
+            .isEqualTo(!canvas.gradesIndividually);
+        assertThat(grade(1, "--roster groups.csv")).doesNotContain("may be a group's");
       }
     }
     giveTimes(course.teams());
@@ -188,7 +188,7 @@ class GeneratedGroupTermsTest {
     String output = grade(pair.daysLate > 0 ? 1 : 0, "--in second --roster gradebook.csv");
     if (pair.daysLate > 0) {
       assertThat(output)
-          .contains("\"submitted\"", pair.members.get(0).last(), pair.members.get(1).last());
+          .contains("submitted", pair.members.get(0).last(), pair.members.get(1).last());
       canvas.grades(CANVAS_COLUMN).clear();
       canvas.importGrades(labFolder.resolve("canvas.csv"));
       assertThat(canvas.grades(CANVAS_COLUMN).keySet()).doesNotContainAnyElementsOf(pair.ids());
@@ -196,17 +196,16 @@ class GeneratedGroupTermsTest {
     }
     checkCanvas();
 
-    if (isDistinctInTables(pair)) {
+    if (!canvas.gradesIndividually && isDistinctInTables(pair)) {
       writeTable("due.csv", "group,due", List.of(List.of(pair.name, "2020-11-05T10:00Z")));
-      assertThat(grade(0, "--roster due.csv")).doesNotContain("no submission yet");
+      grade(0, "--roster due.csv");
       pair.daysLate = 0;
       checkCanvas();
     }
   }
 
   private void writeCanvasTables() throws IOException {
-    // Each member needs their own row.
-    canvas.gradesIndividually = true;
+    canvas.gradesIndividually = random.nextBoolean();
     hasMiddleNames = random.nextBoolean();
     List<List<String>> students =
         new ArrayList<>(List.of(List.of("Points Possible", "", "", "1000")));
@@ -226,11 +225,18 @@ class GeneratedGroupTermsTest {
     writeTable("groups.csv", "name,canvas_user_id,sections,group_name,canvas_group_id", members);
   }
 
+  /**
+   * With individual grades, each member has a copy of the files, and all copies have one number.
+   */
   private void submitToCanvas(Team team, Member uploader) {
-    String name = team.name.isEmpty() ? uploader.sortableName(hasMiddleNames) : team.name;
+    boolean isNamedAfterMembers = team.name.isEmpty() || canvas.gradesIndividually;
     attachment += 2;
-    canvasFiles.put(
-        team, DownloadNames.canvas(name, team.daysLate > 0, uploader.id()) + "_" + attachment);
+    List<String> prefixes = new ArrayList<>();
+    for (Member member : isNamedAfterMembers ? team.members : List.of(uploader)) {
+      String name = isNamedAfterMembers ? member.sortableName(hasMiddleNames) : team.name;
+      prefixes.add(DownloadNames.canvas(name, team.daysLate > 0, member.id()) + "_" + attachment);
+    }
+    canvasFiles.put(team, prefixes);
     Set<String> numbers = Set.of(String.valueOf(attachment), String.valueOf(attachment + 1));
     team.ids().forEach(id -> canvas.attachments.put(id, new HashSet<>(numbers)));
   }
@@ -238,12 +244,13 @@ class GeneratedGroupTermsTest {
   /** A student's file name may begin with numbers too. */
   private void downloadFromCanvas(String download) throws IOException {
     for (Team team : course.teams()) {
-      String prefix = canvasFiles.get(team);
-      folder.upload(download + "/" + prefix + "_", team.points);
-      int split = prefix.lastIndexOf('_') + 1;
-      int next = Integer.parseInt(prefix.substring(split)) + 1;
-      folder.write(
-          download + "/" + prefix.substring(0, split) + next + "_2020_10_notes.txt", team.name);
+      for (String prefix : canvasFiles.get(team)) {
+        folder.upload(download + "/" + prefix + "_", team.points);
+        int split = prefix.lastIndexOf('_') + 1;
+        int next = Integer.parseInt(prefix.substring(split)) + 1;
+        folder.write(
+            download + "/" + prefix.substring(0, split) + next + "_2020_10_notes.txt", team.name);
+      }
     }
   }
 

@@ -70,7 +70,7 @@ class UploadHoldsTest {
     assertThat(upload("r")).isEqualTo(Map.of("101", "80", "102", "50"));
 
     export("EX,", "55.00,");
-    assertThat(folder.grade(1, REFRESH)).containsPattern("Bob Birch.* 50 test points");
+    assertThat(folder.grade(1, REFRESH)).containsPattern("(?s)Bob Birch.*\\s50\\s+test");
     assertThat(upload("r")).isEmpty();
     assertThat(folder.scores("r")).isEqualTo("Ada Ash 800, Bob Birch ");
 
@@ -199,6 +199,10 @@ class UploadHoldsTest {
     change("ada,+100,In hospital,Ray");
     folder.grade(1, "--out r");
     assertThat(upload("r/labs/A")).isEmpty();
+    export("90,", "80,");
+    folder.grade(0, REFRESH);
+    export("85,", "85,");
+    folder.grade(1, REFRESH);
 
     folder.upload("new/ashada_101_9001_", 800);
     folder.upload("new/birchbob_102_9001_", 800);
@@ -211,6 +215,20 @@ class UploadHoldsTest {
         .containsOnlyOnce("<h1>")
         .contains("800 of 1000", "Ada Ash and Bob Birch")
         .doesNotContain("hospital");
+  }
+
+  @Test
+  void pageIsSharedWithAMemberWhoseOtherFilesCount() throws IOException {
+    folder.upload("in/ashada_101_9001_", 800);
+    folder.upload("in/birchbob_102_9001_", 800);
+    folder.grade(0, GRADE_A);
+    folder.upload("new/birchbob_102_9002_", 700);
+    folder.table("r/changes.csv", "student,points,reason|ada,+5,In hospital");
+    folder.grade(0, "--out r --in new");
+
+    assertThat(UploadedFiles.pages(root.resolve("r/canvas-feedback.zip")).values())
+        .hasSize(2)
+        .noneMatch(page -> page.contains("hospital"));
   }
 
   @Test

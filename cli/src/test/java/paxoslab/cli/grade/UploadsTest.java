@@ -58,7 +58,7 @@ class UploadsTest {
                 + "Last modified (submission),Last modified (grade),Feedback comments");
     for (int i = 0; i < groups.length; i++) {
       rows.append(
-          "|Participant %d,%s,Submitted,%s,,1000,Yes,2020-10-28 10:00,-,"
+          "|Participant %d,%s,Submitted,%s,,1000,Yes,2020-10-28T10:00Z,-,"
               .formatted(13 + i, NAMES.get(i), groups[i]));
     }
     folder.table("sheet.csv", rows.toString());
@@ -82,11 +82,11 @@ class UploadsTest {
     folder.upload("in/red_101_9001_", 800);
     folder.table(
         "sheet.csv", CANVAS_HEAD + "Ada Ash,101,,,,|Bob Birch,102,,,,|Cy Cedar,103,,5,,|Di,,,,,");
-    folder.grade(0, GRADE_A);
+    folder.table("groups.csv", "name,id,group|Ada Ash,101,Red|Bob Birch,102,Red");
+    folder.grade(0, GRADE_A + " --roster groups.csv");
     canvas.importGrades(inLabA("canvas.csv"));
     canvas.grades(PART_A).putAll(Map.of("103", "700", "Di", "EX"));
-
-    appeal("Ada Ash");
+    appeal("Red");
     canvas.importGrades(inLabA("canvas.csv"));
     canvas.importFeedback(inLabA("canvas-feedback.zip"));
 
@@ -99,16 +99,11 @@ class UploadsTest {
   void onlyAStudentWhoWorksAloneSeesAnAppealInCanvas() throws IOException {
     canvas.groups.add(Set.of("101", "102"));
     canvas.gradesIndividually = true;
-    folder.upload("in/red_101_9001_", 800);
+    folder.upload("in/ashada_101_9001_", 800);
+    folder.upload("in/birchbob_102_9001_", 800);
     folder.upload("in/cedarcy_103_9002_", 600);
     folder.table("sheet.csv", CANVAS_HEAD + "Ada Ash,101,,,,|Bob Birch,102,,,,|Cy Cedar,103,,,,");
     folder.grade(0, GRADE_A);
-    folder.table("sheet.csv", "name,id,group|Ada Ash,101,Red|Bob Birch,102,Red");
-    folder.grade(0, GRADE_A);
-
-    folder.upload("two/ashada_101_9001_", 800);
-    folder.upload("two/birchbob_102_9001_", 800);
-    folder.grade(0, "--out r --lab A --in two");
     appeal("Bob Birch");
     canvas.importGrades(inLabA("canvas.csv"));
     canvas.importFeedback(inLabA("canvas-feedback.zip"));
@@ -180,8 +175,9 @@ class UploadsTest {
   void studentWhomTheWorksheetLacksIsNotCountedAsOneOfItsRows() throws IOException {
     submitMoodleGroups();
     folder.upload("in/Gold_19_assignsubmission_file/", 500);
+    folder.table("gold.csv", "submission,name,submitted|Gold_19,Gil Gold,@10-28");
 
-    assertThat(folder.grade(0, GRADE_A))
+    assertThat(folder.grade(0, GRADE_A + " --roster gold.csv"))
         .containsPattern("no row .*Gold")
         .doesNotContain("moodle.csv: ");
   }
@@ -245,7 +241,9 @@ class UploadsTest {
   @Test
   void participantNumbersInOwnRosterAreNotUsedAsGroupIds() throws IOException {
     submitMoodleGroups();
-    folder.table("sheet.csv", "name,id,group|Ada,13,Red|Bob,14,Red|Cy,15,Blue|Di,16,Blue");
+    folder.table(
+        "sheet.csv",
+        "name,id,group,submitted|Ada,13,Red,@10-28|Bob,14,Red,|Cy,15,Blue,@10-28|Di,16,Blue,");
 
     folder.grade(0, GRADE_A + " --format moodle");
 

@@ -95,7 +95,7 @@ public final class CanvasNames {
   }
 
   /** True if this number is taken for a user's id when there is no other evidence. */
-  public static boolean looksLikeUserId(String number) {
+  private static boolean looksLikeUserId(String number) {
     return number.length() > MAX_GROUP_DIGITS;
   }
 

@@ -33,6 +33,19 @@ public record LabOutcome(
         .collect(Collectors.toSet());
   }
 
+  /** Canvas's numbers of the files that it has for several students, who are therefore a group. */
+  public Set<String> sharedUploadNumbers() {
+    Map<String, Set<Integer>> owners =
+        decisions.stream()
+            .filter(decision -> decision.version.uploadNumber != null)
+            .collect(
+                Collectors.groupingBy(
+                    decision -> String.valueOf(decision.version.uploadNumber),
+                    Collectors.mapping(decision -> decision.student.person(), Collectors.toSet())));
+    owners.values().removeIf(people -> people.size() == 1);
+    return owners.keySet();
+  }
+
   /** The files that count, or that a corrected time could make count. */
   public Set<SubmissionId> relevantFiles() {
     return decisions.stream()
