@@ -79,7 +79,7 @@ class HiddenResultsTest {
     folder.grade(0, "--in in --only A01,Y01 --out r" + FORMATS);
 
     folder.write("course.json", "{" + FUTURE + "labs: A}");
-    folder.grade(0, "--out r");
+    folder.grade(1, "--out r");
 
     assertShown(false);
   }
