@@ -59,7 +59,7 @@ public record DebuggerBench(CarrierPool pool, Path root) {
     Recording recording = debugger.record(0);
     Figure recorded =
         watch.figure("replaying and recording a node of " + run, watch.cpuSeconds(), "s", target);
-    double megabytes = usedHeap() / 1e6;
+    double megabytes = HarnessBench.heapMegabytes();
     Reference.reachabilityFence(debugger);
 
     Stopwatch stepping = new Stopwatch();
@@ -68,11 +68,6 @@ public record DebuggerBench(CarrierPool pool, Path root) {
         recorded,
         watch.figure("the whole heap with that recording", megabytes, "MB", "fits 512 MB"),
         stepping.figure("the slowest step of " + run, slowest, "ms", "at most 16"));
-  }
-
-  private static long usedHeap() {
-    ManagementFactory.getMemoryMXBean().gc();
-    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
   }
 
   /** The thread's CPU time for everything that the visualizer requests about the slowest step. */

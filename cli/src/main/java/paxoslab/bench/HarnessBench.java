@@ -110,7 +110,7 @@ public record HarnessBench(CarrierPool pool, Solution solution) {
       bench.world.run(3_600_000_000L);
       long calls = bench.world.remoteCalls();
       double perSecond = calls / watch.wallSeconds();
-      double switches = (double) bench.switches() / calls;
+      double switches = (double) bench.stage.switches() / calls;
       String who = clients == 1 ? "one client" : clients + " clients";
       String target = clients == 1 ? "at least 70,000" : "";
       return List.of(
@@ -190,7 +190,7 @@ public record HarnessBench(CarrierPool pool, Solution solution) {
     }
   }
 
-  private static double heapMegabytes() {
+  static double heapMegabytes() {
     System.gc();
     Runtime runtime = Runtime.getRuntime();
     return (runtime.totalMemory() - runtime.freeMemory()) / 1e6;
@@ -211,10 +211,6 @@ public record HarnessBench(CarrierPool pool, Solution solution) {
       world = new World(stage, hosts, Choices.seeded(1), event -> {});
       world.begin();
       world.channel(channel);
-    }
-
-    long switches() {
-      return stage.switches();
     }
 
     void start(int peer, int seq) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apache.commons.io.FileUtils;
 import paxoslab.lab.LabClasses;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
@@ -70,9 +71,7 @@ final class PrecompiledLabs {
     Path labs = Files.createDirectory(root.resolve(Labs.FOLDER));
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
       if (file.getKey().startsWith(Labs.FOLDER + "/")) {
-        Path path = root.resolve(file.getKey());
-        Files.createDirectories(path.getParent());
-        Files.write(path, file.getValue());
+        FileUtils.writeByteArrayToFile(root.resolve(file.getKey()).toFile(), file.getValue());
       }
     }
     return Folders.entries(labs).stream().filter(Labs::isLab).toList();

@@ -10,7 +10,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,11 @@ public final class FaultTrial {
   private @Nullable List<Turn> cheapFirst;
 
   /** One run to make; seeds begin at 1. */
-  public record Turn(LessonMethod lesson, long seed) {}
+  public record Turn(LessonMethod lesson, long seed) {
+    public SeedRun runWith(LessonRunner runner) {
+      return seed == 1 ? runner.runFirst(lesson, seed) : runner.run(lesson, seed);
+    }
+  }
 
   /**
    * A trial of many faults.
@@ -149,27 +152,6 @@ public final class FaultTrial {
     return tally.verdict();
   }
 
-  /**
-   * Plays the suite under its default seeds, cheap runs first, until one says something.
-   *
-   * @param solution a correct one that was changed
-   * @return the first finding, which may be advice; empty if there is none
-   */
-  public Optional<Finding> firstFinding(Solution solution) {
-    try (CarrierPool pool = new CarrierPool()) {
-      LessonRunner runner = new LessonRunner(solution, pool);
-      return cheapFirst().stream()
-          .flatMap(turn -> play(runner, turn).trace().findings().stream())
-          .findFirst();
-    }
-  }
-
-  private static SeedRun play(LessonRunner runner, Turn turn) {
-    return turn.seed == 1
-        ? runner.runFirst(turn.lesson, turn.seed)
-        : runner.run(turn.lesson, turn.seed);
-  }
-
   /** All runs, lesson by lesson. */
   private List<Turn> turns() {
     List<Turn> turns = new ArrayList<>();
@@ -229,7 +211,7 @@ public final class FaultTrial {
     void play(LessonRunner runner, List<Turn> turns) {
       for (Turn turn : turns) {
         if (needs(turn.lesson)) {
-          add(turn.lesson, FaultTrial.play(runner, turn));
+          add(turn.lesson, turn.runWith(runner));
         }
       }
     }

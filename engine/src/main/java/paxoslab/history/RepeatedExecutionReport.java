@@ -30,8 +30,12 @@ import paxoslab.wire.Value;
  * <p>The violation is an immutable {@link Finding} that is built up in copies: {@code saying} sets
  * its text and the diagram's captions, {@code headed} its headline, {@code shownBy} its evidence
  * and source line, {@code because} its cause, and {@code marking} the events to highlight.
+ *
+ * @param onceRule the rule that an operation takes effect exactly once
+ * @param wrongOperation the operation whose wrong result reveals the repetition
  */
-final class RepeatedExecutionReport {
+record RepeatedExecutionReport(
+    ClientResultChecks checks, RuleEntry onceRule, ClientOperation wrongOperation) {
   /**
    * If the retries took at least this long, the text says so, because a server may have forgotten
    * the operation.
@@ -46,21 +50,6 @@ final class RepeatedExecutionReport {
 
   /** The claim that an operation was repeated, in full and as a short headline. */
   private record Hypothesis(String text, String shortHeadline) {}
-
-  private final ClientResultChecks checks;
-
-  /** The rule that an operation takes effect exactly once. */
-  private final RuleEntry onceRule;
-
-  /** The operation whose wrong result reveals the repetition. */
-  private final ClientOperation wrongOperation;
-
-  RepeatedExecutionReport(
-      ClientResultChecks checks, RuleEntry onceRule, ClientOperation wrongOperation) {
-    this.checks = checks;
-    this.onceRule = onceRule;
-    this.wrongOperation = wrongOperation;
-  }
 
   /**
    * Creates the violation.

@@ -13,20 +13,12 @@ import java.util.Set;
  * <p>The candidates are operations that the servers had a chance to execute more than once. To test
  * a candidate, this class adds copies of it to the history, and checks whether the history becomes
  * linearizable. {@link RepeatedExecutionReport} describes the operation that is found.
+ *
+ * @param wrongOperation the operation that returned the wrong result
  */
-final class RepeatedExecutionSearch {
+record RepeatedExecutionSearch(ClientResultChecks checks, ClientOperation wrongOperation) {
   /** The most additional executions of one operation that are considered. */
   private static final int MAX_REPEATS = 20;
-
-  private final ClientResultChecks checks;
-
-  /** The operation that returned the wrong result. */
-  private final ClientOperation wrongOperation;
-
-  RepeatedExecutionSearch(ClientResultChecks checks, ClientOperation wrongOperation) {
-    this.checks = checks;
-    this.wrongOperation = wrongOperation;
-  }
 
   /** Returns an operation whose repetition explains the result, alone or with other repetitions. */
   Optional<ClientOperation> findRepeatedOperation() {

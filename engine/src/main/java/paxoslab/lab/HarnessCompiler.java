@@ -157,10 +157,12 @@ public final class HarnessCompiler {
   private static SolutionException compileFailure(
       String displayName, Path folder, DiagnosticCollector<JavaFileObject> diagnostics) {
     String heading = displayName + " does not compile";
+    // javac lists every overload that doesn't match, and two lines include the first of them.
     String errorLines =
         diagnostics.getDiagnostics().stream()
             .filter(error -> error.getKind() == Diagnostic.Kind.ERROR)
-            .map(error -> "\n  " + describeError(folder, error))
+            .map(error -> CompileErrorText.oneLine(error, 2, file -> relativePath(file, folder)))
+            .map("\n  "::concat)
             .collect(joining());
     return new SolutionException(
         heading + errorLines,
@@ -169,22 +171,6 @@ public final class HarnessCompiler {
 
   private static String relativePath(JavaFileObject file, Path folder) {
     return folder.relativize(Path.of(file.toUri())).toString();
-  }
-
-  private static String describeError(Path folder, Diagnostic<? extends JavaFileObject> error) {
-    // javac lists every overload that doesn't match, and two lines include the first of them.
-    // An error about a newer Java's feature needs only its first line.
-    String message =
-        error
-            .getMessage(Locale.ROOT)
-            .lines()
-            .limit(SolutionCompiler.isLaterJava(error) ? 1 : 2)
-            .map(String::strip)
-            .collect(joining("; "));
-    return error.getSource() == null
-        ? message
-        : "%s:%d: %s"
-            .formatted(relativePath(error.getSource(), folder), error.getLineNumber(), message);
   }
 
   /** Loads the compiled classes, with the engine's class loader as their parent. */

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
@@ -73,5 +74,23 @@ public final class CompileErrorText {
     // Tabs stay, so that the caret is in place however wide they are.
     String margin = source.substring(lineStart, position).replaceAll("[^\\t]", " ");
     return "\n" + line.replaceAll("[\\p{Cc}&&[^\\t]]", " ") + "\n" + margin + "^";
+  }
+
+  /** An error's place and the first lines of its message; only one if it needs a newer Java. */
+  public static String oneLine(
+      Diagnostic<? extends JavaFileObject> error,
+      long maxLines,
+      Function<JavaFileObject, String> fileName) {
+    String message =
+        error
+            .getMessage(Locale.ROOT)
+            .lines()
+            .limit(SolutionCompiler.isLaterJava(error) ? 1 : maxLines)
+            .map(String::strip)
+            .filter(line -> !line.isEmpty())
+            .collect(Collectors.joining("; "));
+    return error.getSource() == null
+        ? message
+        : fileName.apply(error.getSource()) + ":" + error.getLineNumber() + ": " + message;
   }
 }

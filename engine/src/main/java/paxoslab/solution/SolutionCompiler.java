@@ -141,7 +141,7 @@ public final class SolutionCompiler {
     List<String> errors =
         found.getDiagnostics().stream()
             .filter(d -> d.getKind() == Diagnostic.Kind.ERROR)
-            .map(SolutionCompiler::inWords)
+            .map(error -> CompileErrorText.oneLine(error, Long.MAX_VALUE, MemoryFiles::fileName))
             .distinct()
             .toList();
     if (errors.isEmpty()) {
@@ -189,19 +189,5 @@ public final class SolutionCompiler {
   private static boolean isSubpackage(Diagnostic<?> error, String own) {
     return "compiler.err.doesnt.exist".equals(error.getCode())
         && error.getMessage(Locale.ROOT).contains(own + ".");
-  }
-
-  private static String inWords(Diagnostic<? extends JavaFileObject> error) {
-    String message =
-        error
-            .getMessage(Locale.ROOT)
-            .lines()
-            .limit(isLaterJava(error) ? 1 : Long.MAX_VALUE)
-            .map(String::strip)
-            .filter(line -> !line.isEmpty())
-            .collect(Collectors.joining("; "));
-    return error.getSource() == null
-        ? message
-        : MemoryFiles.fileName(error.getSource()) + ":" + error.getLineNumber() + ": " + message;
   }
 }

@@ -1,4 +1,7 @@
 package paxoslab.mutation;
+import paxoslab.solution.Solution;
+import paxoslab.runner.LessonRunner;
+import paxoslab.host.CarrierPool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -76,7 +79,7 @@ class MutationScoreTest {
       throws IOException {
     Path mutantClasses = directory.resolve(String.valueOf(number));
     try {
-      Optional<Finding> finding = trial.firstFinding(mutants.solution(mutant, mutantClasses));
+      Optional<Finding> finding = firstFinding(mutants.solution(mutant, mutantClasses));
       return finding.isPresent()
           ? finding.map(Finding::rule)
           : unitTests.findFailingTest(mutantClasses);
@@ -85,7 +88,11 @@ class MutationScoreTest {
     }
   }
 
-  /** Prints each result immediately, because the whole test takes minutes. */
+  /** Runs the suite, cheap runs first, until one has a violation or a warning. */
+private Optional<Finding> firstFinding(Solution mutant) { try (CarrierPool pool = new CarrierPool()) { LessonRunner runner = new LessonRunner(mutant, pool);
+return trial.cheapFirst().stream().flatMap(turn -> turn.runWith(runner).trace().findings().stream()).findFirst(); } }
+
+/** Prints each result immediately, because the whole test takes minutes. */
   private static void printProgress(List<String> log, int total, int survived) {
     System.out.printf(
         Locale.ROOT,

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 import paxoslab.bundle.Bundle;
 import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.ClassArchive;
@@ -101,9 +102,7 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
 
   private void unpack() throws IOException {
     for (Map.Entry<String, byte[]> file : bundle.contents().entrySet()) {
-      Path path = folder.resolve(file.getKey());
-      Files.createDirectories(path.getParent());
-      Files.write(path, file.getValue());
+      FileUtils.writeByteArrayToFile(folder.resolve(file.getKey()).toFile(), file.getValue());
     }
   }
 

@@ -1,5 +1,6 @@
 package paxoslab.cli.common;
 
+import java.io.FilterWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringWriter;
@@ -112,25 +113,21 @@ public record Terminal(Shell shell, String launcher, Charset charset) {
   }
 
   /** A writer that adapts what it has received whenever it is flushed. */
-  Writer writer(OutputStream out) {
+  Writer writer(OutputStream sink) {
     StringWriter pending = new StringWriter();
-    return new Writer() {
-      @Override
-      public void write(char[] text, int offset, int length) {
-        pending.write(text, offset, length);
-      }
+    return new FilterWriter(pending) {
 
       @Override
       public void flush() throws IOException {
         byte[] bytes = adapt(pending.toString()).getBytes(charset);
         pending.getBuffer().setLength(0);
-        out.write(bytes);
+        sink.write(bytes);
       }
 
       @Override
       public void close() throws IOException {
         flush();
-        out.close();
+        sink.close();
       }
     };
   }

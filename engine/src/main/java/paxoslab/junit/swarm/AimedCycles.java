@@ -192,17 +192,10 @@ final class AimedCycles {
     boolean onlyMajorities = random.onceIn(3);
     SwarmRandom majorityRandom = random.fork(); // Drawn in both cases, to keep the later draws.
     if (onlyMajorities) {
-      return healMajorities(majorityRandom);
+      return faults.healMajorities(majorityRandom);
     }
     List<Integer> healed = network.servers();
     faults.healAll();
-    network.noteHealed(healed);
-    return healed;
-  }
-
-  /** Ends the faults for the smallest majority of each group, and returns the healed servers. */
-  private List<Integer> healMajorities(SwarmRandom random) {
-    List<Integer> healed = faults.healMajorities(random);
     network.noteHealed(healed);
     return healed;
   }
@@ -347,7 +340,7 @@ final class AimedCycles {
     int count = large ? LARGE_VOLUME : SMALL_VOLUME;
     faults.reconnectClients();
     // The disconnected servers miss these operations, and have to catch up later.
-    List<Integer> healed = healMajorities(random.fork());
+    List<Integer> healed = faults.healMajorities(random.fork());
     if (random.onceIn(2)) {
       network.addRule(
           Rule.duplicate(/* probability= */ 0.3, /* withinMicros= */ 10L * MILLI * count));
@@ -370,11 +363,11 @@ final class AimedCycles {
 
   /** Checks that unusual values survive snapshots and restarts, and reach lagging servers. */
   private void writeAndReadEdgeValues(SwarmRandom random) {
-    List<Integer> healed = healMajorities(random.fork());
+    List<Integer> healed = faults.healMajorities(random.fork());
     workload.writeEdgeValues(healed, random.fork());
     workload.fill(SMALL_VOLUME, healed, faults.connectedClients(), random.fork());
     faults.crashAndRestart(healed);
-    workload.readEdgeValues(healMajorities(random.fork()), random.fork());
+    workload.readEdgeValues(faults.healMajorities(random.fork()), random.fork());
     faults.healAll();
   }
 }

@@ -264,8 +264,9 @@ final class SwarmFaults {
 
   /**
    * Ends the faults for the smallest majority of each group and for all servers outside the groups,
-   * and returns these servers. The others are isolated, though clients still reach them if there is
-   * only one group. No running server is restarted, because that could hide that it is stuck.
+   * and notes and returns these servers. The others are isolated, though clients still reach them
+   * if there is only one group. No running server is restarted, because that could hide that it is
+   * stuck.
    */
   List<Integer> healMajorities(SwarmRandom random) {
     List<Integer> isolated = new ArrayList<>();
@@ -297,6 +298,7 @@ final class SwarmFaults {
       network.partition(Stream.concat(Stream.of(side), isolated.stream().map(List::of)).toList());
     }
     toCrash.forEach(this::crash);
+    network.noteHealed(healed);
     return healed;
   }
 

@@ -104,19 +104,15 @@ public final class SwarmRun {
     if (replaced) {
       requireProgressAfterRareMoment();
     } else {
-      workload.requireProgress(healMajorities(), faults.connectedClients(), random.fork());
+      workload.requireProgress(
+          faults.healMajorities(random.fork()), faults.connectedClients(), random.fork());
     }
   }
 
   /** A rare moment has had its own operations, so a burst after it would only cost time. */
   private void requireProgressAfterRareMoment() {
-    workload.requireOneRequestEach(healMajorities(), faults.connectedClients(), random.fork());
-  }
-
-  private List<Integer> healMajorities() {
-    List<Integer> healed = faults.healMajorities(random.fork());
-    network.noteHealed(healed);
-    return healed;
+    workload.requireOneRequestEach(
+        faults.healMajorities(random.fork()), faults.connectedClients(), random.fork());
   }
 
   private RandomFault drawFault() {
