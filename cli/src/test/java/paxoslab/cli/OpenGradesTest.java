@@ -123,7 +123,7 @@ class OpenGradesTest {
     handIn("in/ann");
 
     assertThat(grade("in", "submission,submitted\nann,2024-03-02 11:00\n")).isEqualTo(1);
-    assertThat(lab.err()).contains("course.json:1: ");
+    assertThat(lab.out()).contains("course.json:1");
     assertThat(scores()).isEqualTo(Map.of("ann", ""));
   }
 
@@ -138,7 +138,7 @@ class OpenGradesTest {
 
   @Test
   void wronglyMergedStudentsGetTheirOwnGradesBack() throws IOException {
-    String ann = "submission,name,email,id\nann,Ann Lee,ann@u,7\n";
+    String ann = "submission,name,email,id,submitted\nann,Ann Lee,ann@u,7,2024-03-01 11:00\n";
     String bob = "submission,name,email,id,submitted\nbob,Bob Roe,bob@u,7,2024-03-02 11:00\n";
     handIn("one/ann");
     handIn("two/bob");
@@ -152,7 +152,7 @@ class OpenGradesTest {
 
     Files.writeString(answers, "same person,question\nno,1\n");
     Files.writeString(root.resolve("r/changes.csv"), "student,points,reason\nAnn Lee,+1,A talk\n");
-    assertThat(grade("two", bob)).isZero();
+    assertThat(grade("two", bob)).as(lab::out).isZero();
     assertThat(scores()).isEqualTo(Map.of("Ann Lee", "11", "Bob Roe", "5"));
   }
 }

@@ -19,6 +19,7 @@ import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Roster;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.results.StageLinks;
 
 /**
  * The scores of one stage (milestone), read from the folder into which it was graded. {@link
@@ -27,9 +28,13 @@ import paxoslab.course.results.ResultFolder;
  * @param name the name of the stage's folder
  * @param scores each student's score, which is empty while their grade is on hold
  * @param maxPoints the stage's maximum points
+ * @param isIncomplete true if a student without a score may yet get one
  */
 public record StageSum(
-    String name, Map<Student, Optional<BigDecimal>> scores, BigDecimal maxPoints) {
+    String name,
+    Map<Student, Optional<BigDecimal>> scores,
+    BigDecimal maxPoints,
+    boolean isIncomplete) {
   private static final List<String> COLUMNS =
       List.of("submission", "name", "email", "score", "points");
 
@@ -64,9 +69,13 @@ public record StageSum(
       BigDecimal sum = BigDecimal.ZERO;
       // A sum is on hold if the student's identity is in doubt, or if any stage's grade is on hold.
       boolean isOnHold = !student.holds().isEmpty();
-      for (Map<Integer, Optional<BigDecimal>> stage : scoresByStageAndPerson) {
+      for (int i = 0; i < stages.size(); i++) {
         Optional<BigDecimal> score =
-            stage.getOrDefault(student.person(), Optional.of(BigDecimal.ZERO));
+            scoresByStageAndPerson
+                .get(i)
+                .getOrDefault(
+                    student.person(),
+                    stages.get(i).isIncomplete ? Optional.empty() : Optional.of(BigDecimal.ZERO));
         isOnHold |= score.isEmpty();
         sum = sum.add(score.orElse(BigDecimal.ZERO));
         row.add(score.map(BigDecimal::toPlainString).orElse(CourseTotal.OPEN));
@@ -89,6 +98,10 @@ public record StageSum(
       byPerson.put(personNumbers.get(i), scores.get(students.get(i)));
     }
     return byPerson;
+  }
+
+  public boolean hasOpenGrades() {
+    return isIncomplete || scores.containsValue(Optional.<BigDecimal>empty());
   }
 
   /** Reads and checks the grades in these results folders. */
@@ -121,7 +134,12 @@ public record StageSum(
             known, score.isEmpty() ? Optional.empty() : Optional.of(parseNumber(score, file, row)));
         maxPoints = maxPoints.max(parseNumber(table.cell(row, "points"), file, row));
       }
-      stages.add(new StageSum(String.valueOf(folder.getFileName()), scores, maxPoints));
+      stages.add(
+          new StageSum(
+              String.valueOf(folder.getFileName()),
+              scores,
+              maxPoints,
+              new StageLinks(new ResultFolder(folder)).isIncomplete()));
     }
     return stages;
   }

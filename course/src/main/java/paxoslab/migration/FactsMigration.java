@@ -43,8 +43,8 @@ final class FactsMigration {
     this.open = open;
   }
 
-  /** Converts the facts in place, given the dates that waited for these people's first files. */
-  void migrate(List<WaitingDates.Entry> waiting) {
+  /** Converts the facts in place, given by person the free days that waited for their files. */
+  void migrate(Map<Integer, Integer> waitingFreeDays) {
     Map<Integer, List<JsonObject>> versions = byPerson(objectsIn(lab.get("versions")), "author");
     Map<Integer, List<JsonObject>> oldDeadlines =
         byPerson(objectsIn(lab.get("deadlines")), "student");
@@ -55,9 +55,12 @@ final class FactsMigration {
         add(freeDays, person(kept, "student"), "ROSTER", kept.get("days"));
       }
     }
-    waiting.stream()
-        .filter(entry -> !versions.containsKey(entry.person()))
-        .forEach(this::addWaiting);
+    waitingFreeDays.forEach(
+        (person, days) -> {
+          if (!versions.containsKey(person)) {
+            add(freeDays, person, "ROSTER", new JsonPrimitive(days));
+          }
+        });
     versions.forEach(this::convertVersions);
 
     lab.asMap().keySet().retainAll(Set.of("versions"));
@@ -108,24 +111,6 @@ final class FactsMigration {
     JsonObject due = date(textIn(old, "due"), textIn(notes, "unreadDue"));
     due.addProperty("isExtension", textIn(notes, "isExtension").equals("true"));
     return due;
-  }
-
-  /**
-   * Nobody said which lab a waiting deadline is for, so a late grade is held until somebody does.
-   */
-  private void addWaiting(WaitingDates.Entry entry) {
-    if (entry.lateDays() != null) {
-      add(freeDays, entry.person(), "ROSTER", new JsonPrimitive(entry.lateDays()));
-    }
-    if (entry.due() != null) {
-      JsonObject due =
-          date(
-              "",
-              "%s has the deadline %s, for an unknown lab"
-                  .formatted(WaitingDates.FILE, entry.due()));
-      due.addProperty("isExtension", true);
-      add(deadlines, entry.person(), "PLATFORM", due);
-    }
   }
 
   private void convertVersions(int person, List<JsonObject> versions) {

@@ -97,7 +97,8 @@ public final class FolderMigration implements Closeable {
         new FolderVersion(FolderVersion.CURRENT, List.copyOf(assumed)).save(folder);
       }
     }
-    if (!planned.outdated.isEmpty()) {
+    // A rejected command leaves a folder with only its lock.
+    if (!planned.outdated.isEmpty() && !(planned.files.isEmpty() && assumed.isEmpty())) {
       listener.converted(
           results.root(),
           assumed.stream()

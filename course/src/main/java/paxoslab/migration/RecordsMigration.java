@@ -128,7 +128,7 @@ final class RecordsMigration {
       for (Map.Entry<String, JsonElement> lab : labs.entrySet()) {
         ResultFolder folder = lab.getKey().isEmpty() ? top : top.lab(lab.getKey());
         new FactsMigration(lab.getValue().getAsJsonObject(), people, peopleWithOpenGrade(folder))
-            .migrate(waiting.entries);
+            .migrate(waiting.freeDays);
       }
     }
     saved.remove("pending");

@@ -149,6 +149,8 @@ public final class GradingPipeline implements Closeable {
 
   /** Records a batch of submissions and the rosters that came with it. Either may be absent. */
   void add(Delivery delivery) throws IOException {
+    LostDatesCheck lostDates = new LostDatesCheck(course, delivery);
+    lostDates.requireNoneWaiting();
     List<RosterFile> rosters = new ArrayList<>();
     for (Path file : delivery.rosters()) {
       RosterFile roster = RosterFile.read(file, submissionNames(delivery), course.rubric().zone());
@@ -163,6 +165,11 @@ public final class GradingPipeline implements Closeable {
     }
     notices.addAll(
         new DeliveryRecorder(contents.facts, delivery, course.namedLab()).record(rosters));
+    if (!contents.facts.holdsOnlyForResults) {
+      for (RosterFile roster : rosters) {
+        lostDates.requireNoneUnused(roster);
+      }
+    }
     delivery.submissions().forEach(submission -> delivered.put(submission.id(), submission));
   }
 
@@ -295,7 +302,7 @@ public final class GradingPipeline implements Closeable {
       contents.writtenGrades.addUploads(files).save();
       listener.totalWritten(book, files);
     } else {
-      new StageSums(course, export.stages()).write(facts.people).forEach(listener::stageSumWritten);
+      new StageSums(course, export.stages()).write(facts.people, labs, listener);
     }
     facts.save(course.results());
 

@@ -31,20 +31,19 @@ public final class MergedFolders {
   final boolean startsCourse;
 
   private final Course course;
-  private final PipelineListener listener;
 
   public MergedFolders(
       Course course, List<ResultFolder> folders, List<Path> rosters, PipelineListener listener)
       throws IOException {
     this.course = course;
-    this.listener = listener;
+
     Set<Path> seen = new HashSet<>();
     List<ResultFolder> unusable = new ArrayList<>();
     for (ResultFolder folder : folders) {
       if (!folder.exists() && !course.hasResults(folder)) {
         unusable.add(folder);
       } else if (seen.add(folder.root().toRealPath())) {
-        classify(folder);
+        classify(folder, rosters);
       }
     }
     // Among shards, a folder without results may be that of a shard that hasn't run yet.
@@ -69,7 +68,7 @@ public final class MergedFolders {
     }
   }
 
-  private void classify(ResultFolder folder) throws IOException {
+  private void classify(ResultFolder folder, List<Path> rosters) throws IOException {
     for (CourseLab lab : course.labs()) {
       boolean isBackup = lab.results().earlier().contains(folder);
       ResultFolder labFolder = isBackup ? folder : lab.folderIn(folder);
@@ -90,11 +89,14 @@ public final class MergedFolders {
       throw noResultsError(folder);
     } else if (record.isPresent()) {
       shards.add(new ShardedDownload.Part(folder, record.get()));
+    } else if (Files.exists(folder.root().resolve(PartRecord.FILE))) {
+      throw new CourseException(
+          folder.root().resolve(PartRecord.FILE) + " is damaged; run that shard's command again");
     } else if (!isTarget(folder)) {
       unrecorded.add(folder);
     }
-    if (folder.isWithoutHiddenFiles()) {
-      listener.warn(
+    if (folder.isWithoutHiddenFiles() && (rosters.isEmpty() || course.rubricFile() == null)) {
+      throw new CourseException(
           folder.root()
               + " has lost its hidden files, which hold the roster and rubric; copy them too, or name both with --roster and --rubric");
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import paxoslab.course.CourseException;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
@@ -72,6 +73,9 @@ public final class PartMerge {
       addRosters(rosters);
     }
     List<MergedDownload> downloads = addShards(rosters);
+    for (ShardedDownload.Part shard : folders.shards) {
+      requireEarlierDownloads(shard);
+    }
     checkIncoming();
 
     pipeline.commit(/* runsTests= */ false);
@@ -123,10 +127,9 @@ public final class PartMerge {
     List<InspectedSubmission> submissions = new UnrecordedParts(parts).addTo(pipeline, rosters);
     for (PartResults results : collectResults(parts, submissions)) {
       for (FolderContents part : parts) {
-        results.addRemaining(part);
+        results.addRemaining(part, pipeline.contents.facts.submissions(results.lab.key()).keySet());
       }
     }
-    listener.shardRecordsMissing(folders.unrecorded);
   }
 
   /** Adds the shards' downloads to the pipeline, oldest first, and collects their results. */
@@ -159,6 +162,22 @@ public final class PartMerge {
     return merged;
   }
 
+  /** A reused shard's folder supplies only its last download, so the totals could lack a lab. */
+  private void requireEarlierDownloads(ShardedDownload.Part shard) throws IOException {
+    for (CourseLab lab : shard.record().isReused() ? course.labs() : List.<CourseLab>of()) {
+      boolean isInLastDownload =
+          shard.record().submissions().stream()
+              .anyMatch(submission -> submission.labs().contains(lab.key()));
+      if (!isInLastDownload
+          && !lab.folderIn(shard.folder()).names().isEmpty()
+          && pipeline.contents.facts.submissions(lab.key()).isEmpty()) {
+        throw new CourseException(
+            "%s also has %s, but supplies only its last download; merge it into the folder that has the earlier ones"
+                .formatted(shard.folder().root(), lab.title()));
+      }
+    }
+  }
+
   private List<FolderContents> loadParts(List<ResultFolder> parts) throws IOException {
     List<FolderContents> contents = new ArrayList<>();
     for (ResultFolder part : parts) {
@@ -178,11 +197,10 @@ public final class PartMerge {
       PartResults results = new PartResults(lab);
       for (FolderContents part : parts) {
         results.addListed(part, submissions);
-        List<PointChange.Row> conflicts = pipeline.contents.changes(lab).addAll(part.changes(lab));
-        for (PointChange.Row row : conflicts) {
-          listener.warn(
-              "%s isn't merged, because %s has that change with other points; correct it there"
-                  .formatted(row.location(), lab.results().root().resolve(ResultFolder.CHANGES)));
+        for (PointChange.Row row : pipeline.contents.changes(lab).addAll(part.changes(lab))) {
+          throw new CourseException(
+              "%s has other points than the same change in another folder; give both the same"
+                  .formatted(row.location()));
         }
       }
       byLab.add(results);

@@ -58,7 +58,7 @@ public record PartRecord(
     Set<String> share,
     List<String> rosters,
     Map<String, SubmissionOrigin> origins) {
-  private static final String FILE = ".part.json";
+  static final String FILE = ".part.json";
   private static final String ROSTER_FOLDER = ".part-roster";
   private static final int VERSION = 2;
 
@@ -190,10 +190,7 @@ public record PartRecord(
   }
 
   List<Path> rostersIn(ResultFolder folder) {
-    return rosters.stream()
-        .map(folder.root().resolve(ROSTER_FOLDER)::resolve)
-        .filter(Files::isRegularFile)
-        .toList();
+    return rosters.stream().map(folder.root().resolve(ROSTER_FOLDER)::resolve).toList();
   }
 
   List<String> names() {

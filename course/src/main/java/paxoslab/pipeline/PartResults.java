@@ -63,8 +63,8 @@ final class PartResults {
   /**
    * Collects all other results of a part, without checking the settings that they were graded with.
    */
-  void addRemaining(FolderContents part) throws IOException {
-    readRepriced(part, part.facts.submissions(lab.key()).keySet()).forEach(found::putIfAbsent);
+  void addRemaining(FolderContents part, Collection<SubmissionId> versions) throws IOException {
+    readRepriced(part, versions).forEach(found::putIfAbsent);
   }
 
   /** True if a result was graded with the same grader, rubric, tests and secret as the sample. */

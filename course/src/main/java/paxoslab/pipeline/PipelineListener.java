@@ -68,11 +68,8 @@ public interface PipelineListener {
   /** All files were written; {@code people} has any open questions about students' identities. */
   default void finished(CoursePeople people, List<LabGrades> labs) throws IOException {}
 
-  /**
-   * These merged folders don't record which shard they are, so only a roster can show who is
-   * missing.
-   */
-  default void shardRecordsMissing(List<ResultFolder> parts) {}
+  /** An earlier stage has open grades, so that some sums are open. */
+  default void stageIsOpen(Path folder) {}
 
   /**
    * A shard's results for these submissions aren't merged, because a shard that started later

@@ -124,7 +124,7 @@ record ShardedDownload(List<Part> parts) {
               : course.inspect(List.of(new Submission(listed.name(), repaired.get()))));
     }
     for (Part part : parts) {
-      warnAboutLeftOut(course, part, pipeline.listener);
+      reportSuperseded(part, pipeline.listener);
     }
     Instant firstSeen = newest.record.listed();
     return new Delivery(
@@ -155,12 +155,8 @@ record ShardedDownload(List<Part> parts) {
         .collect(Collectors.toSet());
   }
 
-  /**
-   * Reports the results in a shard's folder that the merge ignores: those of submissions that the
-   * newest list lacks, and those of earlier downloads.
-   */
-  private void warnAboutLeftOut(Course course, Part part, PipelineListener listener)
-      throws IOException {
+  /** Reports a shard's submissions that the merge ignores, because the newest list lacks them. */
+  private void reportSuperseded(Part part, PipelineListener listener) throws IOException {
     Set<SubmissionId> current = submissionIds();
     HandedInFolder archives = new HandedInFolder(part.folder);
     List<String> superseded = new ArrayList<>();
@@ -171,11 +167,6 @@ record ShardedDownload(List<Part> parts) {
     }
     if (!superseded.isEmpty()) {
       listener.submissionsSuperseded(part.folder, superseded);
-    }
-    if (part.record.isReused() && !course.hasResults(course.results())) {
-      listener.warn(
-          part.folder.root()
-              + " supplies only its last download; merge it into the folder that has the earlier ones");
     }
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import paxoslab.course.CourseException;
+import paxoslab.course.Hold.Reason;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.results.StageLinks;
@@ -34,23 +35,37 @@ record StageSums(Course course, List<Path> named) {
     var unused = StageSum.read(earlier());
   }
 
-  /** Returns the files that it wrote. Call it after the stage's grades are exported. */
-  List<Path> write(CoursePeople people) throws IOException {
-    List<Path> files = new ArrayList<>();
+  /** Call it after the stage's grades are exported. */
+  void write(CoursePeople people, List<LabGrades> labs, PipelineListener listener)
+      throws IOException {
     StageLinks links = new StageLinks(course.results());
+    links.saveIncomplete(labs.stream().anyMatch(StageSums::mayLackStudents));
     if (!earlier().isEmpty()) {
       links.saveEarlier(earlier());
-      files.add(writeSum(course.results(), people));
+      listener.stageSumWritten(writeSum(course.results(), people));
+      for (Path stage : earlier()) {
+        if (StageSum.read(List.of(stage)).get(0).hasOpenGrades()) {
+          listener.stageIsOpen(stage);
+        }
+      }
     }
     for (ResultFolder later : links.later()) {
       if (Files.exists(later.root().resolve("sum.csv"))) {
         course.migration().migrateOther(later);
         try (Closeable lock = later.lock()) {
-          files.add(writeSum(later, CoursePeople.load(later)));
+          listener.stageSumWritten(writeSum(later, CoursePeople.load(later)));
         }
       }
     }
-    return files;
+  }
+
+  private static boolean mayLackStudents(LabGrades lab) {
+    return lab.outcome().roster().students().stream()
+        .anyMatch(
+            student ->
+                student.isHeldFor(Reason.UNKNOWN_AUTHORS)
+                    || student.isHeldFor(Reason.UNKNOWN_GROUP)
+                    || (student.submission().isEmpty() && student.isHeldFor(Reason.NO_RESULT)));
   }
 
   private static Path writeSum(ResultFolder stage, CoursePeople people) throws IOException {

@@ -9,8 +9,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import paxoslab.course.CourseException;
 import paxoslab.course.DownloadEntry;
+import paxoslab.course.RosterRow;
+import paxoslab.course.people.RosterEntry;
+import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.SubmissionIndex;
 import paxoslab.course.versions.CourseFacts;
@@ -19,7 +25,7 @@ import paxoslab.course.versions.InspectedSubmission;
 
 /**
  * The folders in a merge that have no {@link PartRecord}, such as ordinary results folders. They
- * don't list all submissions of the class, so the merge can't detect missing results.
+ * don't list all submissions of the class, so only a roster can show that results are missing.
  */
 record UnrecordedParts(List<FolderContents> parts) {
   private record LabAndName(String lab, String submissionName) {}
@@ -32,9 +38,20 @@ record UnrecordedParts(List<FolderContents> parts) {
     Course course = pipeline.course;
     CourseFacts facts = pipeline.contents.facts;
     List<InspectedSubmission> submissions = countingSubmissions();
+    List<DownloadEntry> students =
+        submissions.stream()
+            .map(InspectedSubmission::name)
+            .distinct()
+            .map(SubmissionIndex::inferEntry)
+            .toList();
+    Delivery delivery =
+        new Delivery(submissions, students, rosters, Set.of(), Instant.now(), Map.of());
+    pipeline.requireLab(delivery);
     for (FolderContents part : parts) {
       if (course.hasResults(course.results())) {
-        facts.addToUsedFolder(part.facts);
+        facts.addToUsedFolder(
+            part.facts,
+            course.labs().stream().filter(CourseLab::isChosen).map(CourseLab::key).toList());
       } else {
         facts.addToNewFolder(part.facts);
       }
@@ -44,17 +61,41 @@ record UnrecordedParts(List<FolderContents> parts) {
             .forEach(sheet -> pipeline.worksheets.add(0, sheet));
       }
     }
-    List<DownloadEntry> students =
-        submissions.stream()
-            .map(InspectedSubmission::name)
-            .distinct()
-            .map(SubmissionIndex::inferEntry)
-            .toList();
     // Adding the submissions records them as one download, so restore their original grouping.
     List<SubmissionIndex.LabSubmission> indexBeforeMerge = facts.people.submissions().all();
-    pipeline.add(new Delivery(submissions, students, rosters, Set.of(), Instant.now(), Map.of()));
+    pipeline.add(delivery);
     facts.people.submissions().restoreDownloads(indexBeforeMerge);
+    for (Path roster : rosters) {
+      requireDatedFiles(roster, delivery, pipeline);
+    }
     return submissions;
+  }
+
+  /** Throws if a roster has a time for files that no part has, as when a part was forgotten. */
+  private void requireDatedFiles(Path file, Delivery delivery, GradingPipeline pipeline)
+      throws IOException {
+    Set<String> names =
+        delivery.submissions().stream().map(InspectedSubmission::name).collect(Collectors.toSet());
+    Predicate<RosterRow> hasFiles =
+        row -> row.submission().equals("*") || names.contains(row.submission());
+    for (FolderContents folder :
+        Stream.concat(parts.stream(), Stream.of(pipeline.contents)).toList()) {
+      Set<Integer> authors =
+          folder.computeOutcomes().values().stream()
+              .flatMap(outcome -> outcome.decisions().stream())
+              .filter(version -> names.contains(version.files().name()))
+              .map(version -> version.student.person())
+              .collect(Collectors.toSet());
+      hasFiles = hasFiles.or(row -> authors.contains(folder.facts.people.findPerson(row)));
+    }
+    for (RosterEntry entry : RosterFile.read(file, names, pipeline.course.rubric().zone()).rows()) {
+      RosterRow row = entry.student();
+      if (row.submitted() != null && !hasFiles.test(row)) {
+        throw new CourseException(
+            "%s: %s has a time, but no submission in these folders; merge the missing folder too, or leave the row out"
+                .formatted(file, row.name()));
+      }
+    }
   }
 
   /**

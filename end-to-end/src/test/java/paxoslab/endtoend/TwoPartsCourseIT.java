@@ -49,7 +49,7 @@ class TwoPartsCourseIT extends CourseScenario {
     staff.succeed(grade + "../submissions/zoe.zip --shard 1/2 --out ../part1");
     staff.succeed(grade + "../submissions/zoe.zip --shard 2/2 --out ../part2");
 
-    String merge = "./lab grade --roster ../november.csv --out ../term --merge ../part2";
+    String merge = "./lab grade --lab B --roster ../november.csv --out ../term --merge ../part2";
     assertThat(staff.run(merge).exitsWith(1).text()).contains("1/2");
     staff.succeed(merge + " ../part1");
     assertThat(home.read("term/grades.csv")).contains("zoe,,60,40,100");

@@ -31,6 +31,7 @@ import paxoslab.pipeline.CourseLab;
 import paxoslab.pipeline.LabGrades;
 import paxoslab.pipeline.MissingResults;
 import paxoslab.pipeline.PipelineListener;
+import paxoslab.report.Shell;
 
 /**
  * Prints the progress and outcome of {@code ./lab grade} as the pipeline reports them, and
@@ -65,12 +66,6 @@ final class GradeConsole implements PipelineListener {
 
   /** The last lab title printed, so that it isn't repeated. */
   private @Nullable String lastHeading;
-
-  /**
-   * True if a merged folder doesn't say which shard it is, so that a missing shard could go
-   * unnoticed.
-   */
-  private boolean mayLackShards;
 
   /** The course's totals, once they are written. */
   private List<CourseTotal.Row> totalRows = List.of();
@@ -215,24 +210,14 @@ final class GradeConsole implements PipelineListener {
     new UploadReport(surroundings, course.results(), book.total(), book.uploads())
         .print(new SavedWorksheets(course.results()).all());
     totalRows = book.total().rows();
-    List<String> withoutResults =
-        book.total().rows().stream()
-            .filter(CourseTotal.Row::isEmpty)
-            .map(row -> row.student().name())
-            .toList();
-    if (mayLackShards && !withoutResults.isEmpty()) {
-      warn("in the roster, but without a result: " + PrintableNames.firstFew(withoutResults));
-    }
   }
 
   @Override
-  public void shardRecordsMissing(List<ResultFolder> parts) {
-    mayLackShards = true;
-    List<String> names = parts.stream().map(part -> surroundings.named(part.root())).toList();
-    warn(
-        "no record of a shard in "
-            + PrintableNames.firstFew(names)
-            + ", so check that nobody is missing");
+  public void stageIsOpen(Path folder) {
+    note(
+        "Some sums are open; ./lab grade --out %s lists the grades that they wait for."
+            .formatted(Shell.ofProcess().path(surroundings.named(folder))));
+    status = ExitStatus.FAILED;
   }
 
   @Override

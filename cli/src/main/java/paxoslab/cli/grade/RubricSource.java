@@ -1,7 +1,6 @@
 package paxoslab.cli.grade;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.Surroundings;
+import paxoslab.cli.common.UserError;
 import paxoslab.course.CourseException;
 import paxoslab.migration.FolderMigration;
 import paxoslab.migration.FolderMigration.AmendedRubric;
@@ -62,14 +62,13 @@ public final class RubricSource {
     if (path != null) {
       warnIfReplaced(file, path);
     } else if (Files.isRegularFile(file) && defaultTo(file)) {
-      PrintWriter err = surroundings.err();
-      // named() shortens the path for display.
-      err.println("using " + surroundings.named(file) + "; --rubric chooses another file");
-      boolean ignoresDifferentFile = hasTrustedLocalFile && Files.mismatch(file, localFile) >= 0;
-      if (ignoresDifferentFile) {
-        err.println(
-            "warning: the course.json in this folder differs, and is ignored; --rubric course.json uses it");
+      if (hasTrustedLocalFile && Files.mismatch(file, localFile) >= 0) {
+        throw new UserError(
+            "%s and %s differ; name the one that counts with --rubric".formatted(file, localFile));
       }
+      surroundings
+          .err()
+          .println("using " + surroundings.named(file) + "; --rubric chooses another file");
     }
   }
 

@@ -109,7 +109,8 @@ class GeneratedCoursesTest {
     Path student = writeStudentsFiles();
     ResultFolder results = new ResultFolder(scratch.resolve("results"));
     staff.setSecret("s");
-    run(staff, "grade", "--in", "in", "--out", results.root().toString());
+    // The course has a penalty but no deadline, which only an autograder's format accepts.
+    run(staff, "grade", "--in", "in", "--out", results.root().toString(), "--format", "autolab");
 
     assertThat(CourseFile.ofProject(student).labs()).map(Assignment::name).isEqualTo(names);
     for (LabContents contents : TaughtLabs.listed(root)) {
@@ -288,6 +289,8 @@ class GeneratedCoursesTest {
                 root.resolve("in/ada").toString(),
                 "--rubric",
                 "rubric.json",
+                "--format",
+                "gradescope",
                 "--out",
                 "results"));
     arguments.addAll(Files.readAllLines(source.resolve("options")));

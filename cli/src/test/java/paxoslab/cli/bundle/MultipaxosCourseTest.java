@@ -138,9 +138,19 @@ class MultipaxosCourseTest {
 
   /** Grades each lab's download, and returns the student's row of the gradebook. */
   private String grade() throws IOException {
+    Path roster = Files.writeString(staff.resolve("class.csv"), "name\nada\n");
+    run(staff, "grade", "--roster", roster.toString(), "--out", results.toString());
     try (Stream<Path> labs = Files.list(downloads)) {
       for (Path lab : labs.sorted().toList()) {
-        run(staff, "grade", "--in", lab.toString(), "--out", results.toString());
+        run(
+            staff,
+            "grade",
+            "--lab",
+            lab.getFileName().toString(),
+            "--in",
+            lab.toString(),
+            "--out",
+            results.toString());
       }
     }
     assertNoRaftIn(results);

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.cli.common.Lab;
+import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.course.grading.HandedIn;
 
 /**
@@ -27,6 +29,7 @@ class CourseChoiceTest {
 
   @Test
   void rubricThatReplacesTheCourseFileIsReportedByEveryCommand() throws IOException {
+    folder.removePenalty();
     folder.write("other.json", "{\"leaveOut\": \"B C D E F G\"}");
 
     assertThat(folder.grade(0, "--in in --out r --rubric other.json"))
@@ -68,5 +71,18 @@ class CourseChoiceTest {
     // Three days cost 37.5% of 55 points.
     assertThat(folder.scores("r")).isEqualTo("ada 34.38");
     assertThat(folder.read("r/html/students/ada.html")).contains("Übung {1,}", "37.5%");
+  }
+
+  @Test
+  void twoDifferentCourseFilesNeedAChoice() throws IOException {
+    folder.write("desk/course.json", "{\"leaveOut\": \"B C D E F G\"}");
+    Lab lab = new Lab(root, new VerdictWorkers());
+    String command = "grade --in ../in --out r";
+
+    assertThat(lab.runIn(root.resolve("desk"), command.split(" "))).isEqualTo(2);
+    assertThat(lab.err()).contains("--rubric");
+    assertThat(lab.runIn(root.resolve("desk"), (command + " --rubric course.json").split(" ")))
+        .isZero();
+    assertThat(folder.scores("desk/r")).isEqualTo("ada 55");
   }
 }

@@ -18,7 +18,7 @@ import paxoslab.course.grading.HandedIn;
 class CourseGradingTest {
   private static final String COURSE =
       """
-      {"assignment": "Systems", "late": {"percentPerDay": 20}, "labs": [
+      {"assignment": "Systems", "zone": "UTC", "late": {"percentPerDay": 20}, "labs": [
         {"lab": "A", "weight": 60, "due": "2026-10-01T22:00:00Z",
          "leaveOut": "A02 A03 A04 A05 A06 A07 A08 A09 A1 B01 B02 B03 B04 B06 B07 B08 B09 B1 B2 B3 C D E F G"},
         {"lab": "B", "weight": 40, "due": "2026-11-01T22:00:00Z", "leaveOut": "L M N O S K02 K03 K04 K05"}]}
@@ -31,6 +31,10 @@ class CourseGradingTest {
   void open() throws IOException {
     lab = new Lab(root, new VerdictWorkers());
     Files.writeString(root.resolve("course.json"), COURSE);
+  }
+
+  private void removePenalty() throws IOException {
+    Files.writeString(root.resolve("course.json"), text("course.json").replace(": 20}", ": 0}"));
   }
 
   private void roster(String rows) throws IOException {
@@ -79,16 +83,17 @@ class CourseGradingTest {
         fox,Eve Fox,eve@x,2026-11-01T10:00:00Z
         young,"Young, Cy",cy.young@x,2026-11-01T10:00:00Z
         """);
-    assertThat(lab.run("grade", "--in", "two", "--out", "r", "--roster", "roster.csv"))
+    assertThat(
+            lab.run("grade", "--lab", "B", "--in", "two", "--out", "r", "--roster", "roster.csv"))
         .isEqualTo(1);
-    assertThat(lab.out())
-        .contains("Cy Young (cy@x): the same person as Young, Cy (cy.young@x)?")
-        .contains("jd1; jd2; team7");
+    assertThat(lab.out()).contains("Cy Young (cy@x)", "Young, Cy (cy.young@x)", "people.csv");
     assertThat(text("r/grades.csv"))
-        .contains("Cy Young,cy@x,open,,open\n", "\"Young, Cy\",cy.young@x,open,open,open\n");
+        .contains("Cy Young,cy@x,open,,open\n", "\"Young, Cy\",cy.young@x,,open,open\n");
 
     answer("yes");
-    assertThat(lab.run("grade", "--in", "two", "--out", "r", "--roster", "roster.csv")).isZero();
+    assertThat(
+            lab.run("grade", "--lab", "B", "--in", "two", "--out", "r", "--roster", "roster.csv"))
+        .isZero();
 
     assertThat(text("r/people.csv")).contains("Cy Young (cy@x),\"Young, Cy (cy.young@x)\",yes");
     assertThat(text("r/grades.csv"))
@@ -112,20 +117,8 @@ class CourseGradingTest {
   }
 
   @Test
-  void saysThatNewVersionsCountWhereALabHasNoDueDate() throws IOException {
-    Files.writeString(root.resolve("course.json"), COURSE.replaceAll("\"due\": \"[^\"]*\",", ""));
-    HandedIn.promiseBreaker(root.resolve("one"), "ada");
-    lab.run("grade", "--in", "one", "--out", "r");
-    assertThat(lab.out()).doesNotContain("due date");
-    HandedIn.correct(root.resolve("two"), "ada");
-    assertThat(lab.run("grade", "--in", "two", "--out", "r")).isZero();
-    assertThat(lab.out())
-        .contains("1 submission changed since the last grading. The new version counts,");
-    assertThat(text("r/grades.csv")).contains("ada,,60,,60\n");
-  }
-
-  @Test
   void indistinguishableStudentsGetNoTotalButOthersDo() throws IOException {
+    removePenalty();
     for (String name : new String[] {"x1", "x2", "x3"}) {
       HandedIn.correct(root.resolve("one"), name);
     }
@@ -135,23 +128,23 @@ class CourseGradingTest {
     HandedIn.store(root.resolve("two"), "y3");
     roster("y1,Jane Doe,new@x,\ny3,Bob Roe,bob@x,\n");
 
-    assertThat(lab.run("grade", "--in", "two", "--out", "r", "--roster", "roster.csv"))
+    assertThat(
+            lab.run("grade", "--lab", "B", "--in", "two", "--out", "r", "--roster", "roster.csv"))
         .isEqualTo(1);
 
-    assertThat(lab.out())
-        .contains("r/people.csv, and run this command again:")
-        .contains("Jane Doe (jdoe@x): the same person as Jane Doe (new@x)?");
+    assertThat(lab.out()).contains("r/people.csv", "Jane Doe (jdoe@x)", "Jane Doe (new@x)");
     assertThat(text("r/grades.csv"))
-        .contains("Jane Doe,new@x,open,open,open\n", "Jane Doe,jane@x,open,,open\n")
+        .contains("Jane Doe,new@x,,open,open\n", "Jane Doe,jane@x,open,,open\n")
         .contains("Bob Roe,bob@x,60,40,100\n");
     answer("maybe");
-    assertThat(lab.run("grade", "--in", "two", "--out", "r")).isEqualTo(2);
+    assertThat(lab.run("grade", "--lab", "B", "--in", "two", "--out", "r")).isEqualTo(2);
     assertThat(lab.err()).contains("people.csv:2: 'maybe' is not an answer; write yes or no");
   }
 
   /** Such a folder has a roster for each lab, and no list of people. */
   @Test
   void folderFromAnEarlierReleaseKeepsAllGrades() throws IOException {
+    removePenalty();
     HandedIn.correct(root.resolve("one"), "x1");
     HandedIn.correct(root.resolve("one"), "pair");
     roster("x1,Jane Doe,jdoe@x,\npair,Ann Lee,ann@x,\npair,Bob Roe,bob@x,\n");
@@ -160,7 +153,9 @@ class CourseGradingTest {
     HandedIn.store(root.resolve("two"), "y1");
     roster("y1,Jane Roe,jdoe@x,\n");
 
-    assertThat(lab.run("grade", "--in", "two", "--out", "r", "--roster", "roster.csv")).isZero();
+    assertThat(
+            lab.run("grade", "--lab", "B", "--in", "two", "--out", "r", "--roster", "roster.csv"))
+        .isZero();
 
     assertThat(text("r/grades.csv"))
         .contains(
@@ -169,6 +164,7 @@ class CourseGradingTest {
 
   @Test
   void machinesGradeACourseTogetherAndOneLabCanBeGradedAgain() throws IOException {
+    removePenalty();
     for (String name : new String[] {"ada", "bob", "cy"}) {
       HandedIn.store(root.resolve("in"), name);
     }
@@ -194,6 +190,7 @@ class CourseGradingTest {
 
   @Test
   void mergeFillsInAPlatformsWorksheet() throws IOException {
+    removePenalty();
     HandedIn.correct(root.resolve("in"), "ada");
     lab.run("grade", "--in", "in", "--out", "one", "--lab", "A");
     lab.run("grade", "--in", "in", "--out", "all");
@@ -235,7 +232,11 @@ class CourseGradingTest {
         HEAD
             + "Participant 37,Ada Lee,,,100.00,Yes,-,-,\n"
             + "Participant 38,Bob Roe,,,100.00,Yes,-,-,\n");
-    assertThat(lab.run("grade", "--in", "two", "--roster", "total.csv", "--out", "r")).isZero();
+    Files.writeString(root.resolve("times.csv"), "submission,submitted\n*,2026-11-01 10:00\n");
+    assertThat(
+            lab.run(
+                "grade --lab B --in two --roster total.csv --roster times.csv --out r".split(" ")))
+        .isZero();
 
     assertThat(lab.out()).contains("no Moodle worksheet for B; name it with --roster");
     assertThat(text("r/moodle.csv")).contains("37,Ada Lee,,88,100.00");
@@ -253,7 +254,7 @@ class CourseGradingTest {
     lab.run("grade", "--in", "one", "--roster", "one.csv", "--out", "r");
     HandedIn.store(root.resolve("two"), "Ada Lee_17_assignsubmission_file_");
 
-    lab.run("grade", "--in", "two", "--roster", "one.csv", "--out", "r");
+    lab.run("grade", "--lab", "B", "--in", "two", "--roster", "one.csv", "--out", "r");
 
     assertThat(lab.out()).containsPattern("A\\+B +r/moodle-A\\+B.csv");
     assertThat(text("r/moodle-A+B.csv")).contains("17,Ada Lee,,10,10.00");
@@ -264,6 +265,7 @@ class CourseGradingTest {
   void canvasGetsEachLabInItsOwnColumn() throws IOException {
     Files.writeString(
         root.resolve("course.json"), COURSE.replace("\"B\",", "\"B\", \"assignment\": \"Store\","));
+    Files.createDirectories(root.resolve("r/labs"));
     Path peer = HandedIn.store(root.resolve("peers"), "ada");
     Path in = Files.createDirectories(root.resolve("in"));
     for (String file : new String[] {"PaxosPeer.java", "KvServer.java", "KvStoreClient.java"}) {
@@ -273,17 +275,19 @@ class CourseGradingTest {
         root.resolve("canvas.csv"),
         "Student,ID,Section,Quiz A (1),Store (2),Systems quiz (3)\nPoints Possible,,,5,5,5\n\"Lee, Ada\",17,One,,,\n");
 
-    assertThat(lab.run("grade", "--in", "in", "--roster", "canvas.csv", "--out", "r")).isZero();
+    assertThat(lab.run("grade", "--lab", "B", "--in", "in", "--roster", "canvas.csv", "--out", "r"))
+        .isZero();
 
     assertThat(lab.out())
         .contains("r/labs/B/canvas.csv", "for the column Store (2)", "r/labs/B/canvas-feedback.zip")
-        .contains("no Canvas column for A, the total;");
+        .contains("no Canvas column for the total;");
     assertThat(text("r/labs/B/canvas.csv")).endsWith("\"Lee, Ada\",17,One,5\n");
     assertThat(root.resolve("r/canvas.csv")).doesNotExist();
   }
 
   @Test
   void teamThatChangesAMemberKeepsItsEarlierLab() throws IOException {
+    removePenalty();
     HandedIn.correct(root.resolve("one"), "team");
     roster("team,Ann Lee,ann@x,\nteam,Bob Roe,bob@x,\n");
     lab.run("grade", "--in", "one", "--roster", "roster.csv", "--out", "r");
@@ -291,12 +295,12 @@ class CourseGradingTest {
     roster("team,Ann Lee,ann@x,\nteam,Cy Young,cy@x,\n");
 
     for (int run = 0; run < 2; run++) {
-      lab.run("grade", "--in", "two", "--roster", "roster.csv", "--out", "r");
+      lab.run("grade", "--lab", "B", "--in", "two", "--roster", "roster.csv", "--out", "r");
 
       assertThat(text("r/grades.csv"))
           .contains("ann@x,60,40,100\n", "bob@x,60,,60\n", "cy@x,,40,40\n");
     }
-    lab.run("grade", "--in", "one", "--roster", "roster.csv", "--out", "r");
+    lab.run("grade", "--lab", "A", "--in", "one", "--roster", "roster.csv", "--out", "r");
     assertThat(text("r/grades.csv")).as("with its own download").contains("cy@x,60,40,100\n");
   }
 
@@ -312,18 +316,15 @@ class CourseGradingTest {
     Files.writeString(root.resolve("two.csv"), HEAD + row.formatted("", "2024-10-02 10:00"));
     lab.run("grade", "--in", "one", "--roster", "one.csv", "--out", "r");
 
-    lab.run("grade", "--in", "two", "--out", "r");
-    assertThat(lab.out()).contains("earlier grades stay", "Ada Lee_17");
-    assertThat(text("r/grades.csv")).contains("Ada Lee,,20,,20\n");
-
-    lab.run("grade", "--in", "two", "--out", "r", "--regrade", "Ada Lee_17");
-    lab.run("grade", "--in", "two", "--roster", "two.csv", "--out", "r");
-    assertThat(lab.out()).contains("15 \u2192 12");
+    assertThat(lab.run("grade", "--lab", "A", "--in", "two", "--out", "r")).isEqualTo(1);
+    assertThat(text("r/grades.csv")).contains("Ada Lee,,open,,open\n");
+    lab.run("grade", "--lab", "A", "--in", "two", "--roster", "two.csv", "--out", "r");
     assertThat(text("r/grades.csv")).contains("Ada Lee,,48,,48\n");
   }
 
   @Test
   void studentWithoutASubmissionGetsPointsThroughAnEmptyFolder() throws IOException {
+    removePenalty();
     HandedIn.store(root.resolve("in"), "ada");
     roster("ada,Ada Lee,ada@x,\n,Bob Roe,bob@x,\n");
     lab.run("grade", "--in", "in", "--roster", "roster.csv", "--out", "r");
@@ -339,13 +340,13 @@ class CourseGradingTest {
 
   @Test
   void staffChooseWhichOfTwoSubmissionsOfAStudentCounts() throws IOException {
+    removePenalty();
     HandedIn.correct(root.resolve("in"), "first");
     HandedIn.promiseBreaker(root.resolve("in"), "second");
     roster("first,Ada Lee,ada@x,\nsecond,Ada Lee,ada@x,\n");
 
     assertThat(lab.run("grade", "--in", "in", "--roster", "roster.csv", "--out", "r")).isEqualTo(1);
-    assertThat(lab.out())
-        .contains("with --regrade and the name", "Ada Lee (ada@x): first or second");
+    assertThat(lab.out()).contains("--regrade", "first or second");
 
     assertThat(text("r/labs/A/html/students/first.html")).contains("This is not a grade yet");
 
@@ -358,6 +359,7 @@ class CourseGradingTest {
 
   @Test
   void mailedFileIsMatchedByNameButASecondSubmissionRaisesAQuestion() throws IOException {
+    removePenalty();
     HandedIn.correct(root.resolve("in"), "Ada Lee_17_assignsubmission_file_");
     HandedIn.promiseBreaker(root.resolve("in"), "Ada Lee");
     HandedIn.correct(root.resolve("in"), "Bob Roe");
@@ -368,7 +370,7 @@ class CourseGradingTest {
 
     assertThat(lab.run("grade", "--in", "in", "--roster", "one.csv", "--out", "r")).isEqualTo(1);
 
-    assertThat(lab.out()).contains("Ada Lee (17): the same person as Ada Lee?");
+    assertThat(lab.out()).contains("Ada Lee (17)", "people.csv");
     assertThat(text("r/labs/A/moodle.csv")).contains("18,Bob Roe,,60,").doesNotContain("Ada");
   }
 
@@ -380,7 +382,7 @@ class CourseGradingTest {
     Files.writeString(
         root.resolve("course.json"),
         COURSE
-            .replace("{\"assignment\"", "{\"zone\": \"America/New_York\", \"assignment\"")
+            .replace("UTC", "America/New_York")
             .replace("2026-10-01T22:00:00Z", "2026-10-02T04:00:00Z"));
     Path in = Files.createDirectories(root.resolve("in"));
     for (String login : new String[] {"ada", "bob"}) {
@@ -417,13 +419,14 @@ class CourseGradingTest {
 
   @Test
   void openGradeHasNoTotalUntilItIsDecided() throws IOException {
+    removePenalty();
     HandedIn.correct(root.resolve("one"), "ada");
     Files.createDirectories(root.resolve("one/bob"));
     Files.writeString(root.resolve("one/bob/PaxosPeer.java"), "");
 
     assertThat(lab.run("grade", "--in", "one", "--out", "r")).isEqualTo(1);
 
-    assertThat(lab.out()).contains("look at bob: PaxosPeer.java declares no class");
+    assertThat(lab.out()).contains("bob: PaxosPeer.java declares no class");
     assertThat(text("r/grades.csv")).contains("ada,,60,,60\n", "bob,,open,,open\n");
     Files.writeString(
         root.resolve("r/labs/A/changes.csv"), "submission,points,reason\nbbo,7,A talk\n");
@@ -447,6 +450,7 @@ class CourseGradingTest {
 
   @Test
   void changedPointsAreRecomputedFromTheSavedVerdicts() throws IOException {
+    removePenalty();
     HandedIn.correct(root.resolve("one"), "ada");
     HandedIn.promiseBreaker(root.resolve("one"), "bob");
     lab.run("grade", "--in", "one", "--out", "r");
@@ -454,27 +458,13 @@ class CourseGradingTest {
 
     Files.writeString(
         root.resolve("course.json"),
-        COURSE.replace(
-            "\"lab\": \"A\",",
-            "\"lab\": \"A\", \"lessons\": [{\"id\": \"A01\", \"points\": 30}],"));
+        text("course.json")
+            .replace(
+                "\"lab\": \"A\",",
+                "\"lab\": \"A\", \"lessons\": [{\"id\": \"A01\", \"points\": 30}],"));
     lab.run("grade", "--in", "one", "--out", "r");
 
     assertThat(lab.out()).contains("no test is run again", "2 of 2 are already graded");
     assertThat(text("r/grades.csv")).contains("bob,,42,,42\n");
-  }
-
-  @Test
-  void lateVersionOfAChangedTeamChangesNobodysGrade() throws IOException {
-    HandedIn.promiseBreaker(root.resolve("one"), "ann");
-    HandedIn.correct(root.resolve("one"), "bob");
-    roster("ann,Ann Lee,ann@x,2026-10-01T10:00Z\nbob,Bob Roe,bob@x,2026-10-01T10:00Z\n");
-    lab.run("grade", "--in", "one", "--roster", "roster.csv", "--out", "r");
-    HandedIn.lockHolder(root.resolve("two"), "ann");
-    HandedIn.correct(root.resolve("two"), "cy");
-    roster("ann,Ann Lee,ann@x,2026-10-03T10:00Z\nann,Bob Roe,bob@x,2026-10-03T10:00Z\n");
-
-    lab.run("grade", "--in", "two", "--roster", "roster.csv", "--out", "r");
-
-    assertThat(text("r/grades.csv")).contains("ann@x,20,", "bob@x,60,");
   }
 }

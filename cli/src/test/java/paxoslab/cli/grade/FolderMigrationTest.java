@@ -243,6 +243,25 @@ class FolderMigrationTest {
     }
   }
 
+  /** Ada's extension had no lab, Bob had a free day, and team7 an extension for part A. */
+  @Test
+  void datesThatWaitedForFilesAreGivenAgainWithThem() throws IOException {
+    Folders.delete(root.resolve("results"));
+    Files.delete(root.resolve("course.json"));
+    folder.unpack(RELEASE + "waiting.zip");
+    folder.handIn("in", "ada", "bob", "team7");
+    folder.table(
+        "times.csv",
+        "submission,email,submitted|ada,ada@example.edu,@10-31|bob,bob@example.edu,@10-31|team7,cy@example.edu,@10-31");
+    String command = "--lab A --in in --roster times.csv --out results";
+
+    assertThat(folder.grade(2, command)).contains("waiting-dates.csv");
+
+    Files.move(root.resolve("results/waiting-dates.csv"), root.resolve("waiting.csv"));
+    folder.grade(0, command + " --roster waiting.csv");
+    assertThat(folder.scores("results/labs/A")).isEqualTo("Ada Ash 15, Bob Birch 13.5, Cy Cole 15");
+  }
+
   /** The grades and uploads. */
   private static Map<String, String> tables(Path results) throws IOException {
     Map<String, String> tables = files(results);

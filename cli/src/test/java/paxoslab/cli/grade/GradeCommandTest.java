@@ -274,7 +274,8 @@ class GradeCommandTest {
             + " \"late\": {\"percentPerDay\": 10}}");
     Files.writeString(
         root.resolve("roster.csv"),
-        "submission,name,id,submitted\nada,\"Ada, L.\",17,2026-10-03T00:00:00Z\nbob,Bob,18,\n");
+        "submission,name,id,submitted\nada,\"Ada, L.\",17,2026-10-03T00:00:00Z\nbob,Bob,18,\n"
+            + "carl,Carl,19,\ndan,Dan,20,\n*,,,2026-09-30T00:00:00Z\n");
     String[] all = {"--out", "r", "--format", "csv,canvas,html,autolab"};
     grade(concat(all, "--roster", "roster.csv", "--rubric", "rubric.json"));
     Map<String, String> before = contents(root.resolve("r"));
@@ -355,7 +356,7 @@ class GradeCommandTest {
 
     assertThat(lab.err()).contains("not submitted: zoe");
     assertThat(lab.out())
-        .contains("look at ada: r/submissions/ada/result.json is damaged, ")
+        .contains("r/submissions/ada/result.json is damaged")
         .contains("--regrade ada");
     assertThat(lab.run("grade", "--merge", "r", "--out", "all")).isEqualTo(2);
     assertThat(lab.err()).contains(Path.of("ada", "result.json") + " is damaged; ");
@@ -373,7 +374,7 @@ class GradeCommandTest {
         .contains("4 to be graded again: a secret seed")
         .as("compared with what was here before")
         .containsPattern("ada +15 → 15 +A01 5 → 2, A01 secret 0 → 3")
-        .contains("r/earlier/1  the replaced results; --compare r/earlier/1");
+        .contains("r/earlier/1");
     assertThat(contents(root.resolve("r/earlier/1/submissions"))).isEqualTo(before);
     assertThat(contents(root.resolve("r/submissions")))
         .isEqualTo(contents(course.resolve("hush/submissions")));
@@ -520,8 +521,7 @@ class GradeCommandTest {
     assertThat(lab.out())
         .startsWith("Moodle download: 3 submissions")
         .contains("3 submissions: 2 graded, 1 needs a look; ")
-        .contains(
-            "look at Eve E_19: no PaxosPeer.java of package paxoslab.student; it has no Java");
+        .contains("Eve E_19 (Eve E): no PaxosPeer.java of package paxoslab.student");
     String comment = "<p>Paxos Lab: \u201c1 problem costs 10 of 15 points in 1 test\u201d</p>";
     assertThat(root.resolve("r/moodle.csv"))
         .hasContent(

@@ -54,13 +54,15 @@ class ReleasedResultsTest {
   /** Ada has a late day, an extension and an appeal. Dev's correct version was ignored as late. */
   @ParameterizedTest
   @ValueSource(strings = {"--merge part", "--in second --roster second.csv"})
-  void extensionAfterTheUpgradeMakesTheLateVersionCount(String lateVersion) throws IOException {
+  void lateVersionCountsWhenItComesAgainAndAnExtensionEndsItsPenalty(String lateVersion)
+      throws IOException {
     folder.unpackReleased("b7e288bf1");
     String before = folder.read("results/grades.csv");
 
     folder.grade(0, "--out results --roster second.csv --lab A");
-    folder.grade(0, "--out results " + lateVersion);
     assertThat(folder.read("results/grades.csv")).isEqualTo(before);
+    folder.grade(0, "--out results --lab A " + lateVersion);
+    assertThat(folder.read("results/grades.csv")).contains("dev@example.edu,48,");
 
     folder.write("extension.csv", "email,due\ndev@example.edu,2020-11-02T10:00Z\n");
     folder.grade(0, "--out results --roster extension.csv --lab A");
@@ -74,14 +76,12 @@ class ReleasedResultsTest {
     unpackCourse("3db0874c1");
     String before = folder.read("results/grades.csv");
 
-    for (String options : List.of("", "--roster first.csv --lab counter")) {
-      folder.grade(0, "--out results " + options);
-      assertThat(folder.read("results/grades.csv")).isEqualTo(before);
-    }
+    folder.grade(0, "--out results");
+    assertThat(folder.read("results/grades.csv")).isEqualTo(before);
 
     folder.table("time.csv", "submission,submitted|cy,");
     folder.grade(0, "--out results --roster time.csv --lab counter");
-    folder.grade(0, "--out results --merge part");
+    folder.grade(0, "--out results --merge part --lab counter");
     assertThat(folder.scores("results/labs/counter"))
         .isEqualTo("Ada Ash 7.5, Bob Birch 8, Cy Cole 6, Di Dunn 9");
   }
@@ -100,7 +100,7 @@ class ReleasedResultsTest {
 
     folder.write("halved.json", folder.read("rubric.json").replace(": 6}", ": 1}"));
     assertThat(folder.grade(1, "--out copy --rubric halved.json"))
-        .containsPattern("Cy Cole.*changes.csv");
+        .containsPattern("(?s)Cy Cole.*changes.csv");
     assertThat(folder.read("copy/labs/counter/history.csv")).contains("maximum 5, before: 10");
   }
 

@@ -21,7 +21,9 @@ class UnrecordedFilesTest {
 
   @BeforeEach
   void open() throws IOException {
+
     folder = new GradingFolder(root);
+    folder.removePenalty();
     folder.handIn("in", "Ada_17_assignsubmission_file");
   }
 
@@ -60,13 +62,7 @@ class UnrecordedFilesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    ".written/html.list, 246",
-    ".written/html.list, 0",
-    "labs/A/.scores.json, 246",
-    ".rubric-named, 0",
-    ".rubric-named, 246"
-  })
+  @CsvSource({".written/html.list, 246", ".written/html.list, 0", "labs/A/.scores.json, 246"})
   void damagedRecordIsReportedAndIgnored(String record, int damage) throws IOException {
     folder.grade(0, "--in in --out r");
     Files.write(root.resolve("r/" + record), new byte[] {'1', '-', '3', ' ', (byte) damage, 'x'});
@@ -76,5 +72,17 @@ class UnrecordedFilesTest {
 
     String kept = record.endsWith(".list") ? "set-aside/html/index.html" : "html/index.html.kept";
     assertThat(folder.read("r/" + kept)).isEqualTo("mine");
+  }
+
+  @ParameterizedTest
+  @CsvSource({".rubric-named, 0", ".rubric-named, 246", "labs/A/.stage, 0"})
+  void damagedChoiceStopsTheCommand(String record, int damage) throws IOException {
+    folder.grade(0, "--in in --out r");
+    Files.write(root.resolve("r/" + record), new byte[] {'1', (byte) damage, 'x'});
+
+    assertThat(folder.grade(2, "--out r")).contains(Path.of(record).toString());
+
+    Files.delete(root.resolve("r/" + record));
+    folder.grade(0, "--out r");
   }
 }

@@ -19,12 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.Hold;
-import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
 import paxoslab.course.StudentDetails;
 import paxoslab.course.people.PersonGrouping.Question;
@@ -205,23 +202,6 @@ public final class CoursePeople {
 
   public Set<String> groupNames() {
     return PersonMention.groupNames(known.mentions);
-  }
-
-  /** The people whom any table has listed under this submission or group. */
-  public Set<Integer> listedUnder(String team) {
-    return known.people(
-        IntStream.range(0, mentionCount())
-            .filter(known::isNamedInRoster)
-            .filter(
-                row ->
-                    Stream.concat(
-                            Stream.of(known.mentions.get(row).submission()),
-                            known.mentions.get(row).groups().stream())
-                        .anyMatch(
-                            name ->
-                                RosterColumn.normalize(name).equals(RosterColumn.normalize(team))))
-            .boxed()
-            .toList());
   }
 
   /** The groups in all rosters. */

@@ -76,7 +76,7 @@ public record ResultFolder(Path root, UserFiles userFiles, @Nullable Path overla
         : root.resolve(name);
   }
 
-  /** The text of a saved choice; empty if there is none, or it is damaged. */
+  /** The text of a saved choice; empty if there is none. */
   public Optional<String> readChoice(String name) throws IOException {
     Path file = fileToRead(name);
     if (!Files.isRegularFile(file)) {
@@ -84,8 +84,8 @@ public record ResultFolder(Path root, UserFiles userFiles, @Nullable Path overla
     }
     String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     if (text.isEmpty() || text.contains("\0") || text.contains("\uFFFD")) {
-      userFiles.addDamaged(file);
-      return Optional.empty();
+      throw new CourseException(
+          file + " is damaged; delete it, and repeat the option that it had saved");
     }
     return Optional.of(text);
   }

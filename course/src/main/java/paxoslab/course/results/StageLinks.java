@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import paxoslab.os.HeldFiles;
 import paxoslab.util.files.WholeFile;
 
 /**
@@ -19,6 +20,21 @@ public record StageLinks(ResultFolder results) {
   public static final String EARLIER = ".after";
 
   private static final String LATER = ".before";
+  private static final String INCOMPLETE = ".incomplete";
+
+  /** True if a student without a grade in this stage may yet get one. */
+  public boolean isIncomplete() {
+    return Files.exists(results.root().resolve(INCOMPLETE));
+  }
+
+  public void saveIncomplete(boolean isIncomplete) throws IOException {
+    Path file = results.root().resolve(INCOMPLETE);
+    if (isIncomplete) {
+      WholeFile.writeDurably(file, new byte[0]);
+    } else {
+      HeldFiles.delete(file);
+    }
+  }
 
   public List<Path> earlier() throws IOException {
     return read(EARLIER);

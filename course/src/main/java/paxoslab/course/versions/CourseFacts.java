@@ -213,12 +213,12 @@ public final class CourseFacts {
 
   /** Adds another folder's facts to a folder without results. The results keep their names. */
   public void addToNewFolder(CourseFacts other) {
-    addMissingFacts(other, people.merge(other.people, MergeMode.WITH_RESULTS));
+    addMissingFacts(other, labs(), people.merge(other.people, MergeMode.WITH_RESULTS));
   }
 
-  /** Adds another folder's facts. This folder's teams and names for results stay. */
-  public void addToUsedFolder(CourseFacts other) {
-    addMissingFacts(other, people.merge(other.people, MergeMode.AUTHORS_ONLY))
+  /** Adds another folder's facts of some labs. This folder's teams and names for results stay. */
+  public void addToUsedFolder(CourseFacts other, List<String> mergedLabs) {
+    addMissingFacts(other, mergedLabs, people.merge(other.people, MergeMode.AUTHORS_ONLY))
         .forEach(this::adoptVersions);
   }
 
@@ -243,9 +243,10 @@ public final class CourseFacts {
    *
    * @param newIndexes for each mention in the other folder's list of people, its index here
    */
-  private Map<String, LabFacts> addMissingFacts(CourseFacts other, List<Integer> newIndexes) {
+  private Map<String, LabFacts> addMissingFacts(
+      CourseFacts other, List<String> mergedLabs, List<Integer> newIndexes) {
     Map<String, LabFacts> addedByLab = new HashMap<>();
-    for (String lab : labs()) {
+    for (String lab : mergedLabs) {
       Set<SubmissionId> knownFiles = submissions(lab).keySet();
 
       LabFacts added = new LabFacts();

@@ -61,7 +61,9 @@ final class HeldGrades {
     Student student = dated(person, version);
     List<Hold> holds = new ArrayList<>(Objects.requireNonNull(choices.get(person)).holds);
     holds.addAll(doubts.getOrDefault(person, List.of()));
-    Optional.ofNullable(mixedUp.get(person)).ifPresent(holds::add);
+    if (version == null && mixedUp.containsKey(person)) {
+      holds.add(mixedUp.get(person));
+    }
     if (version != null) {
       unknownAuthors(student, version).ifPresent(holds::add);
       holds.addAll(dates.holds(student, version));

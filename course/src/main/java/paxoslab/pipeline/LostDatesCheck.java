@@ -1,0 +1,63 @@
+package paxoslab.pipeline;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import paxoslab.course.CourseException;
+import paxoslab.course.DateColumn;
+import paxoslab.course.DownloadEntry;
+import paxoslab.course.RosterColumn;
+import paxoslab.course.RosterTable;
+import paxoslab.course.people.RosterFile;
+import paxoslab.course.versions.Delivery;
+import paxoslab.migration.WaitingDates;
+
+/** Rejects a command that would ignore a date which may be an extension. */
+record LostDatesCheck(Course course, Delivery delivery) {
+  /** A platform's class list has this many unknown columns, and may have any dates among them. */
+  private static final int MIN_PLATFORM_COLUMNS = 4;
+
+  /** Throws if files come while the dates that an earlier release kept for them are unused. */
+  void requireNoneWaiting() {
+    Path file = course.results().root().resolve(WaitingDates.FILE);
+    if (delivery.hasFiles() && Files.exists(file)) {
+      throw new CourseException(
+          file
+              + " has dates that waited for files; move it out of that folder, and give each row as --roster with its lab's download");
+    }
+  }
+
+  /** Throws if an unknown column has a date after a deadline that has a penalty. */
+  void requireNoneUnused(RosterFile roster) throws IOException {
+    List<String> unused = roster.unusedColumns();
+    boolean mayBeEditedWorksheet =
+        delivery.students().stream().anyMatch(DownloadEntry::isFromMoodle);
+    if (unused.isEmpty() || (unused.size() >= MIN_PLATFORM_COLUMNS && !mayBeEditedWorksheet)) {
+      return;
+    }
+    RosterTable table = RosterTable.read(roster.file(), RosterColumn::isKnownHeader);
+    for (String column : unused) {
+      for (RosterTable.Row row : table.rows()) {
+        String cell = table.cell(row, column);
+        // A day without a time of day is readable only with one.
+        if (Stream.of(cell, cell + " 23:59")
+            .flatMap(text -> DateColumn.parseTime(text, course.rubric().zone()).stream())
+            .anyMatch(this::isLate)) {
+          throw new CourseException(
+              "%s:%d: the unknown column \"%s\" has the date %s; call it due or submitted, delete it, or give Moodle's worksheet as it was exported"
+                  .formatted(roster.file(), row.line(), column, cell));
+        }
+      }
+    }
+  }
+
+  private boolean isLate(Instant time) {
+    return course.labs().stream()
+        .filter(lab -> lab.isChosen() && lab.rubric().late().hasPenalty())
+        .flatMap(lab -> Stream.ofNullable(lab.rubric().due()))
+        .anyMatch(time::isAfter);
+  }
+}
