@@ -222,10 +222,7 @@ public final class GradingPipeline implements Closeable {
     handedIn.commit(listener::note);
     for (CourseLab lab : activeLabs()) {
       if (!lab.selectSubmissions(List.copyOf(delivered.values())).isEmpty()) {
-        new LabUndo(
-                Objects.requireNonNull(factsBefore.get(lab.key())),
-                new LabUndo.Snapshot(contents.facts, lab.key()))
-            .save(lab.results());
+        saveUndo(lab);
       }
     }
     contents.facts.save(course.results());
@@ -251,6 +248,14 @@ public final class GradingPipeline implements Closeable {
       lab.options().save(lab.savedInputs());
       contents.changes(lab).save();
     }
+  }
+
+  /** Saves what this command has changed in a lab's facts, for the folder of replaced results. */
+  void saveUndo(CourseLab lab) throws IOException {
+    new LabUndo(
+            Objects.requireNonNull(factsBefore.get(lab.key())),
+            new LabUndo.Snapshot(contents.facts, lab.key()))
+        .save(lab.results());
   }
 
   /**

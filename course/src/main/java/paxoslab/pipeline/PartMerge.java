@@ -269,6 +269,9 @@ public final class PartMerge {
     for (ResultImporter importer : importers) {
       importer.enforceRestored(pipeline.contents.computeOutcome(lab));
     }
+    if (!importers.isEmpty()) {
+      pipeline.saveUndo(lab);
+    }
   }
 
   /**

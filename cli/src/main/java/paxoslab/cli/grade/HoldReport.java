@@ -139,7 +139,7 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
       case UNKNOWN_AUTHORS ->
           "Give a table with the columns submission,name %s.".formatted(asRoster);
       case UNKNOWN_GROUP ->
-          "Give the gradebook and the groups' CSV from Canvas's People page %s."
+          "Give the gradebook and the groups' CSV from Canvas's People page, or a table with the columns submission,name, %s."
               .formatted(asRoster);
       case MAY_BE_AUTHOR -> "Name those authors.";
       case MAYBE_SAME_PERSON ->

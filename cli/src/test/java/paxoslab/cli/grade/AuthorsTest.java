@@ -1,6 +1,9 @@
 package paxoslab.cli.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static paxoslab.cli.grade.GradingFolder.CANVAS;
+import static paxoslab.cli.grade.GradingFolder.MOODLE;
+import static paxoslab.cli.grade.GradingFolder.moodleRow;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,13 +13,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.cli.term.PreparedWorkers;
 import paxoslab.util.files.Folders;
 
-/** A version keeps its authors until the staff correct that lab. */
+/** Authors are stated for one lab, and a grade is held while they are unknown. */
 @Tag("slow")
 class AuthorsTest {
+  private static final String PAIRS =
+      "submission,name,submitted|t1,Ann,@10-28|t1,Bob,@10-28|t2,Cyd,@10-28|t2,Dee,@10-28";
+
   @TempDir private Path root;
   private GradingFolder folder;
 
@@ -28,68 +35,173 @@ class AuthorsTest {
   private void gradeTwoPairs() throws IOException {
     folder.upload("one/t1/", 1000);
     folder.upload("one/t2/", 200);
-    folder.table(
-        "one.csv",
-        "submission,name,submitted|t1,Ann,@10-28|t1,Bob,@10-28|t2,Cyd,@10-28|t2,Dee,@10-28");
-    folder.grade(0, "--out r --in one --roster one.csv");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"@10-28", "@11-28", ""})
-  void swappedPartnersKeepTheirFirstLab(String timeOfUnchangedRepository) throws IOException {
-    gradeTwoPairs();
-    folder.upload("two/t1/", 1000, 600);
-    folder.upload("two/t2/", 200);
-    folder.upload("eve/", 400, 400);
-    folder.table(
-        "two.csv",
-        "submission,name,submitted|t1,Ann,@11-28|t1,Dee,@11-28|t2,Cyd,%s|t2,Bob,%<s|eve,Eve,@11-28"
-            .formatted(timeOfUnchangedRepository));
-
-    folder.grade(0, "--out r --in two --roster two.csv");
-    folder.grade(0, "--out r eve --roster two.csv");
-    folder.grade(0, "--out r --in two --roster two.csv");
-
-    assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 1000, Bob 1000, Cyd 200, Dee 200, Eve 0");
-    assertThat(folder.scores("r/labs/B")).isEqualTo("Ann 600, Dee 600, Eve 400");
+    folder.give(0, PAIRS, "--in one");
   }
 
   @Test
-  void pairThatSplitsUpKeepsItsFirstLab() throws IOException {
+  void teamsOfTheNextLabLeaveTheFirstLab() throws IOException {
     gradeTwoPairs();
-    folder.upload("two/t1/", 1000, 600);
+    folder.upload("two/t1/", 400, 600);
     folder.upload("two/bob/", 1000, 800);
-    folder.table("two.csv", "submission,name,submitted|t1,Ann,@11-28|bob,Bob,@11-28");
 
-    folder.grade(0, "--out r --in two --roster two.csv");
+    folder.give(
+        0, "submission,name,submitted|t1,Ann,@11-28|t1,Dee,|bob,Bob,@11-28", "--lab B --in two");
 
     assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 1000, Bob 1000, Cyd 200, Dee 200");
+    assertThat(folder.scores("r/labs/B")).isEqualTo("Ann 600, Bob 800, Dee 600");
+  }
+
+  @Test
+  void teamIsNotTakenFromAnotherLab() throws IOException {
+    gradeTwoPairs();
+    folder.upload("two/t1/", 400, 600);
+
+    folder.give(1, "submission,submitted|t1,@11-28", "--lab B --in two");
+    assertThat(folder.scores("r/labs/B")).isEqualTo("t1 ");
+
+    folder.give(0, "submission,name|t1,Ann|t1,Dee", "--lab B");
+    assertThat(folder.scores("r/labs/B")).isEqualTo("Ann 600, Dee 600");
+  }
+
+  @Test
+  void misnamedSubmissionHoldsItsGradeAndTheTotalsOfThoseWithoutOne() throws IOException {
+    folder.give(0, CANVAS + "|Ada Ash,101,,|Bob Birch,102,,|Cy Cedar,103,,", "");
+    folder.upload("in/mine/", 1000);
+    folder.upload("in/Bob Birch/", 500);
+
+    assertThat(folder.give(1, "submission,submitted|*,@10-28", "--lab A --in in"))
+        .contains("mine", "submission,name");
+    folder.grade(1, "--out r");
+    assertThat(folder.canvasUpload("r/labs/A")).isEqualTo("Bob Birch 500");
+    assertThat(folder.totals()).isEqualTo("Ada Ash open, Bob Birch 30, Cy Cedar open, mine open");
+
+    folder.give(0, "submission,name|mine,Ada Ash", "--lab A");
+    assertThat(folder.canvasUpload("r/labs/A")).isEqualTo("Ada Ash 1000, Bob Birch 500");
+    assertThat(folder.totals()).isEqualTo("Ada Ash 60, Bob Birch 30");
+    assertThat(folder.read("r/grades.csv")).contains("Cy Cedar").doesNotContain("mine");
+  }
+
+  @Test
+  void studentWhoHasLeftTheCourseHoldsNothing() throws IOException {
+    gradeTwoPairs();
+
+    folder.give(0, "name|Ann|Bob|Cyd", "");
+
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 1000, Bob 1000, Cyd 200, Dee 200");
+  }
+
+  @Test
+  void doubtfulIdentityIsHeldUntilItIsAnswered() throws IOException {
+    folder.give(0, CANVAS + "|Ann Lee,101,,", "");
+    folder.upload("in/JoAnnLee/", 1000);
+
+    assertThat(folder.give(1, "submission,submitted|*,@10-28", "--lab A --in in"))
+        .contains("people.csv");
+    assertThat(folder.canvasUpload("r/labs/A")).isEqualTo("");
+
+    folder.write("r/people.csv", folder.read("r/people.csv").replace(",,1", ",yes,1"));
+    folder.grade(0, "--out r");
+    assertThat(folder.canvasUpload("r/labs/A")).isEqualTo("Ann Lee 1000");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"--lab A", "--lab A --in one", "--in one"})
   void correctionNamesWhoGainsAndLosesAndOutlastsTheWrongRoster(String options) throws IOException {
     gradeTwoPairs();
-    folder.table("right.csv", "submission,name|t1,Ann|t1,Dee|t2,Cyd|t2,Bob");
 
-    String output = folder.grade(0, "--out r --roster right.csv " + options);
+    String output = folder.give(0, "submission,name|t1,Ann|t1,Dee|t2,Cyd|t2,Bob", options);
     folder.upload("one/eve/", 400);
-    folder.grade(0, "--out r --in one --roster one.csv");
+    folder.give(0, PAIRS + "|eve,Eve,@10-28", "--in one");
 
     assertThat(output).containsPattern("t1: .*Dee.*Bob").containsPattern("t2: .*Bob.*Dee");
     assertThat(folder.scores("r/labs/A"))
-        .isEqualTo("Ann 1000, Bob 200, Cyd 200, Dee 1000, eve 400");
+        .isEqualTo("Ann 1000, Bob 200, Cyd 200, Dee 1000, Eve 400");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "one/t1"})
-  void timeInOnePartnersRowAppliesToBoth(String files) throws IOException {
+  @ValueSource(strings = {"submission", "group"})
+  void correctionWithoutItsLabChangesNothing(String column) throws IOException {
+    folder.give(0, "name|Ann|Bob|Cyd|Dee|Eve", "");
     gradeTwoPairs();
-    folder.table("time.csv", "submission,name,submitted|t1,Ann,@10-31");
 
-    folder.grade(0, "--out r --lab A --roster time.csv " + files);
+    assertThat(folder.give(2, column + ",name|t1,Ann|t1,Dee", "")).contains("--lab");
 
-    assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 800, Bob 800, Cyd 200, Dee 200");
+    folder.grade(0, "--out r");
+    assertThat(folder.read("r/grades.csv")).contains("Eve");
+  }
+
+  @Test
+  void removedAuthorLosesEveryVersionOfTheTeam() throws IOException {
+    gradeTwoPairs();
+    folder.upload("two/t1/", 600);
+    folder.give(0, "submission,submitted|t1,@10-29", "--lab A --in two");
+
+    folder.give(0, "submission,name|t1,Bob", "--lab A");
+    folder.grade(0, "--out r");
+
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Bob 600, Cyd 200, Dee 200");
+  }
+
+  @Test
+  void partnerCanBeAddedUnderTheGroupsName() throws IOException {
+    folder.upload("in/Pair 1_51_assignsubmission_file/", 1000);
+    folder.give(0, "group,name,submitted|Pair 1,Ann,@10-31|Pair 1,Bob,", "--in in");
+
+    folder.give(0, "submission,name|Pair 1,Ann|Pair 1,Bob|Pair 1,Cyd", "--lab A");
+
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 800, Bob 800, Cyd 800");
+  }
+
+  @Test
+  void classListsOfOneCommandAreJoined() throws IOException {
+    folder.give(0, "name|Ann|Zoe", "");
+    folder.table("second.csv", "name|Cyd");
+
+    folder.give(0, "name|Ann|Bob", "--roster second.csv");
+
+    assertThat(folder.read("r/grades.csv")).contains("Ann", "Bob", "Cyd").doesNotContain("Zoe");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "id,deadline|101,@11-05; ''",
+        "id,deadline|101,@11-05|102,@11-05; ''",
+        "name,extra days,reason|Ada Ash,2,ill; ''",
+        "id,deadline|101,@11-05; --in in"
+      })
+  void tableWithAMistypedColumnDoesNotReplaceTheClassList(String table, String files)
+      throws IOException {
+    folder.give(0, "name,id|Ada Ash,101|Bob Birch,102|Cy Cedar,103", "");
+    folder.upload("in/ashada_101_9001_", 200);
+    folder.grade(0, "--out r --lab A --in in");
+
+    assertThat(folder.give(2, table, "--lab A " + files)).contains("given.csv", "due");
+
+    folder.grade(0, "--out r");
+    assertThat(folder.read("r/grades.csv")).contains("Cy Cedar");
+  }
+
+  @Test
+  void classListMayHaveOtherColumnsAndLoseAStudent() throws IOException {
+    folder.give(0, "name,id|Ada Ash,101|Bob Birch,102|Cy Cedar,103", "");
+
+    folder.give(0, "name,id,enrolled|Ada Ash,101,@09-01|Bob Birch,102,@09-02", "");
+
+    assertThat(folder.read("r/grades.csv")).contains("Bob Birch").doesNotContain("Cy Cedar");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"=SUM(A1) Ash", "-Ada Ash", "@da Ash"})
+  void nameThatLooksLikeAFormulaHasItsMoodlePage(String name) throws IOException {
+    folder.addToCourse("\"zone\": \"UTC\"");
+    folder.upload("in/" + name + "_13_assignsubmission_file/", 200);
+
+    folder.give(0, MOODLE + moodleRow(13, name, "", "10-28"), "--in in");
+
+    assertThat(new MoodleModel().deliver(root.resolve("r/labs/A/moodle-feedback.zip")))
+        .containsOnlyKeys("13");
   }
 
   @Test
@@ -97,7 +209,7 @@ class AuthorsTest {
     gradeTwoPairs();
     folder.table("r/labs/A/changes.csv", "student,points,reason|Cyd,+37,Illness");
 
-    folder.grade(0, "--out r ");
+    folder.grade(0, "--out r");
 
     assertThat(folder.read("r/html/students/Cyd/A.html")).contains("237 of 1000", "Illness");
     for (String page :
@@ -112,34 +224,8 @@ class AuthorsTest {
     folder.table("r/labs/A/changes.csv", "student,points,reason|Cyd,+3,Appeal|t2,+1,Appeal");
     Folders.delete(root.resolve("r/labs/A/submissions/t2"));
 
-    folder.grade(0, "--out r ");
+    folder.grade(0, "--out r");
 
     assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 1000, Bob 1000");
-  }
-
-  @Test
-  void appealThatOutlivesItsVersionIsReported() throws IOException {
-    gradeTwoPairs();
-    folder.table("r/labs/A/changes.csv", "student,points,reason|Cyd,+3,Appeal");
-    folder.upload("t2/", 1000);
-
-    assertThat(folder.grade(1, "--out r --lab A t2")).containsPattern("Cyd.*changes.csv:2");
-  }
-
-  @Test
-  void termCanNameTheLabOfEveryDownload() throws IOException {
-    folder.table("class.csv", "name|Ann|Bob");
-    folder.table("one.csv", "submission,name|pair,Ann|pair,Bob");
-    folder.table("two.csv", "submission,name|pair,Ann|bob,Bob");
-    folder.upload("one/pair/", 800, 1000);
-    folder.upload("two/pair/", 1000, 200);
-    folder.upload("two/bob/", 0, 400);
-
-    folder.grade(0, "--out r --roster class.csv");
-    folder.grade(0, "--out r --lab A --in one --roster one.csv");
-    folder.grade(0, "--out r --lab B --in two --roster two.csv");
-
-    assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 800, Bob 800");
-    assertThat(folder.scores("r/labs/B")).isEqualTo("Ann 200, Bob 400");
   }
 }

@@ -59,10 +59,11 @@ class UndoTest {
 
     grade("--merge", "results/earlier/1");
     assertThat(text("submissions/bob/result.json")).isEqualTo(before);
-    assertThat(text("grades.csv")).contains("bob,bob,,graded,0,", "new,new,,graded,15,");
+    assertThat(text("grades.csv")).contains("bob,bob,,graded,0,").doesNotContain("new,new,,graded");
 
     grade("--merge", "results/earlier/2");
     assertThat(text("submissions/bob/result.json")).isEqualTo(regraded);
+    assertThat(text("grades.csv")).contains("new,new,,graded,15,");
   }
 
   @Test
@@ -126,7 +127,8 @@ class UndoTest {
     grade("--in", "in", "--only", "A01", "--rubric", "more.json");
     assertThat(text("grades.csv")).isNotEqualTo(table);
 
-    grade("--merge", "results/earlier/1");
+    Files.writeString(root.resolve("usual.json"), "{}");
+    grade("--merge", "results/earlier/1", "--rubric", "usual.json");
 
     assertThat(text("grades.csv")).isEqualTo(table).contains("Ann Lee", "Bob Roe");
   }

@@ -224,13 +224,19 @@ final class PersonGrouping {
     Map<Object, List<Integer>> byIdentifier = new LinkedHashMap<>();
     for (int i = 0; i < parent.length; i++) {
       PersonMention mention = mentions.get(i);
-      List<Object> identifiers = new ArrayList<>(mention.identifiers());
-      identifiers.removeIf(ambiguous::contains);
-      if (mention.name().isEmpty() && !mention.submission().isEmpty()) {
-        identifiers.add(RosterColumn.foldCase(mention.submission()));
+      for (Identifier identifier : mention.identifiers()) {
+        if (!ambiguous.contains(identifier)) {
+          byIdentifier.computeIfAbsent(identifier, key -> new ArrayList<>()).add(i);
+        }
       }
-      for (Object identifier : identifiers) {
-        byIdentifier.computeIfAbsent(identifier, key -> new ArrayList<>()).add(i);
+    }
+    // These come last, because a row may give the submission to somebody other than its uploader.
+    for (int i = 0; i < parent.length; i++) {
+      PersonMention mention = mentions.get(i);
+      if (mention.name().isEmpty() && !mention.submission().isEmpty()) {
+        byIdentifier
+            .computeIfAbsent(RosterColumn.foldCase(mention.submission()), key -> new ArrayList<>())
+            .add(i);
       }
     }
     return byIdentifier;

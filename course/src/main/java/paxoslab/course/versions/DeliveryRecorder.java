@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.DownloadEntry;
@@ -52,16 +53,17 @@ public final class DeliveryRecorder {
   public List<RecordingNotice> record(List<RosterFile> rosters) throws IOException {
     // Class lists come first and dates last, so that a table can use the names in the others.
     List<RosterFile> sorted =
-        rosters.stream()
-            .sorted(
-                Comparator.comparing(RosterFile::mayBePartial)
-                    .thenComparing(RosterFile::listsTeams))
+        Stream.concat(
+                rosters.stream()
+                    .filter(roster -> !roster.mayBePartial())
+                    .sorted(Comparator.comparing(RosterFile::listsTeams)),
+                rosters.stream().filter(RosterFile::mayBePartial))
             .toList();
     if (delivery.hasFiles()) {
       recordDownload(sorted);
     } else {
-      for (RosterFile roster : sorted) {
-        recordWithoutFiles(roster);
+      for (int i = 0; i < sorted.size(); i++) {
+        recordWithoutFiles(sorted.get(i), /* isFirst= */ i == 0);
       }
     }
     return List.copyOf(notices);
@@ -105,14 +107,22 @@ public final class DeliveryRecorder {
         || (!entries.isEmpty() && index.rosterAppliesTo(lab, delivery.students(), roster));
   }
 
-  private void recordWithoutFiles(RosterFile written) throws IOException {
+  private void recordWithoutFiles(RosterFile written, boolean isFirst) throws IOException {
     Set<Integer> unidentified = people.unidentifiedMentions();
     Set<String> worksheetLabs = people.submissions().labsOfWorksheet(written);
     String lab =
         namedLab == null && worksheetLabs.size() == 1 ? worksheetLabs.iterator().next() : namedLab;
+    if (lab == null && written.listsTeams() && facts.hasVersions()) {
+      throw new CourseException(
+          written.file()
+              + " has a column for submissions or groups, but no lab is named; give it with --lab");
+    }
     RowNames names = new RowNames(facts, delivery);
     RosterFile roster =
-        names.add(written, lab, /* replacesClassList= */ lab == null || !written.listsTeams());
+        names.add(
+            written,
+            lab,
+            /* replacesClassList= */ isFirst && (lab == null || !written.listsTeams()));
     if (lab == null) {
       // A worksheet's times only fill gaps, and an empty cell of the staff's withdraws a date.
       boolean mayWithdraw = roster.mayBePartial() && facts.hasVersions();

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +72,10 @@ public record LabUndo(Snapshot before, Snapshot after) {
               } else if (!InstantJson.GSON
                   .toJson(original)
                   .equals(InstantJson.GSON.toJson(changed))) {
+                List<Statement<StatedDate>> laterTimes =
+                    timesOf(current.getOrDefault(files, List.of()));
+                laterTimes.removeAll(timesOf(changed));
+                original.forEach(version -> version.times.addAll(laterTimes));
                 current.put(files, original);
               }
             });
@@ -83,13 +88,22 @@ public record LabUndo(Snapshot before, Snapshot after) {
 
     facts.deadlines().undo(before.facts.deadlines(), after.facts.deadlines());
     facts.freeDays().undo(before.facts.freeDays(), after.facts.freeDays());
-    facts
-        .teamTables()
-        .removeIf(
-            table ->
-                after.facts.teamTables().contains(table)
-                    && !before.facts.teamTables().contains(table));
+    undo(facts.teamTables(), before.facts.teamTables(), after.facts.teamTables());
     course.people.submissions().undo(before.index, after.index);
+  }
+
+  /** Takes back the step from one earlier state of a list to another. */
+  static <T> void undo(List<T> current, List<T> before, List<T> after) {
+    current.removeIf(entry -> after.contains(entry) && !before.contains(entry));
+    current.addAll(
+        before.stream()
+            .filter(entry -> !after.contains(entry) && !current.contains(entry))
+            .toList());
+  }
+
+  private static List<Statement<StatedDate>> timesOf(List<SubmittedVersion> versions) {
+    return new ArrayList<>(
+        versions.stream().flatMap(version -> version.times.stream()).distinct().toList());
   }
 
   /** The version stays listed, because its result may still be in the folder. */
@@ -97,6 +111,7 @@ public record LabUndo(Snapshot before, Snapshot after) {
     version.state = State.SET_ASIDE;
     version.lastVerdict = VersionVerdict.SET_ASIDE;
     version.times.clear();
+    version.isPunctual = false;
     version.statedTeams.clear();
   }
 }

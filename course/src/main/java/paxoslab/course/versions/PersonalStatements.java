@@ -66,6 +66,6 @@ record PersonalStatements<T>(List<Entry<T>> entries) {
 
   /** Takes back the step from one earlier state to another. Later statements stay. */
   void undo(PersonalStatements<T> before, PersonalStatements<T> after) {
-    entries.removeIf(entry -> after.entries.contains(entry) && !before.entries.contains(entry));
+    LabUndo.undo(entries, before.entries, after.entries);
   }
 }

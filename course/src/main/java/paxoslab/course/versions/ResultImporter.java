@@ -219,12 +219,25 @@ public final class ResultImporter {
           .forEach(version -> resultNames.add(version.resultName));
       for (String resultName : resultNames) {
         String digest = digests.get(resultName);
-        if (digest != null) {
+        if (digest != null && !isOthersResult(person, resultName, digest, versionsByPerson)) {
           String submissionName = submissionNames.getOrDefault(resultName, resultName);
           activate(person, versions, resultName, new SubmissionId(submissionName, digest));
         }
       }
     }
+  }
+
+  /** A name can pass from one team to another, so its result may be known to be somebody else's. */
+  private static boolean isOthersResult(
+      int person,
+      String resultName,
+      String digest,
+      Map<Integer, List<SubmittedVersion>> versionsByPerson) {
+    Predicate<SubmittedVersion> hasFiles = version -> version.files.digest().equals(digest);
+    return versionsByPerson.getOrDefault(person, List.of()).stream().noneMatch(hasFiles)
+        && versionsByPerson.values().stream()
+            .flatMap(List::stream)
+            .anyMatch(hasFiles.and(version -> resultName.equals(version.resultName)));
   }
 
   /** Activates a person's versions with these files, or imports one if there is none. */

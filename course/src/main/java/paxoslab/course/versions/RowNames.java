@@ -94,8 +94,8 @@ final class RowNames {
   }
 
   /**
-   * A download's roster may also list students who haven't submitted, so only its deadlines are
-   * checked. A lost time holds the grade.
+   * A download's roster may also list students who haven't submitted, so only its deadlines and
+   * their free days are checked. A lost time holds the grade.
    */
   void requireKnownWithFiles(RosterFile table, String lab) {
     if (!facts.holdsOnlyForResults) {
@@ -104,7 +104,9 @@ final class RowNames {
       requireKnown(
           table,
           lab,
-          row -> row.due() != null && !names.contains(row.submission()),
+          row ->
+              (row.namesOnlySubmission() ? row.due() != null : row.hasLabDates())
+                  && !names.contains(row.submission()),
           people.hasClassList());
     }
   }

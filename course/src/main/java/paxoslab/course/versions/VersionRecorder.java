@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import paxoslab.course.CourseZone;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.versions.SubmittedVersion.State;
 
@@ -142,13 +143,22 @@ final class VersionRecorder {
         }
       }
       if (version.isActive()
-          && others.stream()
-              .noneMatch(other -> other.isActive() && version.isOlderThan(other, context.zone()))) {
+          && others.stream().noneMatch(other -> other.isActive() && staysBehind(version, other))) {
         givenLast.add(version);
       }
     }
     facts.versions().removeAll(givenLast);
     facts.versions().addAll(givenLast);
+  }
+
+  /**
+   * The staff may date a resubmission back to the first upload, whose download must not undo that.
+   */
+  private boolean staysBehind(SubmittedVersion version, SubmittedVersion other) {
+    CourseZone zone = context.zone();
+    return version.isOlderThan(other, zone)
+        || (other.times.stream().anyMatch(time -> time.source() == Statement.Source.CORRECTION)
+            && version.time(zone).equals(other.time(zone)));
   }
 
   private boolean isAlsoRegraded(SubmittedVersion version, Set<String> regraded) {

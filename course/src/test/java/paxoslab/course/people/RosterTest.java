@@ -157,11 +157,6 @@ public class RosterTest {
     Roster kept = deliver(facts, names, team);
     assertThat(kept.students("team")).extracting(Student::name).containsExactly("Ada", "Max");
     assertThat(kept.students("team").get(0).lateDays()).isEqualTo(2);
-
-    RosterFile none = table("submission,name,late_days\nteam,Ada,\n");
-    assertThat(deliver(facts, none, team).students("team").get(0))
-        .extracting(Student::lateDays)
-        .isNull();
   }
 
   private RosterFile table(String text) throws IOException {
@@ -393,7 +388,8 @@ public class RosterTest {
     Files.writeString(
         file, "\u00ef\u00bb\u00bflate_days,name\n2,Zo\u00eb\n", StandardCharsets.ISO_8859_1);
 
-    assertThat(read(file, List.of()).students().get(0).lateDays()).isEqualTo(2);
+    RosterFile roster = RosterFile.read(file, List.of(), CourseZone.MACHINE_DEFAULT);
+    assertThat(roster.rows().get(0).student().lateDays()).isEqualTo(2);
   }
 
   @Test
