@@ -1,7 +1,4 @@
 package paxoslab.mutation;
-import paxoslab.solution.Solution;
-import paxoslab.runner.LessonRunner;
-import paxoslab.host.CarrierPool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.pitest.mutationtest.engine.MutationDetails;
 import paxoslab.faults.FaultTrial;
 import paxoslab.graded.GradedSuite;
+import paxoslab.host.CarrierPool;
+import paxoslab.runner.LessonRunner;
+import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.trace.Finding;
 
@@ -89,10 +89,16 @@ class MutationScoreTest {
   }
 
   /** Runs the suite, cheap runs first, until one has a violation or a warning. */
-private Optional<Finding> firstFinding(Solution mutant) { try (CarrierPool pool = new CarrierPool()) { LessonRunner runner = new LessonRunner(mutant, pool);
-return trial.cheapFirst().stream().flatMap(turn -> turn.runWith(runner).trace().findings().stream()).findFirst(); } }
+  private Optional<Finding> firstFinding(Solution mutant) {
+    try (CarrierPool pool = new CarrierPool()) {
+      LessonRunner runner = new LessonRunner(mutant, pool);
+      return trial.cheapFirst().stream()
+          .flatMap(turn -> turn.runWith(runner).trace().findings().stream())
+          .findFirst();
+    }
+  }
 
-/** Prints each result immediately, because the whole test takes minutes. */
+  /** Prints each result immediately, because the whole test takes minutes. */
   private static void printProgress(List<String> log, int total, int survived) {
     System.out.printf(
         Locale.ROOT,
