@@ -15,20 +15,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.LineNumberReader;
+import java.io.PushbackInputStream;
 import java.io.StringReader;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
-import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
-import org.apache.commons.io.ByteOrderMark;
-import org.apache.commons.io.input.BOMInputStream;
 import org.apache.commons.io.input.ProxyInputStream;
 import org.apache.commons.io.input.ProxyReader;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +56,7 @@ public final class JsonLines implements Closeable {
   private static final int MAX_READ_AHEAD_BYTES = 1 << 16;
 
   private static final int MAX_NESTING = 1000;
+  private static final int MARK_BYTES = 3;
 
   /** Replaces undecodable bytes. JSON never contains it, whereas it may contain U+FFFD. */
   private static final String UNDECODABLE = "\0";
@@ -88,17 +88,15 @@ public final class JsonLines implements Closeable {
     this.file = file;
     line = new JsonValue(file, /* line= */ 1, /* name= */ "", new JsonObject());
     try {
-      BOMInputStream bytes =
-          BOMInputStream.builder()
-              .setInputStream(new LineBytes(decompress(new BufferedInputStream(in))))
-              .setByteOrderMarks(
-                  ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
-              .get();
+      // Commons IO's BOMInputStream would load forty classes at each start.
+      PushbackInputStream bytes =
+          new PushbackInputStream(new LineBytes(decompress(in)), MARK_BYTES);
+      String mark = peek(bytes);
+      bytes.skipNBytes(mark.equals("efbbbf") ? MARK_BYTES : 0);
+      Charset charset =
+          mark.matches("(fffe|feff).*") ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
       CharsetDecoder decoder =
-          Charset.forName(Objects.requireNonNullElse(bytes.getBOMCharsetName(), "UTF-8"))
-              .newDecoder()
-              .onMalformedInput(CodingErrorAction.REPLACE)
-              .replaceWith(UNDECODABLE);
+          charset.newDecoder().onMalformedInput(CodingErrorAction.REPLACE).replaceWith(UNDECODABLE);
       lines = new LineNumberReader(new InputStreamReader(bytes, decoder));
     } catch (EOFException e) {
       throw gzipTruncated(1);
@@ -107,11 +105,16 @@ public final class JsonLines implements Closeable {
     }
   }
 
-  private static InputStream decompress(BufferedInputStream in) throws IOException {
-    in.mark(2);
-    byte[] start = in.readNBytes(2);
-    in.reset();
-    return GzipCompressorInputStream.matches(start, start.length) ? new GZIPInputStream(in) : in;
+  private static InputStream decompress(InputStream file) throws IOException {
+    PushbackInputStream in = new PushbackInputStream(new BufferedInputStream(file), MARK_BYTES);
+    return peek(in).startsWith("1f8b") ? new GZIPInputStream(in) : in;
+  }
+
+  /** The first bytes in hexadecimal, which may be gzip's signature or a byte order mark. */
+  private static String peek(PushbackInputStream in) throws IOException {
+    byte[] start = in.readNBytes(MARK_BYTES);
+    in.unread(start);
+    return HexFormat.of().formatHex(start);
   }
 
   /** Limits the length of a line, and ends where truncated compressed data ends. */

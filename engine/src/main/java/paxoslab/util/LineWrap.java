@@ -29,6 +29,9 @@ public final class LineWrap {
   }
 
   private static Stream<String> wrapLine(String line, int width) {
+    if (line.length() <= width) {
+      return Stream.of(line); // A short report then loads no library.
+    }
     String words = line.stripLeading();
     String indent = line.substring(0, line.length() - words.length());
     String wrapped =
