@@ -116,6 +116,18 @@ class UploadsTest {
   }
 
   @Test
+  void groupKeepsItsTimeWhenCanvasRenamesItsFilesAfterTheMembers() throws IOException {
+    folder.upload("in/red_LATE_101_9001_", 800);
+    folder.table("sheet.csv", "name,id,group,submitted|Ada Ash,101,Red,@10-30|Bob Birch,102,Red,");
+    folder.grade(0, GRADE_A);
+    folder.upload("two/ashada_LATE_101_9001_", 800);
+    folder.upload("two/birchbob_LATE_102_9001_", 800);
+
+    folder.grade(0, "--out r --lab A --in two");
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ada Ash 720, Bob Birch 720");
+  }
+
+  @Test
   void canvasKeepsTheGradesOfAMissingLabAndOfAnOpenTotal() throws IOException {
     folder.upload("in/ashada_101_9001_", 800);
     folder.upload("in/birchbob_102_9002_", 500);

@@ -108,6 +108,19 @@ final class VersionRecorder {
       original = earlier.isSameUpload(version) ? earlier : original;
     }
     if (original == null) {
+      // Canvas renames a group's files after the members once it grades them individually.
+      ofStudent.stream()
+          .filter(
+              earlier ->
+                  earlier.uploadNumber != null
+                      && earlier.uploadNumber.equals(arrival.uploadNumber()))
+          .filter(earlier -> earlier.upload().equals(version.upload()))
+          .reduce((earlier, later) -> later)
+          .ifPresent(
+              renamed -> {
+                version.firstSeen = renamed.firstSeen;
+                version.times.addAll(renamed.times);
+              });
       facts.versions().add(version);
     } else {
       // A repair follows its upload directly, so that it doesn't overtake a resubmission.
