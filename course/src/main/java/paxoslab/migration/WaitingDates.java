@@ -5,6 +5,11 @@ import static paxoslab.config.JsonFile.textIn;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,8 +17,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import paxoslab.course.CsvTable;
+import paxoslab.course.RosterTable;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.util.files.WholeFile;
 
 /**
  * The dates that waited for files in versions 1 to 3 of {@code .people.json}. They had no lab, or
@@ -78,6 +86,28 @@ public final class WaitingDates {
               textIn(row, "due"),
               textIn(row, "lateDays")));
       hasRows = true;
+    }
+  }
+
+  /** False if there is no such table, or it has only times, whose loss holds the grade anyway. */
+  public static boolean hasExtensions(Path file) throws IOException {
+    if (!Files.exists(file)) {
+      return false;
+    }
+    RosterTable saved = RosterTable.read(file, "due"::equals);
+    return saved.rows().stream()
+        .anyMatch(row -> !(saved.cell(row, "due") + saved.cell(row, "late_days")).isEmpty());
+  }
+
+  /** Adds the table of a merged folder to the target's. */
+  public static void merge(ResultFolder part, ResultFolder target) throws IOException {
+    Path from = part.fileToRead(FILE);
+    Path to = target.root().resolve(FILE);
+    if (hasExtensions(from)) {
+      Set<String> lines =
+          new LinkedHashSet<>(Files.exists(to) ? Files.readAllLines(to) : List.of());
+      lines.addAll(Files.readAllLines(from));
+      WholeFile.writeDurably(to, String.join("\r\n", lines).getBytes(StandardCharsets.UTF_8));
     }
   }
 

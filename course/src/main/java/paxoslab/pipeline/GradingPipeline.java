@@ -149,8 +149,7 @@ public final class GradingPipeline implements Closeable {
 
   /** Records a batch of submissions and the rosters that came with it. Either may be absent. */
   void add(Delivery delivery) throws IOException {
-    LostDatesCheck lostDates = new LostDatesCheck(course, delivery);
-    lostDates.requireNoneWaiting();
+
     List<RosterFile> rosters = new ArrayList<>();
     for (Path file : delivery.rosters()) {
       RosterFile roster = RosterFile.read(file, submissionNames(delivery), course.rubric().zone());
@@ -166,9 +165,7 @@ public final class GradingPipeline implements Closeable {
     notices.addAll(
         new DeliveryRecorder(contents.facts, delivery, course.namedLab()).record(rosters));
     if (!contents.facts.holdsOnlyForResults) {
-      for (RosterFile roster : rosters) {
-        lostDates.requireNoneUnused(roster);
-      }
+      new LostDatesCheck(course, delivery).check(rosters);
     }
     delivery.submissions().forEach(submission -> delivered.put(submission.id(), submission));
   }

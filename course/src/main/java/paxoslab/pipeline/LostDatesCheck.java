@@ -1,7 +1,6 @@
 package paxoslab.pipeline;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -20,10 +19,17 @@ record LostDatesCheck(Course course, Delivery delivery) {
   /** A platform's class list has this many unknown columns, and may have any dates among them. */
   private static final int MIN_PLATFORM_COLUMNS = 4;
 
-  /** Throws if files come while the dates that an earlier release kept for them are unused. */
-  void requireNoneWaiting() {
+  void check(List<RosterFile> rosters) throws IOException {
+    requireNoneWaiting();
+    for (RosterFile roster : rosters) {
+      requireNoneUnused(roster);
+    }
+  }
+
+  /** Throws if files come while the extensions that an earlier release kept for them are unused. */
+  private void requireNoneWaiting() throws IOException {
     Path file = course.results().root().resolve(WaitingDates.FILE);
-    if (delivery.hasFiles() && Files.exists(file)) {
+    if (delivery.hasFiles() && WaitingDates.hasExtensions(file)) {
       throw new CourseException(
           file
               + " has dates that waited for files; move it out of that folder, and give each row as --roster with its lab's download");
@@ -31,7 +37,7 @@ record LostDatesCheck(Course course, Delivery delivery) {
   }
 
   /** Throws if an unknown column has a date after a deadline that has a penalty. */
-  void requireNoneUnused(RosterFile roster) throws IOException {
+  private void requireNoneUnused(RosterFile roster) throws IOException {
     List<String> unused = roster.unusedColumns();
     boolean mayBeEditedWorksheet =
         delivery.students().stream().anyMatch(DownloadEntry::isFromMoodle);

@@ -24,6 +24,7 @@ import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.LabUndo;
 import paxoslab.course.versions.ResultImporter;
 import paxoslab.course.versions.SubmissionId;
+import paxoslab.migration.WaitingDates;
 
 /**
  * Implements {@code ./lab grade --merge}, which copies existing results into the results folder and
@@ -79,6 +80,9 @@ public final class PartMerge {
     checkIncoming();
 
     pipeline.commit(/* runsTests= */ false);
+    for (ResultFolder part : folders.unrecorded) {
+      WaitingDates.merge(part, course.results());
+    }
     if (folders.startsCourse) {
       Files.createDirectories(course.results().root().resolve(ResultFolder.LABS));
     }

@@ -12,7 +12,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.grading.HandedIn;
-import paxoslab.store.Assignment;
 
 /** The commands report the settings that do more or less than they seem to. */
 class CourseNotesTest {
@@ -100,17 +99,18 @@ class CourseNotesTest {
   }
 
   @Test
-  void resultsThatNeedANewGradingNameBothMaximums() throws IOException {
+  void resultWithoutARestoredTestIsOpenUntilItIsGradedAgain() throws IOException {
     Path course = root.resolve("course.json");
     Files.writeString(course, "{leaveOut: A01, lessons: [{id: A01, points: 1000}]}");
     Lab lab = new Lab(root, new VerdictWorkers());
     HandedIn.correct(root.resolve("in"), "ada");
     assertThat(lab.run("grade", "--in", "in", "--out", "results")).isZero();
-    int graded = CourseFile.read(course, root).points(Assignment.of("A", root)).maximum();
+
     Files.writeString(course, "{lessons: [{id: A01, points: 1000}]}");
 
-    assertThat(lab.run("grade", "--out", "results")).isZero();
+    assertThat(lab.run("grade", "--out", "results")).isEqualTo(1);
 
-    assertThat(lab.err()).containsPattern("%d.* %d".formatted(graded, graded + 1000));
+    assertThat(lab.out()).contains("A01");
+    assertThat(lab.run("grade", "--in", "in", "--out", "results")).isZero();
   }
 }

@@ -262,6 +262,20 @@ class FolderMigrationTest {
     assertThat(folder.scores("results/labs/A")).isEqualTo("Ada Ash 15, Bob Birch 13.5, Cy Cole 15");
   }
 
+  @Test
+  void datesThatWaitedForFilesComeAlongInAMerge() throws IOException {
+    Folders.delete(root.resolve("results"));
+    Files.delete(root.resolve("course.json"));
+    folder.unpack(RELEASE + "waiting.zip");
+    folder.handIn("in", "ada");
+    folder.table("times.csv", "submission,email,submitted|ada,ada@example.edu,@10-31");
+    folder.grade(0, "--in in --roster times.csv --out r");
+
+    folder.grade(0, "--merge results --lab A --out r");
+
+    assertThat(folder.read("r/waiting-dates.csv")).contains("ada@example.edu", "team7");
+  }
+
   /** The grades and uploads. */
   private static Map<String, String> tables(Path results) throws IOException {
     Map<String, String> tables = files(results);

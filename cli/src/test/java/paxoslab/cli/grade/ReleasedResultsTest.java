@@ -70,6 +70,22 @@ class ReleasedResultsTest {
         .contains("ada@example.edu,58,", "Dev Marsh,dev@example.edu,60,", "Ivy Stone");
   }
 
+  @Test
+  void oldShardKeepsItsRecordAndItsRoster() throws IOException {
+    folder.unpackReleased("b7e288bf1");
+    String before = folder.scores("part/labs/A");
+
+    folder.grade(0, "--merge part --lab A --rubric rubric.json --out read");
+    assertThat(folder.grade(0, "--out part")).contains("provisional");
+    folder.grade(0, "--merge part --lab A --rubric rubric.json --out converted");
+
+    assertThat(folder.scores("part/labs/A")).isEqualTo(before);
+    // The shard supplies only its last download, in which Dev is two days late.
+    for (String results : List.of("read", "converted")) {
+      assertThat(folder.scores(results + "/labs/A")).isEqualTo("Ada Quill 14.5, Dev Marsh 12");
+    }
+  }
+
   /** A pair has late days, an extension and an appeal, and Cy's time was corrected. */
   @Test
   void folderOfFactsKeepsItsGradesAndTheTimeBeforeACorrection() throws IOException {
