@@ -55,7 +55,7 @@ class VersionsTest {
 
   @Test
   void versionGivenLastCountsIfNothingOrdersThem() throws IOException {
-    folder.write("course.json", folder.read("course.json").replace("\"percentPerDay\": 10", ""));
+    folder.removePenalty();
     List<String> scores = new ArrayList<>();
 
     for (String download : List.of("second", "first", "second")) {

@@ -94,8 +94,8 @@ final class RowNames {
   }
 
   /**
-   * A download's roster may also list students who haven't submitted, so only its deadlines and
-   * their free days are checked. A lost time holds the grade.
+   * A download's roster may also list students who haven't submitted, so only deadlines and
+   * students' free days are checked. A lost time holds the grade.
    */
   void requireKnownWithFiles(RosterFile table, String lab) {
     if (!facts.holdsOnlyForResults) {
