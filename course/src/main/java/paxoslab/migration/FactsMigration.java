@@ -48,6 +48,9 @@ final class FactsMigration {
     Map<Integer, List<JsonObject>> versions = byPerson(objectsIn(lab.get("versions")), "author");
     Map<Integer, List<JsonObject>> oldDeadlines =
         byPerson(objectsIn(lab.get("deadlines")), "student");
+    versions.values().stream()
+        .flatMap(List::stream)
+        .forEach(version -> version.add("times", times(version)));
     oldDeadlines.forEach(
         (person, stated) -> addDeadline(person, stated, versions.getOrDefault(person, List.of())));
     for (JsonObject kept : objectsIn(lab.get("freeDays"))) {
@@ -73,7 +76,11 @@ final class FactsMigration {
   private void addDeadline(int person, List<JsonObject> stated, List<JsonObject> versions) {
     // A deadline that came with a later lab's files applied only to a first version with those
     // files.
-    List<JsonObject> active = versions.stream().filter(FactsMigration::isActive).toList();
+    List<JsonObject> active =
+        new ArrayList<>(versions.stream().filter(FactsMigration::isActive).toList());
+    if (active.stream().allMatch(version -> lastTime(version).isPresent())) {
+      active.sort(Comparator.comparing(version -> lastTime(version).orElseThrow()));
+    }
     String firstUpload = !active.isEmpty() && counts(active.get(0)) ? upload(active.get(0)) : "";
     List<JsonObject> applying =
         stated.stream()
@@ -117,7 +124,6 @@ final class FactsMigration {
     JsonObject counting = versions.stream().filter(FactsMigration::counts).findFirst().orElse(null);
     List<JsonObject> replaced = new ArrayList<>();
     for (JsonObject version : versions) {
-      version.add("times", times(version));
       version.add("statedTeams", statedTeams(version));
       version.addProperty("isExempt", !open.contains(person));
       version.asMap().putIfAbsent("downloads", new Gson().toJsonTree(List.of("")));

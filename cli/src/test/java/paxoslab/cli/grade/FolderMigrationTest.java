@@ -230,6 +230,7 @@ class FolderMigrationTest {
   void generatedTermsKeepTheirGradesAndUploads() throws IOException {
     Path terms = root.resolve("terms");
     new GradingFolder(terms).unpack(RELEASE + "terms.zip");
+    new GradingFolder(terms).unpack(RELEASE + "out-of-order.zip");
     List<Path> folders = Folders.files(terms, 1).stream().filter(Files::isDirectory).toList();
     assertThat(folders).hasSizeGreaterThan(10);
 
