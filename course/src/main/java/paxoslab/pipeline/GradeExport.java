@@ -91,7 +91,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     if (publish && lab.isChosen()) {
       lab.savedInputs().savePublished();
     }
-    boolean isPublished = publish || lab.savedInputs().isPublished();
+    boolean isPublished = lab.savedInputs().isPublished();
 
     Instant now = Instant.now();
     List<ResultFolder> backups = folder.earlier().recent();
