@@ -320,20 +320,12 @@ public final class GradingPipeline implements Closeable {
         decisions.stream()
             .anyMatch(
                 version ->
-                    version.verdict == VersionVerdict.COUNTS
-                        && version.previousVerdict != version.verdict
+                    version.previousVerdict != version.verdict
                         && delivered.containsKey(version.files()));
     if (hasNewVersions && course.hasTotal() && course.isLabNamed()) {
       boolean isFirst =
           decisions.stream().noneMatch(version -> version.previousVerdict == VersionVerdict.COUNTS);
-      if (isFirst
-          || decisions.stream()
-              .anyMatch(
-                  version ->
-                      version.previousVerdict == VersionVerdict.COUNTS
-                          && version.verdict != VersionVerdict.COUNTS)) {
-        lab.results().earlier().openIfNone(isFirst);
-      }
+      lab.results().earlier().openIfNone(isFirst);
     }
   }
 
