@@ -221,7 +221,7 @@ record ShardedDownload(List<Part> parts) {
   }
 
   private static List<String> contents(List<Path> rosters) {
-    return rosters.stream().map(Digests::ofSubmission).toList();
+    return rosters.stream().map(Digests::ofSubmission).sorted().toList();
   }
 
   /** Groups the names of submissions without a result by the shard that would grade them now. */

@@ -116,6 +116,9 @@ final class AuthorRecorder {
     if (isStated && !known.get(0).hasCorrectedAuthors && !hasComeWith(known.get(0), stated)) {
       known.forEach(version -> version.statedTeams.add(stated));
       replaceTeam(known, stated);
+    } else if (isStated && peopleOf(stated).equals(peopleOf(authorsOf(known)))) {
+      // This roster may be the first to name their group.
+      replaceTeam(known, stated);
     } else if (isStated) {
       noticeIfKept(known, stated);
     }

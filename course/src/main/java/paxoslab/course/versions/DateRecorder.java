@@ -117,6 +117,7 @@ final class DateRecorder {
 
   private void addPersonalDates(int person, List<RosterRow> rows, RosterFile roster) {
     deadlineIn(rows)
+        .filter(due -> !isOutdatedExtension(person, due))
         .ifPresent(
             due -> {
               boolean isFromPlatform = due.isExtension() || due.unreadable() != null;
@@ -132,6 +133,17 @@ final class DateRecorder {
             days ->
                 facts.freeDays().addIfNew(person, new Statement<>(Source.ROSTER, days), people));
     noticeKeptDeadline(person, rows, roster);
+  }
+
+  /** A platform only postpones, so a worksheet from before an extension doesn't take it back. */
+  private boolean isOutdatedExtension(int person, StatedDate due) {
+    Instant stated = due.in(zone);
+    return due.isExtension()
+        && stated != null
+        && facts.deadlines().of(person, people).stream()
+            .filter(known -> known.source() == Source.PLATFORM)
+            .flatMap(known -> Stream.ofNullable(known.value().in(zone)))
+            .anyMatch(stated::isBefore);
   }
 
   private void correctPersonalDates(int person, List<RosterRow> rows, RosterFile roster) {
@@ -194,7 +206,14 @@ final class DateRecorder {
   }
 
   private boolean isNews(StatedDate time, Source source, SubmittedVersion version) {
-    Instant current = version.time(zone).orElse(null);
+    // A correction can be withdrawn, so it must not hide what the downloads say.
+    Instant current =
+        Statement.effective(
+                version.times.stream()
+                    .filter(known -> known.source().compareTo(source) <= 0)
+                    .toList())
+            .map(known -> known.value().in(zone))
+            .orElse(null);
     Instant stated = time.in(zone);
     if (version.hasHadTime(time, zone) || current == null || stated == null) {
       return current == null && !version.hasHadTime(time, zone);
@@ -202,13 +221,16 @@ final class DateRecorder {
     if (isTimeOfOtherUpload(time, version)) {
       return false;
     }
-    // A platform's new time for known files is that of another upload of the same bytes. They keep
-    // the first, unless the student had replaced them, or the first came from an outdated
-    // worksheet.
-    return source == Source.ROSTER
-        || otherUploads(version)
+    // A platform's new time for known files is that of another upload of the same bytes. The
+    // earlier one counts, unless other files came in between, or it is from an outdated worksheet.
+    boolean isEarlier = stated.isBefore(current);
+    Instant first = isEarlier ? stated : current;
+    Instant last = isEarlier ? current : stated;
+    boolean wereReplaced =
+        otherUploads(version)
             .flatMap(other -> other.time(zone).stream())
-            .anyMatch(other -> !other.isBefore(current) && other.isBefore(stated));
+            .anyMatch(other -> !other.isBefore(first) && other.isBefore(last));
+    return source == Source.ROSTER || isEarlier != wereReplaced;
   }
 
   private void correctTime(List<SubmittedVersion> team, List<RosterRow> rows, RosterFile roster) {
