@@ -1,9 +1,9 @@
 package paxoslab.cli.term;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -13,28 +13,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVRecord;
 import paxoslab.cli.term.TermDownload.Line;
 import paxoslab.cli.term.TermDownload.Sheet;
 import paxoslab.util.files.Folders;
 
-/** Checks that the totals, pages and upload files agree with the labs' tables. */
+/** Checks that the totals, pages and upload files agree with the model. */
 final class ExportCheck {
-  private static final Pattern HEADLINE = Pattern.compile("<h1>(.*) of [1-9]000 points");
+  private static final Pattern HEADLINE = Pattern.compile("<h1>(.*) of [1-9]0+ points");
+
+  /** The maxima in the platforms' tables. */
+  private static final int LAB_MAXIMUM = 3000;
+
+  private static final int TOTAL_MAXIMUM = 7000;
 
   private final ModelledResults results;
   private final TermPlatform platform;
 
-  /** Each student's score in each lab. */
-  private final List<List<String>> scores;
-
-  ExportCheck(ModelledResults results, List<List<String>> scores) {
+  ExportCheck(ModelledResults results) {
     this.results = results;
-    this.scores = scores;
     platform = results.term.platform;
   }
 
@@ -52,12 +54,33 @@ final class ExportCheck {
     }
   }
 
+  /** The file {@code sum.csv} adds up both stages, whichever of them changed last. */
+  void checkStageSum() throws IOException {
+    for (int who = 0; results.earlierStage != null && who < results.term.people.count; who++) {
+      String sum =
+          ModelledResults.sum(
+              List.of(results.expected(who, 0), results.earlierStage.expected(who, 0)));
+      List<String> written =
+          results.rows(results.folder.resolve("sum.csv"), who).stream()
+              .map(row -> row.get(row.size() - 1))
+              .filter(
+                  cell ->
+                      cell.matches("\\d+")
+                          && !(sum.equals(ModelledResults.NONE) && cell.equals("0")))
+              .toList();
+      assertThat(written)
+          .as("the sum of student " + who)
+          .isEqualTo(ModelledResults.isNumber(sum) ? List.of(sum) : List.of());
+    }
+  }
+
   private void checkLab(int lab) throws IOException {
     Path folder = results.labFolder(results.folder, lab);
-    List<CSVRecord> rows = ModelledResults.read(folder.resolve("grades.csv"));
-    assertThat(scores)
-        .as("students with a row in lab " + lab)
-        .filteredOn(own -> !own.get(lab).equals(ModelledResults.NONE))
+    List<CSVRecord> rows = new ArrayList<>(ModelledResults.read(folder.resolve("grades.csv")));
+    rows.removeIf(row -> row.get("score").isEmpty());
+    assertThat(IntStream.range(0, results.term.people.count))
+        .as("students with a score in lab " + lab)
+        .filteredOn(student -> ModelledResults.isNumber(results.expected(student, lab)))
         .hasSameSizeAs(rows);
     for (CSVRecord row : rows) {
       Path pages = folder.resolve("html/students");
@@ -81,11 +104,14 @@ final class ExportCheck {
   private void checkTotals() throws IOException {
     List<CSVRecord> left =
         new ArrayList<>(ModelledResults.read(results.folder.resolve("grades.csv")));
-    for (int student = 0; student < scores.size(); student++) {
+    for (int student = 0; student < results.term.people.count; student++) {
       int who = student;
-      List<String> cells = new ArrayList<>(scores.get(who));
+      String total = results.expectedTotal(who);
+      List<String> cells = new ArrayList<>();
+      IntStream.range(0, results.labCount).forEach(lab -> cells.add(results.expected(who, lab)));
+      cells.add(total);
       cells.replaceAll(score -> score.replace(ModelledResults.NONE, ""));
-      cells.add(sum(who, allLabs()));
+      boolean hasFiles = results.models.stream().anyMatch(model -> model.upload(who).isPresent());
       Optional<CSVRecord> own =
           left.stream()
               .filter(
@@ -94,9 +120,9 @@ final class ExportCheck {
                           && row.toList().subList(2, row.size()).equals(cells))
               .findFirst();
       own.ifPresent(left::remove);
-      if (!sum(who, allLabs()).isEmpty()) {
+      if (hasFiles) {
         assertThat(own).as("a row of student %d with %s", who, cells).isPresent();
-        if (isAllPublished()) {
+        if (isAllPublished() && ModelledResults.isNumber(total)) {
           checkPages(own.orElseThrow().get(0), cells);
         }
       } else if (platform == TermPlatform.REPOSITORIES
@@ -106,7 +132,7 @@ final class ExportCheck {
         assertThat(own).as("a row of student %d, who handed in nothing", who).isPresent();
       }
     }
-    assertThat(left).as("nobody's rows").allMatch(row -> row.get(row.size() - 1).isEmpty());
+    assertThat(left).as("nobody's rows").allMatch(row -> !row.get(row.size() - 1).matches("\\d+"));
   }
 
   /** A student's folder shows exactly their points, and not a partner's. */
@@ -126,89 +152,82 @@ final class ExportCheck {
     assertThat(shown).as("the pages of " + name).contains(cells);
   }
 
-  /**
-   * Checks each filled table that has the sheet's students, against the labs that its path names.
-   */
   private void checkUploads(Sheet sheet) throws IOException {
     boolean isMoodle = platform == TermPlatform.MOODLE;
-    for (Map.Entry<Path, List<String>> upload :
-        uploads(isMoodle ? "moodle" : "canvas").entrySet()) {
-      Map<String, String> grades = uploadedGrades(upload.getKey(), platform);
-      int maximum = 1000 * upload.getValue().size();
-      for (Line line : sheet.lines()) {
-        String id = platform.id(sheet.assignment(), line.who());
-        String points = sum(line.who(), upload.getValue());
-        if (grades.containsKey(id)) {
-          // An assignment for some of the labs is scaled to its 3000 points. Others are only
-          // capped.
-          boolean isScaled =
-              !upload
-                  .getKey()
-                  .equals(results.folder.resolve(isMoodle ? "moodle.csv" : "canvas.csv"));
-          double expected =
-              Math.min(maximum, ModelledResults.number(points)) * (isScaled ? 3000.0 / maximum : 1);
-          assertThat(Double.parseDouble(grades.get(id)))
-              .as("%s in %s", line, upload.getKey())
-              .isBetween(
-                  expected - 0.01, Math.max(expected, ModelledResults.number(points)) + 0.01);
-          if (isMoodle && isAllPublished()) {
-            Optional<String> shown = feedbackHeadline(upload.getKey(), id);
-            // A group's page has the group's id instead, which UploadsTest checks.
-            if (shown.isPresent() || !sheet.hasGroups()) {
-              assertThat(shown).as("the page of %s", line).contains(points);
-            }
+    String file = isMoodle ? "moodle.csv" : "canvas.csv";
+    if (sheet.assignment() != TermFiles.TOTAL) {
+      int lab = results.labCount == 1 ? 0 : sheet.assignment();
+      // With one lab, Canvas's column is the course's assignment.
+      double maximum = isMoodle || results.labCount > 1 ? LAB_MAXIMUM : TOTAL_MAXIMUM;
+      checkUpload(
+          results.labFolder(results.folder, lab).resolve(file),
+          sheet,
+          student ->
+              results.publishedLabs.contains(lab)
+                  ? results.expected(student, lab)
+                  : ModelledResults.NONE,
+          results.course.maximum,
+          maximum);
+    }
+    if (results.labCount > 1 && (sheet.assignment() == TermFiles.TOTAL || !isMoodle)) {
+      checkUpload(
+          results.folder.resolve(file),
+          sheet,
+          this::visibleTotal,
+          results.course.maximum * results.labCount,
+          TOTAL_MAXIMUM);
+    }
+  }
+
+  /** A total isn't uploaded while it includes results that its student can't see yet. */
+  private String visibleTotal(int student) {
+    boolean isHidden =
+        IntStream.range(0, results.labCount)
+            .anyMatch(
+                lab ->
+                    !results.publishedLabs.contains(lab)
+                        && results.models.get(lab).upload(student).isPresent());
+    return isHidden ? ModelledResults.NONE : results.expectedTotal(student);
+  }
+
+  /** A table has each final grade, scaled to the platform's maximum, and no other. */
+  private void checkUpload(
+      Path table, Sheet sheet, IntFunction<String> scores, int maximum, double platformsMaximum)
+      throws IOException {
+    Map<String, String> grades = uploadedGrades(table);
+    TermPeople people = results.term.people;
+    for (Line line : sheet.lines()) {
+      String id = platform.id(sheet.assignment(), line.who());
+      String score = scores.apply(line.who());
+      boolean isMoodle = platform == TermPlatform.MOODLE;
+      if (!ModelledResults.isNumber(score)) {
+        assertThat(grades).as("%s in %s", line, table).doesNotContainKey(id);
+        if (score.equals(ModelledResults.OPEN)) {
+          assertThat(feedbackHeadline(table, id)).as("the page of %s", line).isEmpty();
+        }
+      } else if (isMoodle
+          || grades.containsKey(id)
+          // Canvas has one gradebook for all labs, of which the last export counts.
+          || (people.isEnrolled(line.who(), 0) && people.isEnrolled(line.who(), 1))) {
+        assertThat(grades).as("%s in %s", line, table).containsKey(id);
+        assertThat(Double.parseDouble(grades.get(id)))
+            .as("%s in %s", line, table)
+            .isCloseTo(
+                Math.min(maximum, Integer.parseInt(score)) * platformsMaximum / maximum,
+                within(0.01));
+        if (isMoodle && isAllPublished()) {
+          Optional<String> shown = feedbackHeadline(table, id);
+          // A group's page has the group's id instead, which UploadsTest checks.
+          if (shown.isPresent() || !sheet.hasGroups()) {
+            assertThat(shown).as("the page of %s", line).contains(score);
           }
-        } else if (isMoodle
-            && sheet.lines().stream()
-                .anyMatch(
-                    other -> grades.containsKey(platform.id(sheet.assignment(), other.who())))) {
-          assertThat(points).as("%s, whom %s lacks", line, upload.getKey()).isEmpty();
         }
       }
     }
-    if (sheet.assignment() < results.labCount
-        && (results.namesLabs || (!isMoodle && results.labCount > 1))) {
-      checkOwnUpload(sheet, isMoodle ? "moodle.csv" : "canvas.csv");
-    }
-  }
-
-  /** Where an assignment's lab is certain, its table must be in that lab's folder. */
-  private void checkOwnUpload(Sheet sheet, String file) throws IOException {
-    int lab = sheet.assignment();
-    Map<String, String> grades =
-        uploadedGrades(results.labFolder(results.folder, lab).resolve(file), platform);
-    for (Line line : sheet.lines()) {
-      boolean isAlwaysListed =
-          results.term.people.isEnrolled(line.who(), 0)
-              && results.term.people.isEnrolled(line.who(), 1);
-      if (isAlwaysListed && !scores.get(line.who()).get(lab).equals(ModelledResults.NONE)) {
-        assertThat(grades).as("the upload of lab " + lab).containsKey(platform.id(lab, line.who()));
-      }
-    }
-  }
-
-  private Map<Path, List<String>> uploads(String prefix) throws IOException {
-    Map<Path, List<String>> uploads = new TreeMap<>();
-    for (int lab = 0; lab < results.labCount; lab++) {
-      uploads.put(
-          results.labFolder(results.folder, lab).resolve(prefix + ".csv"),
-          List.of(TermFiles.LABS.get(lab)));
-    }
-    uploads.put(results.folder.resolve(prefix + ".csv"), allLabs());
-    try (DirectoryStream<Path> sums =
-        Files.newDirectoryStream(results.folder, prefix + "-*+*.csv")) {
-      sums.forEach(
-          file ->
-              uploads.put(
-                  file,
-                  List.of(
-                      file.getFileName().toString().replaceAll("^\\w+-|\\.csv", "").split("\\+"))));
-    }
-    return uploads;
   }
 
   /** The grades in a filled table, by the platform's numbers. */
-  static Map<String, String> uploadedGrades(Path table, TermPlatform platform) throws IOException {
+  private Map<String, String> uploadedGrades(Path table) throws IOException {
     boolean isMoodle = platform == TermPlatform.MOODLE;
     Map<String, String> grades = new HashMap<>();
     for (CSVRecord row : ModelledResults.read(table)) {
@@ -241,17 +260,6 @@ final class ExportCheck {
 
   private List<String> allLabs() {
     return TermFiles.LABS.subList(0, results.labCount);
-  }
-
-  /** A student's sum over some labs; empty if they have no grade there. */
-  private String sum(int student, List<String> labs) {
-    return labs.stream()
-        .map(lab -> scores.get(student).get(TermFiles.LABS.indexOf(lab)))
-        .filter(score -> !score.equals(ModelledResults.NONE))
-        .map(Integer::valueOf)
-        .reduce(Integer::sum)
-        .map(String::valueOf)
-        .orElse("");
   }
 
   /** The points that a page shows; empty if it shows none, or doesn't exist. */

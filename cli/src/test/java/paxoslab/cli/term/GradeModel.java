@@ -3,383 +3,385 @@ package paxoslab.cli.term;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import paxoslab.cli.term.TermDownload.Delivered;
-import paxoslab.cli.term.TermDownload.Line;
 import paxoslab.cli.term.TermDownload.Upload;
 
 /**
- * The manual's rules for grades (docs/instructor/grading-reference.md and grading-without-lab.md),
- * without any class of the grader.
+ * The manual's rules for the grades of one lab (docs/instructor/grading-reference.md), without any
+ * class of the grader.
  */
 final class GradeModel {
-  static final int PERCENT_PER_DAY = 10;
-
-  /** The course's limit for an unsafe solution, and the second lab's own. */
-  static final int UNSAFE_SHARE = 70;
-
-  static final int SECOND_LABS_UNSAFE_SHARE = 30;
-
   /** When the grader sees the files: after all deadlines, or in a trial run before all of them. */
   private static final Instant NOW = Instant.parse("2070-01-01T00:00:00Z");
 
-  /** One student's version of one lab. */
-  private static final class Version {
-    final int student;
-    final int lab;
-    final Upload upload;
-
-    /** The upload, or the files that were mailed in its place. */
-    final Upload files;
-
-    /** The staff's corrections of the time by table, oldest first. */
-    final Map<String, Instant> corrections = new LinkedHashMap<>();
-
-    boolean isRegraded;
-    boolean isSetAside;
-    boolean isPunctualOnCanvas;
-
-    Version(int student, int lab, Upload upload, Upload files) {
-      this.student = student;
-      this.lab = lab;
-      this.upload = upload;
-      this.files = files;
-    }
-
-    Set<Integer> earlierLabs() {
-      return files.points().headMap(lab).keySet();
-    }
-  }
-
-  /** A personal deadline. With {@code onlyFor}, it was meant for a later lab in that upload. */
-  private record Extension(int student, int lab, Instant due, @Nullable Upload onlyFor) {}
-
-  private record Team(String name, int lab) {}
-
-  private enum Counts {
-    YES,
-    IF_IT_EARNS_MORE,
-    NO
-  }
-
-  private final TermFiles term;
-  private final List<Instant> deadlines;
-  private final boolean namesLabs;
-  private final List<Version> versions = new ArrayList<>();
-  private final Map<Upload, String> names = new HashMap<>();
-  private final Map<Upload, Upload> mailed = new HashMap<>();
-  private final Set<Extension> extensions = new HashSet<>();
-  private final Set<Extension> overruled = new HashSet<>();
-  private final Map<List<Integer>, Integer> appeals = new HashMap<>();
-  private final Map<Team, Instant> waitingExtensions = new HashMap<>();
-  private final Map<List<Integer>, Integer> freeDays = new HashMap<>();
-
-  /** The points of each lab. */
-  int maximum = 1000;
-
-  /** Models one results folder, with a deadline for each of its labs. */
-  GradeModel(TermFiles term, List<Instant> deadlines, boolean namesLabs) {
-    this.term = term;
-    this.deadlines = deadlines;
-    this.namesLabs = namesLabs;
-  }
-
-  /** Adds a submission of a download, with the personal deadlines in the roster. */
-  void handIn(Delivered submission, TermDownload download) {
-    Upload upload = submission.upload();
-    boolean isNew = names.putIfAbsent(upload, term.platform.folder(submission)) == null;
-    for (int lab : upload.points().keySet()) {
-      if (isNew && (!namesLabs || lab == upload.assignment())) {
-        addVersions(upload, lab, download);
-      }
-    }
-    for (Version version : versionsOf(upload)) {
-      version.isSetAside = false;
-      Instant teamsDue = waitingExtensions.remove(new Team(names.get(upload), version.lab));
-      if (teamsDue != null) {
-        upload
-            .authors()
-            .forEach(author -> extensions.add(new Extension(author, version.lab, teamsDue, null)));
-      }
-      if (namesLabs || (deadlines.size() == 1 && !term.hasTimes)) {
-        setAsideNewer(version);
-      }
-    }
-    for (Line member : submission.members()) {
-      if (member.extension() != null) {
-        extendWithFiles(member.who(), upload, member.extension());
-      }
-    }
-  }
-
-  private void addVersions(Upload upload, int lab, TermDownload download) {
-    List<Integer> formerTeam =
-        versions.stream()
-            .filter(old -> old.lab == lab && names.get(old.upload).equals(names.get(upload)))
-            .map(old -> old.student)
-            .toList();
-    long forLaterLab =
-        download.submissions().stream()
-            .filter(other -> other.upload().points().lastKey() != lab)
-            .count();
-    for (int student : upload.authors()) {
-      Version version = new Version(student, lab, upload, upload);
-      boolean cameAlong = !namesLabs && isNearerToLaterLab(version);
-      version.isPunctualOnCanvas =
-          term.platform == TermPlatform.CANVAS
-              && !upload.isLate()
-              && !cameAlong
-              && 2 * forLaterLab <= download.submissions().size();
-      // A new member doesn't get the labs that the team did before.
-      if (!cameAlong || formerTeam.isEmpty() || formerTeam.contains(student)) {
-        versions.add(version);
-      }
-    }
-  }
-
-  private List<Version> versionsOf(Upload upload) {
-    return versions.stream()
-        .filter(version -> version.files.equals(mailed.getOrDefault(upload, upload)))
-        .toList();
-  }
-
-  void mail(Upload upload, Upload files) {
-    for (Version original : versionsOf(upload)) {
-      Version version = new Version(original.student, original.lab, upload, files);
-      version.corrections.putAll(original.corrections);
-      version.isPunctualOnCanvas = original.isPunctualOnCanvas;
-      versions.add(versions.indexOf(original) + 1, version);
-    }
-    mailed.put(upload, files);
-  }
-
-  private void extendWithFiles(int student, Upload upload, Instant due) {
-    int extendedLab = deadlines.size() == 1 ? 0 : upload.assignment();
-    for (Version version : versionsOf(upload)) {
-      if (version.student == student && version.lab <= extendedLab) {
-        extend(student, version.lab, due, version.lab == extendedLab ? null : upload);
-      }
-    }
+  /** The reasons for which a grade is open. */
+  enum Hold {
+    UNKNOWN_AUTHORS,
+    UNCHOSEN_VERSION,
+    NO_TIME,
+    NO_DEADLINE,
+    NO_ZONE,
+    EXTENDED_BY_PLATFORM,
+    CHANGED_AFTER_APPEAL,
+    UNEQUAL_CANVAS_GROUP
   }
 
   /**
-   * Adds a personal deadline, unless the staff have replaced it. Of several, the latest applies.
+   * What a command states about one submission.
+   *
+   * @param authors the uploader or nobody, unless {@code hasKnownAuthors}
    */
-  void extend(int student, int lab, Instant due, @Nullable Upload onlyFor) {
-    if (!overruled.contains(new Extension(student, lab, due, null))) {
-      extensions.add(new Extension(student, lab, due, onlyFor));
+  record Submission(
+      String name,
+      Upload upload,
+      Set<Integer> authors,
+      boolean hasKnownAuthors,
+      @Nullable Instant time) {}
+
+  private static final class Version {
+    final String name;
+    final Upload upload;
+    final Set<Instant> statedTimes = new HashSet<>();
+    final Set<Set<Integer>> statedTeams = new HashSet<>();
+
+    /** The upload, or its repair. */
+    Upload files;
+
+    Set<Integer> authors = Set.of();
+    boolean hasKnownAuthors;
+    @Nullable Instant downloadedTime;
+    @Nullable Instant correctedTime;
+    boolean isDatedByStar;
+    boolean isOverruled;
+
+    /** True if another submission of its author came in the same download. */
+    boolean hasRival;
+
+    Version(String name, Upload upload) {
+      this.name = name;
+      this.upload = upload;
+      files = upload;
+    }
+
+    @Nullable Instant time() {
+      return correctedTime == null ? downloadedTime : correctedTime;
     }
   }
 
-  /** Replaces all personal deadlines, as the staff's table does if it comes without submissions. */
-  void replaceDeadline(int student, int lab, Instant due) {
-    for (Extension old : List.copyOf(extensions)) {
-      if (old.student == student && old.lab == lab) {
-        extensions.remove(old);
-        overruled.add(new Extension(student, lab, old.due, null));
-      }
+  private record Result(int content, int maximum) {}
+
+  private record Appeal(int student, int points, Result result) {}
+
+  private final TermCourse course;
+  private final TermPlatform platform;
+  private final int lab;
+  private final int assignment;
+
+  /** In the order in which they were given. */
+  private final List<Version> versions = new ArrayList<>();
+
+  private final Map<String, Set<Integer>> correctedTeams = new HashMap<>();
+  private final Map<Integer, PersonalDates> dates = new HashMap<>();
+  private final List<Appeal> appeals = new ArrayList<>();
+  private boolean knowsCanvasGroups;
+
+  GradeModel(TermCourse course, TermPlatform platform, int lab, int assignment) {
+    this.course = course;
+    this.platform = platform;
+    this.lab = lab;
+    this.assignment = assignment;
+  }
+
+  /** Adds the files of one command. */
+  void handIn(List<Submission> submissions) {
+    List<Version> given = submissions.stream().map(this::handIn).toList();
+    for (Version version : given) {
+      version.hasRival |=
+          !version.isOverruled
+              && given.stream().anyMatch(other -> isRival(version, other) && !other.isOverruled);
     }
-    extensions.add(new Extension(student, lab, due, null));
   }
 
-  /** Sets the deadline of a team, now or when its first files come. */
-  void extendTeam(Delivered submission, int lab, Instant due) {
-    String name = term.platform.folder(submission);
-    if (hasFiles(name, lab)) {
-      submission.upload().authors().forEach(author -> replaceDeadline(author, lab, due));
-    } else {
-      waitingExtensions.put(new Team(name, lab), due);
+  private Version handIn(Submission submission) {
+    Optional<Version> known = find(submission.upload);
+    Version version = known.orElseGet(() -> new Version(submission.name, submission.upload));
+    if (correctedTeams.containsKey(submission.name)) {
+      setAuthors(version, correctedTeams.get(submission.name));
+    } else if (platform == TermPlatform.CANVAS && knowsCanvasGroups) {
+      setAuthors(version, Set.copyOf(submission.upload.authors()));
+    } else if (version.statedTeams.add(submission.authors)) {
+      version.authors = submission.authors;
+      version.hasKnownAuthors = submission.hasKnownAuthors;
+    }
+    if (submission.time != null) {
+      date(version, submission.time);
+    }
+    if (known.isEmpty()
+        || rivals(version).stream()
+            .noneMatch(other -> !other.isOverruled && compare(version, other) < 0)) {
+      versions.remove(version);
+      versions.add(version);
+    }
+    return version;
+  }
+
+  private void date(Version version, Instant time) {
+    // An outdated table has the time of the student's other files. Only Canvas's numbers show that
+    // for new files.
+    if ((version.downloadedTime != null || platform == TermPlatform.CANVAS)
+        && rivals(version).stream().anyMatch(other -> other.statedTimes.contains(time))) {
+      return;
+    }
+    boolean isUploadedAgain =
+        platform.hasTimes()
+            && version.downloadedTime != null
+            && time.isAfter(version.downloadedTime);
+    if (version.statedTimes.add(time) && !isUploadedAgain) {
+      version.downloadedTime = time;
     }
   }
 
-  boolean hasFiles(String name, int lab) {
-    return versions.stream()
-        .anyMatch(version -> version.lab == lab && names.get(version.upload).equals(name));
+  private static void setAuthors(Version version, Set<Integer> authors) {
+    version.authors = authors;
+    version.hasKnownAuthors = true;
   }
 
-  void setFreeDays(int student, int lab, int days) {
-    freeDays.put(List.of(student, lab), days);
+  /** The staff name given files with {@code --regrade}. */
+  void choose(Upload upload) {
+    Version chosen = find(upload).orElseThrow();
+    for (Version other : rivals(chosen)) {
+      other.isOverruled = true;
+    }
+    chosen.isOverruled = false;
+    chosen.hasRival = false;
+    versions.remove(chosen);
+    versions.add(chosen);
   }
 
-  /** Corrects the time of the version that counts, for all its authors, and returns them. */
-  List<Integer> correctTime(int student, int lab, String table, Instant time) {
-    Upload upload = counting(student, lab).orElseThrow().upload;
+  void repair(Upload upload, Upload files) {
+    find(upload).orElseThrow().files = files;
+  }
+
+  void listCanvasGroups() {
+    knowsCanvasGroups = true;
+    versions.forEach(version -> setAuthors(version, Set.copyOf(version.upload.authors())));
+  }
+
+  void correctTeam(String name, Set<Integer> authors) {
+    correctedTeams.put(name, authors);
+    versions.stream()
+        .filter(version -> version.name.equals(name))
+        .forEach(version -> setAuthors(version, authors));
+  }
+
+  void correctTime(int student, Instant time) {
+    Version version = counting(student).orElseThrow();
+    version.correctedTime = time;
+    version.isDatedByStar = false;
+  }
+
+  void withdrawTimes(int student) {
+    versionsOf(student).forEach(version -> version.correctedTime = null);
+  }
+
+  /** The row {@code *,TIME}. */
+  void dateAll(Instant time) {
+    Set<Version> undated = new HashSet<>();
     for (Version version : versions) {
-      if (version.lab == lab && version.upload.content() == upload.content()) {
-        version.corrections.put(table, time);
+      boolean isMissed =
+          version.authors.stream()
+              .anyMatch(
+                  author ->
+                      counting(author).orElseThrow() == version && !isKnownOnTime(version, author));
+      if (version.time() == null && (isMissed || version.authors.isEmpty())) {
+        undated.add(version);
       }
     }
-    return upload.authors();
-  }
-
-  void withdraw(String table) {
-    versions.forEach(version -> version.corrections.remove(table));
-  }
-
-  /** The staff name an upload with {@code --regrade}. */
-  void accept(Upload upload) {
-    for (Version version : versionsOf(upload)) {
-      version.isRegraded = true;
-      if (isForItsLab(version)) {
-        setAsideNewer(version);
-      }
+    for (Version version : undated) {
+      version.correctedTime = time;
+      version.isDatedByStar = true;
     }
   }
 
-  private void setAsideNewer(Version version) {
-    List<Version> sorted = oldestFirst(version.student, version.lab);
-    sorted
-        .subList(sorted.indexOf(version) + 1, sorted.size())
-        .forEach(newer -> newer.isSetAside = true);
+  /** The row {@code *,}. */
+  void withdrawStar() {
+    versions.stream()
+        .filter(version -> version.isDatedByStar)
+        .forEach(version -> version.correctedTime = null);
   }
 
-  void appeal(int student, int lab, int points) {
-    appeals.merge(List.of(student, lab), points, Integer::sum);
+  /** Takes a time from a Moodle worksheet that comes without files; true if it was missing. */
+  boolean fillInTime(int student, Instant time) {
+    Optional<Version> undated = counting(student).filter(version -> version.downloadedTime == null);
+    undated.ifPresent(version -> date(version, time));
+    return undated.isPresent();
   }
 
-  /** A student's points in a lab; empty if no version counts. */
-  Optional<Integer> grade(int student, int lab) {
-    return counting(student, lab)
-        .map(version -> afterPenalty(version) + appeals.getOrDefault(List.of(student, lab), 0));
+  PersonalDates dates(int student) {
+    return dates.computeIfAbsent(student, absent -> new PersonalDates());
   }
 
-  private Optional<Version> counting(int student, int lab) {
-    return countedInTurn(student, lab).stream().reduce((older, newer) -> newer);
+  void appeal(int student, int points) {
+    appeals.add(new Appeal(student, points, result(student)));
   }
 
-  private Instant time(Version version) {
-    return version.corrections.values().stream()
-        .reduce(term.hasTimes ? version.upload.time() : NOW, (older, newer) -> newer);
+  void confirmAppeals() {
+    appeals.replaceAll(old -> new Appeal(old.student, old.points, result(old.student)));
   }
 
-  private List<Version> oldestFirst(int student, int lab) {
-    Comparator<Version> order = Comparator.comparing(this::time);
-    if (!term.hasTimes && !namesLabs) {
-      order = Comparator.comparing(this::isNearerToLaterLab);
-    }
-    if (term.platform == TermPlatform.CANVAS) {
-      order = Comparator.comparing(version -> version.upload.content());
-    }
+  private Result result(int student) {
+    return new Result(counting(student).orElseThrow().files.content(), course.maximum);
+  }
+
+  /** The upload that counts for a student. */
+  Optional<Upload> upload(int student) {
+    return counting(student).map(version -> version.upload);
+  }
+
+  /** The authors of the last files with this name; empty if there are none. */
+  Set<Integer> authors(String name) {
     return versions.stream()
-        .filter(version -> version.student == student && version.lab == lab && !version.isSetAside)
-        .sorted(order)
-        .toList();
+        .filter(version -> version.name.equals(name))
+        .reduce((earlier, later) -> later)
+        .map(version -> version.authors)
+        .orElse(Set.of());
   }
 
-  /** The versions that replaced each other. The last one counts. */
-  private List<Version> countedInTurn(int student, int lab) {
-    List<Version> counted = new ArrayList<>();
-    Version current = null;
-    for (Version next : oldestFirst(student, lab)) {
-      Counts counts = rule(current, next);
-      int toBeat = current == null ? 0 : afterPenalty(current);
-      if (counts == Counts.YES
-          || (counts == Counts.IF_IT_EARNS_MORE && afterPenalty(next) > toBeat)) {
-        counted.add(next);
-        current = next;
-      }
+  /** The uploads whose authors nobody has stated, by their names. */
+  Map<String, Upload> unclaimed() {
+    Map<String, Upload> uploads = new HashMap<>();
+    versions.stream()
+        .filter(version -> !version.hasKnownAuthors)
+        .forEach(version -> uploads.put(version.name, version.upload));
+    return uploads;
+  }
+
+  Set<Hold> holds(int student) {
+    Set<Hold> holds = ownHolds(student);
+    Version version = counting(student).orElse(null);
+    if (holds.isEmpty()
+        && version != null
+        && platform == TermPlatform.CANVAS
+        && version.upload.isTeam()
+        && version.authors.stream()
+            .anyMatch(
+                partner -> !ownHolds(partner).isEmpty() || points(partner) != points(student))) {
+      holds.add(Hold.UNEQUAL_CANVAS_GROUP);
     }
-    return counted;
+    return holds;
   }
 
-  /** The section "Which version counts", case by case. */
-  private Counts rule(@Nullable Version current, Version next) {
-    if (current != null && current.files.content() == next.files.content()) {
-      return Counts.NO;
+  private Set<Hold> ownHolds(int student) {
+    Set<Hold> holds = EnumSet.noneOf(Hold.class);
+    Version version = counting(student).orElse(null);
+    if (version == null) {
+      return holds;
     }
-    if (deadlines.size() == 1 || namesLabs) {
-      return Counts.YES;
+    if (!version.hasKnownAuthors) {
+      holds.add(Hold.UNKNOWN_AUTHORS);
     }
-    if (current == null) {
-      return isDraft(next) ? Counts.IF_IT_EARNS_MORE : Counts.YES;
+    List<Version> candidates =
+        versionsOf(student).stream().filter(other -> !other.isOverruled).toList();
+    if (version.hasRival || candidates.get(candidates.size() - 1) != version) {
+      holds.add(Hold.UNCHOSEN_VERSION);
     }
-    if (current.files.isRejected()) {
-      boolean isNoLater = !term.hasTimes || daysLate(next) <= daysLate(current);
-      return isForItsLab(next) || isNoLater ? Counts.YES : Counts.IF_IT_EARNS_MORE;
+    if (appeals.stream()
+        .anyMatch(appeal -> appeal.student == student && !appeal.result.equals(result(student)))) {
+      holds.add(Hold.CHANGED_AFTER_APPEAL);
     }
-    if (current.upload.equals(next.upload)) {
-      return isDraft(next) || isNearerToLaterLab(next) ? Counts.IF_IT_EARNS_MORE : Counts.YES;
+    if (course.hasPenalty && (version.time() != null || !isKnownOnTime(version, student))) {
+      holds.addAll(holdsForDates(version, student));
     }
-    if (daysLate(next) == 0 || next.isRegraded || next.isPunctualOnCanvas) {
-      return isForItsLab(next) ? Counts.YES : Counts.IF_IT_EARNS_MORE;
+    return holds;
+  }
+
+  private Set<Hold> holdsForDates(Version version, int student) {
+    Set<Hold> holds = EnumSet.noneOf(Hold.class);
+    PersonalDates own = dates(student);
+    if (own.isExtendedBeyondStatement) {
+      holds.add(Hold.EXTENDED_BY_PLATFORM);
     }
-    boolean isMailed = !next.files.equals(next.upload);
-    return (isMailed || cameWithEarlierLab(current)) && !isNearerToLaterLab(next)
-        ? Counts.IF_IT_EARNS_MORE
-        : Counts.NO;
-  }
-
-  private boolean isForItsLab(Version version) {
-    return version.earlierLabs().stream().noneMatch(earlier -> isFirst(version, earlier))
-        && version.files.points().lastKey() == version.lab
-        && !isDraft(version);
-  }
-
-  private boolean isFirst(Version version, int lab) {
-    return oldestFirst(version.student, lab).stream()
-        .limit(1)
-        .anyMatch(first -> first.upload.content() == version.upload.content());
-  }
-
-  private boolean isDraft(Version version) {
-    return version.earlierLabs().stream()
-        .anyMatch(earlier -> distance(version, earlier) < distance(version, version.lab));
-  }
-
-  private boolean isNearerToLaterLab(Version version) {
-    return version.files.points().tailMap(version.lab + 1).keySet().stream()
-        .anyMatch(later -> distance(version, later) <= distance(version, version.lab));
-  }
-
-  private boolean cameWithEarlierLab(Version version) {
-    for (int earlier = 0; earlier < version.lab; earlier++) {
-      boolean countedThere =
-          countedInTurn(version.student, earlier).stream()
-              .anyMatch(other -> other.files.content() == version.files.content());
-      if (countedThere || !time(version).isAfter(deadlines.get(earlier))) {
-        return true;
-      }
+    if (deadline(student) == null || own.isUnreadable) {
+      holds.add(Hold.NO_DEADLINE);
     }
-    return isDraft(version);
-  }
-
-  private long distance(Version version, int lab) {
-    return Duration.between(time(version), deadlines.get(lab)).abs().toMinutes();
-  }
-
-  private int daysLate(Version version) {
-    Instant due = deadlines.get(version.lab);
-    for (Extension extension : extensions) {
-      if (extension.student == version.student
-          && extension.lab == version.lab
-          && extension.due.isAfter(due)
-          && (extension.onlyFor == null
-              || (extension.onlyFor.content() == version.upload.content()
-                  && isFirst(version, version.lab)))) {
-        due = extension.due;
-      }
+    if (version.time() == null) {
+      holds.add(Hold.NO_TIME);
     }
-    return (int)
-        Math.max(0, Math.ceil(Duration.between(due, time(version)).toMinutes() / (24.0 * 60)));
+    boolean hasPlatformsTime = version.correctedTime == null && version.downloadedTime != null;
+    if (!course.hasZone
+        && platform.hasLocalTimes()
+        && (hasPlatformsTime || own.hasPlatformsDeadline())) {
+      holds.add(Hold.NO_ZONE);
+    }
+    return holds;
   }
 
-  private int afterPenalty(Version version) {
-    int earned = version.files.isRejected() ? 0 : version.files.points().get(version.lab);
+  /** The points of a student who has a version and no hold. */
+  int points(int student) {
+    Version version = counting(student).orElseThrow();
+    int earned = version.files.isRejected() ? 0 : version.files.points().get(lab);
     if (TermFiles.isUnsafe(version.files.content())) {
-      int share = version.lab == 1 ? SECOND_LABS_UNSAFE_SHARE : UNSAFE_SHARE;
-      earned = Math.min(earned, maximum * share / 100);
+      earned = Math.min(earned, course.maximum * course.unsafeShare(lab) / 100);
     }
-    int chargedDays =
-        Math.max(
-            0, daysLate(version) - freeDays.getOrDefault(List.of(version.student, version.lab), 0));
-    return term.hasTimes ? earned * Math.max(0, 100 - PERCENT_PER_DAY * chargedDays) / 100 : earned;
+    if (course.hasPenalty && version.time() != null) {
+      long minutes = Duration.between(deadline(student), version.time()).toMinutes();
+      int days = (int) Math.ceil(minutes / (24.0 * 60)) - dates(student).freeDays();
+      earned = earned * Math.max(0, 100 - TermCourse.PERCENT_PER_DAY * Math.max(0, days)) / 100;
+    }
+    return earned
+        + appeals.stream()
+            .filter(appeal -> appeal.student == student)
+            .mapToInt(Appeal::points)
+            .sum();
+  }
+
+  private @Nullable Instant deadline(int student) {
+    return dates(student).deadline(course.due(assignment));
+  }
+
+  private boolean isKnownOnTime(Version version, int student) {
+    Instant deadline = deadline(student);
+    return (deadline != null && NOW.isBefore(deadline))
+        || (platform == TermPlatform.CANVAS && !version.upload.isLate());
+  }
+
+  private Optional<Version> counting(int student) {
+    return versionsOf(student).stream()
+        .filter(version -> !version.isOverruled)
+        .reduce((earlier, later) -> compare(later, earlier) < 0 ? earlier : later);
+  }
+
+  /** Negative if the first is older, and 0 if neither times nor file numbers order them. */
+  private int compare(Version first, Version second) {
+    if (first.time() != null && second.time() != null) {
+      return first.time().compareTo(second.time());
+    }
+    return platform == TermPlatform.CANVAS ? first.upload.content() - second.upload.content() : 0;
+  }
+
+  private Optional<Version> find(Upload upload) {
+    return versions.stream()
+        .filter(version -> version.upload.content() == upload.content())
+        .findFirst();
+  }
+
+  private List<Version> versionsOf(int student) {
+    return versions.stream().filter(version -> version.authors.contains(student)).toList();
+  }
+
+  private List<Version> rivals(Version version) {
+    return versions.stream().filter(other -> isRival(version, other)).toList();
+  }
+
+  private static boolean isRival(Version version, Version other) {
+    return version != other && !Collections.disjoint(version.authors, other.authors);
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,28 +13,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.jspecify.annotations.Nullable;
-import paxoslab.cli.term.TermDownload.Delivered;
-import paxoslab.cli.term.TermDownload.Line;
 import paxoslab.cli.term.TermDownload.Sheet;
-import paxoslab.cli.term.TermDownload.Upload;
 
 /** A results folder, what it was given, and the grades that are expected in it. */
 final class ModelledResults {
-  /** The score of a student without a row. An open score is empty. */
+  /** The score of a student without a row. */
   static final String NONE = "none";
 
-  final TermFiles term;
-  final Path folder;
-  final GradeModel model;
-  final UnchangedGrades unchanged = new UnchangedGrades();
-  final int labCount;
+  static final String OPEN = "open";
 
-  /** True if the course has several labs, and each download comes with {@code --lab}. */
-  final boolean namesLabs;
+  final TermFiles term;
+  final TermCourse course;
+  final Path folder;
+  final List<GradeModel> models = new ArrayList<>();
+  final int labCount;
 
   /** The downloads that belong into this folder, oldest first. */
   final List<TermDownload> downloads = new ArrayList<>();
@@ -51,19 +47,31 @@ final class ModelledResults {
   /** The stage that {@code --after} has named; null until then. */
   @Nullable ModelledResults earlierStage;
 
-  /** False while a version may lack its result. */
-  boolean isSettled;
-
-  ModelledResults(TermFiles term, String name, List<Instant> deadlines, boolean namesLabs) {
+  /** Writes the downloads of all labs, or of one stage. */
+  ModelledResults(TermFiles term, TermCourse course, int stage) throws IOException {
     this.term = term;
-    this.namesLabs = namesLabs;
-    folder = term.root.resolve(name);
-    model = new GradeModel(term, deadlines, namesLabs);
-    labCount = deadlines.size();
+    this.course = course;
+    folder = term.root.resolve(course.hasStages ? "week" + stage : "results");
+    labCount = course.hasStages ? 1 : course.assignments;
+    for (int lab = 0; lab < labCount; lab++) {
+      int assignment = course.hasStages ? stage : lab;
+      models.add(new GradeModel(course, term.platform, lab, assignment));
+      downloads.addAll(term.writeAssignment(assignment, lab, labCount));
+      if (course.isVisible) {
+        publishedLabs.add(lab);
+      }
+    }
+    if (labCount > 1) {
+      Files.createDirectories(folder.resolve("labs"));
+    }
   }
 
-  boolean isLabCertain() {
-    return namesLabs || labCount == 1;
+  GradeModel model(TermDownload download) {
+    return models.get(labOf(download));
+  }
+
+  String labOption(TermDownload download) {
+    return " --lab " + TermFiles.LABS.get(labOf(download));
   }
 
   int labOf(TermDownload download) {
@@ -75,61 +83,53 @@ final class ModelledResults {
     return labCount == 1 ? top : top.resolve("labs").resolve(TermFiles.LABS.get(lab));
   }
 
-  void add(TermDownload download) {
-    given.add(download);
-    sheets.put(download.assignment(), download.sheet());
-    (namesLabs ? download.ownSubmissions() : download.submissions())
-        .forEach(submission -> add(submission, download));
-  }
-
-  void add(Delivered submission, TermDownload download) {
-    model.handIn(submission, download);
-    UnchangedGrades.Promise promise = namesLabs ? UnchangedGrades.Promise.NAMED_LAB : null;
-    if (labCount == 1 && !term.hasTimes) {
-      promise = UnchangedGrades.Promise.GIVEN_LAST;
-    }
-    bringFiles(submission.upload(), promise);
-    for (Line member : submission.members()) {
-      if (member.extension() != null) {
-        labsOf(submission.upload())
-            .forEach(lab -> unchanged.bring(member.who(), lab, member.extension()));
-      }
-    }
-  }
-
-  void bringFiles(Upload upload, UnchangedGrades.@Nullable Promise promise) {
-    for (int lab : labsOf(upload)) {
-      upload.authors().forEach(student -> unchanged.bringFiles(student, lab, upload, promise));
-    }
-  }
-
-  private Set<Integer> labsOf(Upload upload) {
-    return namesLabs ? Set.of(upload.assignment()) : upload.points().keySet();
-  }
-
   String expected(int student, int lab) {
-    return model.grade(student, lab).map(String::valueOf).orElse(NONE);
+    GradeModel model = models.get(lab);
+    if (model.upload(student).isEmpty()) {
+      return NONE;
+    }
+    return model.holds(student).isEmpty() ? String.valueOf(model.points(student)) : OPEN;
+  }
+
+  /** A student who lacks a lab may be the author of its unclaimed files. */
+  String expectedTotal(int student) {
+    List<String> scores = new ArrayList<>();
+    for (int lab = 0; lab < labCount; lab++) {
+      String score = expected(student, lab);
+      scores.add(score.equals(NONE) && !models.get(lab).unclaimed().isEmpty() ? OPEN : score);
+    }
+    return sum(scores);
+  }
+
+  boolean expectsHolds() {
+    return models.stream()
+        .anyMatch(
+            model ->
+                !model.unclaimed().isEmpty()
+                    || IntStream.range(0, term.people.count)
+                        .anyMatch(student -> !model.holds(student).isEmpty()));
   }
 
   String score(int student, int lab) throws IOException {
-    return row(folder, student, lab).map(row -> row.get("score")).orElse(NONE);
+    return row(folder, student, lab)
+        .map(row -> row.get("score").isEmpty() ? OPEN : row.get("score"))
+        .orElse(NONE);
   }
 
-  /** True if {@code sum.csv} adds up the tables of both stages, or wasn't asked for. */
-  boolean hasCurrentSum(int student) throws IOException {
-    if (earlierStage == null) {
-      return true;
+  static String sum(List<String> scores) {
+    if (scores.contains(OPEN)) {
+      return OPEN;
     }
-    int sum = number(score(student, 0)) + number(earlierStage.score(student, 0));
-    List<Integer> sums =
-        rows(folder.resolve("sum.csv"), student).stream()
-            .map(row -> number(row.get(row.size() - 1)))
-            .toList();
-    return sums.equals(List.of(sum)) || (sum == 0 && sums.isEmpty());
+    return scores.stream()
+        .filter(ModelledResults::isNumber)
+        .map(Integer::valueOf)
+        .reduce(Integer::sum)
+        .map(String::valueOf)
+        .orElse(NONE);
   }
 
-  static int number(String score) {
-    return score.isEmpty() || score.equals(NONE) ? 0 : Integer.parseInt(score);
+  static boolean isNumber(String score) {
+    return !score.equals(OPEN) && !score.equals(NONE);
   }
 
   Optional<CSVRecord> row(Path top, int student, int lab) throws IOException {
@@ -141,7 +141,10 @@ final class ModelledResults {
               row.get("email").isEmpty()
                   && !term.studentsByKey.get(row.get("submission")).contains(student));
     }
-    assertThat(rows).as("the rows of student %d in lab %d", student, lab).hasSizeLessThan(2);
+    // Each of two submissions in one download has a row, until the staff choose.
+    if (rows.stream().anyMatch(row -> !row.get("score").isEmpty())) {
+      assertThat(rows).as("the rows of student %d in lab %d", student, lab).hasSize(1);
+    }
     return rows.stream().findFirst();
   }
 

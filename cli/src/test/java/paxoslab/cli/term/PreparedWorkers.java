@@ -25,7 +25,13 @@ public final class PreparedWorkers implements WorkerCommands.Factory {
   int resultsLeft = Integer.MAX_VALUE;
 
   /** The possible points of a result. */
-  int maximum = 1000;
+  private int maximum = 1000;
+
+  /** Follows a change of the tests' points in {@code course.json}. */
+  void setMaximum(int points) {
+    maximum = points;
+    settingsByOptions.clear();
+  }
 
   @Override
   public WorkerLauncher make(Surroundings surroundings, WorkerHeaps memory, List<String> options) {

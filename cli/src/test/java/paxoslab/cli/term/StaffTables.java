@@ -6,189 +6,269 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.cli.term.GradeModel.Hold;
 import paxoslab.cli.term.TermDownload.Delivered;
 import paxoslab.cli.term.TermDownload.Line;
+import paxoslab.cli.term.TermDownload.Upload;
 
-/** The tables that the staff give without submissions: extensions, corrected times and appeals. */
+/** The staff's tables for the lab of one download: dates, authors and appeals. */
 final class StaffTables {
-  /** A corrected time that hasn't been withdrawn. */
-  private record Correction(String table, Line student, int lab, List<Integer> authors) {}
+  private static final int APPEAL = 7;
 
   private final ModelledResults results;
   private final TermFiles term;
   private final TermConsole console;
   private final Random random;
-  private final Deque<Correction> corrections = new ArrayDeque<>();
+  private final TermDownload download;
+  private final GradeModel model;
 
-  StaffTables(ModelledResults results, TermConsole console, Random random) {
+  StaffTables(ModelledResults results, TermConsole console, Random random, TermDownload download) {
     this.results = results;
     this.term = results.term;
     this.console = console;
     this.random = random;
+    this.download = download;
+    model = results.model(download);
   }
 
-  void extend(TermDownload download, Line student) throws IOException {
-    Instant due = extendedDeadline(download);
-    int lab = results.labOf(download);
-    results.model.replaceDeadline(student.who(), lab, due);
-    results.unchanged.bring(student.who(), lab, "extension " + console.commands.size());
-    giveTable("extension.csv", term.platform.identifier(student), lab, "due", due.toString());
+  /** Sets or withdraws a deadline. Of two tables in one command, the second counts. */
+  void extend(Line student) throws IOException {
+    String overruled = random.nextInt(4) == 0 ? " --roster " + row(student, "due", deadline()) : "";
+    Instant due = random.nextInt(4) == 0 ? null : deadline();
+    model.dates(student.who()).correctDeadline(due);
+    console.check(
+        results, overruled + " --roster " + row(student, "due", due) + results.labOption(download));
   }
 
-  private Instant extendedDeadline(TermDownload download) {
-    return download.sheet().due().plus(Duration.ofDays(pick(List.of(1, 2, 5, 40)))).plusSeconds(60);
+  void setFreeDays(Line student) throws IOException {
+    Integer days = random.nextInt(4) == 0 ? null : random.nextInt(3);
+    model.dates(student.who()).lateDays.giveAlone(days);
+    giveAlone(row(student, "late_days", days));
   }
 
-  /** Extends a team's deadline under any of its names, before or after its download. */
-  void extendTeam(TermDownload download, Delivered submission) throws IOException {
-    Instant due = extendedDeadline(download);
-    int lab = results.labOf(download);
+  /** Writes a table that comes with files, where an empty cell says nothing. */
+  String personalDatesWithFiles(Line student) throws IOException {
+    PersonalDates dates = model.dates(student.who());
+    // The repositories' roster has its own deadlines, with which this one might disagree.
+    if (term.platform != TermPlatform.REPOSITORIES && student.extension() == null) {
+      if (random.nextBoolean()) {
+        Instant due = deadline();
+        dates.due.giveWithFiles(due);
+        return row(student, "due", due);
+      }
+    }
+    if (random.nextInt(3) == 0) {
+      return row(student, "due", null);
+    }
+    int days = random.nextInt(3);
+    dates.lateDays.giveWithFiles(days);
+    return row(student, "late_days", days);
+  }
+
+  private Instant deadline() {
+    return download.sheet().due().plus(Duration.ofDays(pick(List.of(0, 1, 2, 40)))).plusSeconds(60);
+  }
+
+  /** Extends a team's deadline under any of its names, which is rejected before its files. */
+  void extendTeam(Delivered submission) throws IOException {
+    Instant due = deadline();
     String folder = term.platform.folder(submission);
     String group = submission.upload().group();
     String name = pick(List.of(folder, group, group.replace("Group ", "group")));
-    boolean hasFiles = results.model.hasFiles(folder, lab);
-    String column =
-        pick(hasFiles ? List.of("submission", "group", "student") : List.of("submission", "group"));
-    results.model.extendTeam(submission, lab, due);
-    submission
-        .members()
-        .forEach(
-            member ->
-                results.unchanged.bring(member.who(), lab, "extension " + console.commands.size()));
-    giveTable("extension.csv", Map.entry(column, name), lab, "due", due.toString());
+    String column = pick(List.of("submission", "group", "student"));
+    String table = console.table(column + ",due", name + "," + due);
+    if (model.authors(folder).isEmpty()) {
+      console.checkRejected(results.folder, "--roster " + table + results.labOption(download));
+    } else {
+      model.authors(folder).forEach(author -> model.dates(author).correctDeadline(due));
+      giveAlone(table);
+    }
   }
 
-  /** Corrects a time with the row of only one author. */
-  void correctTime(TermDownload download, Line student) throws IOException {
-
-    int lab = results.labOf(download);
-    String table = "time-" + console.commands.size() + ".csv";
-    Instant time =
-        download
-            .sheet()
-            .due()
-            .plus(Duration.ofHours(random.nextInt(120) - 60L))
-            .plusSeconds(60L * (1 + console.commands.size() % 59));
-    corrections.add(
-        new Correction(
-            table, student, lab, results.model.correctTime(student.who(), lab, table, time)));
-    giveTime(corrections.getLast(), time.toString());
-  }
-
-  /**
-   * Gives any of an assignment's Moodle worksheets without its download, perhaps exported after the
-   * groups have changed. Only its extensions may count.
-   */
-  void giveWorksheet(TermDownload given) throws IOException {
-    if (term.platform != TermPlatform.MOODLE || !results.isSettled) {
-      extend(given, pick(given.ownSubmissions()).members().get(0));
+  /** Corrects a time with the row of only one author, which is rejected before their files. */
+  void correctTime(Line student) throws IOException {
+    Instant time = time();
+    String table = row(student, "submitted", time);
+    if (model.upload(student.who()).isEmpty()) {
+      console.checkRejected(results.folder, "--roster " + table + results.labOption(download));
       return;
     }
-    TermDownload download =
-        pick(
-            results.downloads.stream()
-                .filter(other -> other.assignment() == given.assignment())
-                .toList());
-    int lab = results.labOf(download);
-    for (Line line : download.sheet().lines()) {
-      if (line.extension() != null) {
-        results.model.extend(line.who(), lab, line.extension(), null);
-        results.unchanged.bring(line.who(), lab, line.extension());
-      }
+    model.correctTime(student.who(), time);
+    giveTimes(table);
+    if (random.nextInt(3) == 0) {
+      model.withdrawTimes(student.who());
+      giveAlone(row(student, "submitted", null));
     }
-    String roster = download.roster();
-    if (random.nextBoolean()) {
-      roster = "regrouped.csv";
-      term.writeTable(
-          roster,
-          download
-              .edited(
-                  download.folder(),
-                  line -> true,
-                  line -> line.inGroupOf(pick(download.sheet().lines())))
-              .sheet());
-    }
-    console.check(results, "--roster " + roster + " --lab " + TermFiles.LABS.get(lab));
+  }
+
+  void dateAll() throws IOException {
+    Instant time = time();
+    model.dateAll(time);
+    giveTimes(console.table("submission,submitted", "*," + time));
+  }
+
+  void withdrawStar() throws IOException {
+    model.withdrawStar();
+    giveAlone(console.table("submission,submitted", "*,"));
+  }
+
+  /** If a time puts a version behind another, a repetition would be about that other one. */
+  private void giveTimes(String table) throws IOException {
+    boolean isOrdered =
+        IntStream.range(0, term.people.count)
+            .noneMatch(who -> model.holds(who).contains(Hold.UNCHOSEN_VERSION));
+    console.check(results, "--roster " + table + results.labOption(download), isOrdered);
+  }
+
+  /** A time around the deadline that no other version has. */
+  private Instant time() {
+    return download
+        .sheet()
+        .due()
+        .plus(Duration.ofHours(random.nextInt(120) - 60L))
+        .plusSeconds(60L * (1 + console.commands.size() % 59));
   }
 
   /**
-   * Adds a row to the changes in the results or a part; false if the student has no grade there.
+   * Gives a Moodle worksheet without its download, perhaps exported after the groups have changed.
    */
-  boolean addAppeal(Path top, Line student, int lab) throws IOException {
-    Path labFolder = results.labFolder(top, lab);
-    boolean isPart = Files.exists(top.resolve(".part.json"));
-    if (results.model.grade(student.who(), lab).isEmpty()
-        || (isPart && (!term.hasTimes || term.people.mayBeAsked(student.who(), term.platform)))
-        || results.rows(labFolder.resolve("grades.csv"), student.who()).stream()
-            .noneMatch(row -> !isPart || row.get("name").equals(student.name()))) {
-      return false;
+  void giveWorksheet() throws IOException {
+    Delivery.expectDeadlines(model, term.platform, download);
+    String roster = download.roster();
+    boolean lacksTimes = false;
+    for (Line line : download.sheet().lines()) {
+      lacksTimes |= line.time() != null && model.fillInTime(line.who(), line.time());
     }
-    String reference =
-        term.people.hasNamesake(student.who())
-            ? term.platform.identifier(student).getValue()
-            : student.name();
-    Files.writeString(
-        labFolder.resolve("changes.csv"),
-        "%s,+7,Appeal %d,Ray\n".formatted(reference, console.commands.size()),
-        StandardOpenOption.APPEND);
-    return true;
+    if (!lacksTimes && random.nextBoolean()) {
+      roster = "regrouped.csv";
+      List<Line> lines = download.sheet().lines();
+      term.writeTable(
+          roster, download.edited("", line -> true, line -> line.inGroupOf(pick(lines))).sheet());
+    }
+    console.check(
+        results, "--roster " + roster + (random.nextBoolean() ? results.labOption(download) : ""));
+  }
+
+  /** States the authors of the files that have none. */
+  void nameAuthors() throws IOException {
+    if (model.unclaimed().isEmpty()) {
+      return;
+    }
+    if (term.platform == TermPlatform.CANVAS) {
+      model.listCanvasGroups();
+      giveAlone(term.writeCanvasGroups(download));
+      return;
+    }
+    Map<String, Set<Integer>> teams = new TreeMap<>();
+    for (Map.Entry<String, Upload> files : model.unclaimed().entrySet()) {
+      teams.put(files.getKey(), Set.copyOf(files.getValue().authors()));
+    }
+    correctTeams(teams);
+  }
+
+  /** Moves a student to another team, if both teams have files and keep a member. */
+  void move(Delivered from, Delivered to) throws IOException {
+    Set<Integer> left = new HashSet<>(model.authors(term.platform.folder(from)));
+    Set<Integer> joined = new HashSet<>(model.authors(term.platform.folder(to)));
+    if (left.size() > 1 && !joined.isEmpty() && !from.equals(to)) {
+      Integer student = pick(left.stream().sorted().toList());
+      left.remove(student);
+      joined.add(student);
+      correctTeams(Map.of(term.platform.folder(from), left, term.platform.folder(to), joined));
+    }
+  }
+
+  void correctTeams(Map<String, Set<Integer>> teams) throws IOException {
+    List<String> rows = new ArrayList<>(List.of("submission,email"));
+    for (Map.Entry<String, Set<Integer>> team : new TreeMap<>(teams).entrySet()) {
+      model.correctTeam(team.getKey(), team.getValue());
+      download.sheet().lines().stream()
+          .filter(line -> team.getValue().contains(line.who()))
+          .forEach(line -> rows.add(team.getKey() + "," + line.mail()));
+    }
+    giveAlone(console.table(rows.toArray(String[]::new)));
   }
 
   /** Gives points to a student, or by a submission's name to all its authors. */
-  void appeal(Delivered submission, Line student, int lab) throws IOException {
-    if (term.platform == TermPlatform.MOODLE && results.isSettled && lab == results.labCount - 1) {
-      Files.writeString(
-          results.labFolder(results.folder, lab).resolve("changes.csv"),
-          term.platform.folder(submission) + ",+7,A talk,Ray\n",
-          StandardOpenOption.APPEND);
-      submission.members().forEach(member -> expectAppeal(member, lab));
-    } else if (addAppeal(results.folder, student, lab)) {
-      expectAppeal(student, lab);
+  void appeal(Delivered submission, Line student) throws IOException {
+    String name = term.platform.folder(submission);
+    if (term.platform == TermPlatform.MOODLE && submission.upload().isTeam()) {
+      if (!model.authors(name).isEmpty()) {
+        addChange(results.folder, name, APPEAL);
+        model.authors(name).forEach(author -> model.appeal(author, APPEAL));
+      }
+    } else if (model.upload(student.who()).isPresent()
+        && !term.studentsWithTwoFolders.contains(student.who())) {
+      appeal(results.folder, student);
     }
     console.check(results, "");
   }
 
-  void expectAppeal(Line student, int lab) {
-    console.commands.add("# appeal of student " + student.who() + " in lab " + lab);
-    results.model.appeal(student.who(), lab, 7);
-    results.unchanged.bring(student.who(), lab, "appeal " + console.commands.size());
+  /** Adds a row to the changes in the results, or in a part. */
+  void appeal(Path top, Line student) throws IOException {
+    appeal(top, student, APPEAL);
   }
 
-  void sometimesWithdrawCorrection() throws IOException {
-    if (!corrections.isEmpty() && random.nextInt(3) == 0) {
-      Correction correction = corrections.removeFirst();
-      results.model.withdraw(correction.table);
-      giveTime(correction, "");
+  /** Raises a student's grade to the best in their team. */
+  void equalize(Line student) throws IOException {
+    List<Integer> team = model.upload(student.who()).orElseThrow().authors();
+    int gap =
+        team.stream().mapToInt(model::points).max().orElseThrow() - model.points(student.who());
+    if (gap > 0) {
+      appeal(results.folder, student, gap);
+      console.check(results, "");
     }
   }
 
-  private void giveTime(Correction correction, String time) throws IOException {
-    for (int author : correction.authors) {
-      results.unchanged.bring(author, correction.lab, correction.table + time);
-      results.unchanged.forgetOrder(author, correction.lab);
-    }
-    giveTable(
-        correction.table,
-        term.platform.identifier(correction.student),
-        correction.lab,
-        "submitted",
-        time);
+  private void appeal(Path top, Line student, int points) throws IOException {
+    addChange(
+        top,
+        term.people.hasNamesake(student.who())
+            ? term.platform.identifier(student).getValue()
+            : student.name(),
+        points);
+    model.appeal(student.who(), points);
   }
 
-  private void giveTable(
-      String table, Map.Entry<String, String> key, int lab, String column, String value)
-      throws IOException {
+  private void addChange(Path top, String name, int points) throws IOException {
+    String row = "%s,+%d,Appeal %d,Ray".formatted(name, points, console.commands.size());
+    console.commands.add("# " + term.root.relativize(changes(top)) + ": " + row);
+    Files.writeString(changes(top), row + "\n", StandardOpenOption.APPEND);
+  }
 
-    Files.writeString(
-        term.root.resolve(table),
-        key.getKey() + "," + column + "\n" + key.getValue() + "," + value + "\n");
-    console.commands.add("# " + table + ": " + key.getValue() + "," + value);
-    console.check(results, "--roster " + table + " --lab " + TermFiles.LABS.get(lab));
+  /** Confirms the changes by editing their rows. */
+  void confirmAppeals() throws IOException {
+    Path file = changes(results.folder);
+    Files.writeString(file, Files.readString(file).replace(",Appeal", ",Appeal again"));
+    console.commands.add("# all changes are confirmed");
+    model.confirmAppeals();
+    console.check(results, "");
+  }
+
+  private Path changes(Path top) {
+    return results.labFolder(top, results.labOf(download)).resolve("changes.csv");
+  }
+
+  private String row(Line student, String column, @Nullable Object value) throws IOException {
+    Map.Entry<String, String> key = term.platform.identifier(student);
+    return console.table(
+        key.getKey() + "," + column, key.getValue() + "," + Objects.toString(value, ""));
+  }
+
+  /** A folder for one lab needs no {@code --lab}. */
+  private void giveAlone(String table) throws IOException {
+    boolean namesLab = results.labCount > 1 || random.nextBoolean();
+    console.check(results, "--roster " + table + (namesLab ? results.labOption(download) : ""));
   }
 
   private <T> T pick(List<T> choices) {

@@ -8,14 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVRecord;
@@ -25,6 +23,9 @@ import paxoslab.cli.common.Lab;
  * Runs a term's commands, answers the grader's questions, and checks the grades after each command.
  */
 final class TermConsole {
+  /** The output shortens longer lists of students. */
+  private static final int LISTED_NAMES = 4;
+
   final PreparedWorkers workers = new PreparedWorkers();
   final List<String> commands = new ArrayList<>();
 
@@ -34,6 +35,7 @@ final class TermConsole {
   private final TermFiles term;
   private final Random random;
   private final Lab program;
+  private int tables;
 
   TermConsole(TermFiles term, Random random) {
     this.term = term;
@@ -57,12 +59,12 @@ final class TermConsole {
     return status;
   }
 
-  /** Runs a command, and repeats it after each answer to a question about who is who. */
+  /** Runs a command, and answers its questions about who is who. */
   int runAndAnswer(String options, Path folder) throws IOException {
-    String command = options + " --out " + folder.getFileName();
-    int status = run(command);
+    String out = " --out " + folder.getFileName();
+    int status = run(options + out);
     while (status == 1 && answerQuestion(folder)) {
-      status = run(command);
+      status = run(out.strip());
     }
     return status;
   }
@@ -80,17 +82,6 @@ final class TermConsole {
       text.append(CSVFormat.DEFAULT.format(cells.toArray())).append('\n');
     }
     if (isAnswered) {
-      assertThat(ModelledResults.read(folder.resolve("grades.csv")))
-          .as("open totals while the grader asks")
-          .filteredOn(
-              row ->
-                  row.toList().contains("open")
-                      && !output().contains("Nivose")
-                      && !row.get("email").isEmpty())
-          .allMatch(
-              row ->
-                  term.people.mayBeAsked(
-                      term.studentsByKey.get(row.get("email")).iterator().next(), term.platform));
       Files.writeString(file, text);
     }
     return isAnswered;
@@ -101,36 +92,38 @@ final class TermConsole {
     assertThat(students)
         .as("the question about " + description)
         .hasSize(1)
-        .allMatch(who -> term.people.mayBeAsked(who, term.platform));
+        .allMatch(
+            who ->
+                term.people.mayBeAsked(who, term.platform)
+                    || term.studentsWithTwoFolders.contains(who));
     return students.iterator().next();
   }
 
   /** Runs a command, sometimes twice, and checks everything that it wrote. */
   void check(ModelledResults results, String options) throws IOException {
+    check(results, options, /* mayRepeat= */ true);
+  }
+
+  void check(ModelledResults results, String options, boolean mayRepeat) throws IOException {
     String command = options;
     ModelledResults first = folders.get(0);
-    ModelledResults last = folders.get(folders.size() - 1);
     if (results != first && !first.given.isEmpty() && results.earlierStage == null) {
       command += " --after " + first.folder.getFileName();
       results.earlierStage = first;
     }
-    Set<Integer> staleBefore = results == last ? Set.of() : staleSums(last);
     int status = runAndAnswer(command, results.folder);
-    results.isSettled = status == 0;
-    assertThat(status).as("the exit status").isEqualTo(lacksResults(results) ? 1 : 0);
-    for (int student : staleSums(last)) {
-      assertThat(staleBefore.contains(student) || (results != last && isNamedWithRemedy(student)))
-          .as("a notice of the stale sum of student " + student)
-          .isTrue();
+    assertThat(status).as("the exit status").isIn(0, 1);
+    for (int lab = 0; lab < results.labCount; lab++) {
+      checkGrades(results, lab);
     }
-    List<List<String>> scores = new ArrayList<>();
-    for (int student = 0; student < term.people.count; student++) {
-      scores.add(checkStudent(results, student));
-    }
-    new ExportCheck(results, scores).run();
-    if (random.nextInt(8) == 0) {
+
+    boolean isSumOpen = results.earlierStage != null && results.earlierStage.expectsHolds();
+    assertThat(status).as("the exit status").isEqualTo(results.expectsHolds() || isSumOpen ? 1 : 0);
+    new ExportCheck(results).run();
+    new ExportCheck(folders.get(folders.size() - 1)).checkStageSum();
+    if (random.nextInt(8) == 0 && mayRepeat) {
       Map<String, String> before = contents(results.folder);
-      runAndAnswer(command, results.folder);
+      assertThat(runAndAnswer(command, results.folder)).as("the second status").isEqualTo(status);
       // Hidden files may list the same facts in another order.
       assertThat(changedFiles(results.folder, before))
           .as("changed by a repeated command")
@@ -138,46 +131,32 @@ final class TermConsole {
     }
   }
 
-  private boolean lacksResults(ModelledResults results) {
-    return output().contains("Incomplete:")
-        || IntStream.range(0, results.labCount)
-            .anyMatch(
-                lab ->
-                    Files.exists(results.labFolder(results.folder, lab).resolve("ungraded.txt")));
-  }
-
-  /** Checks a student's score in each lab, and returns the scores. */
-  private List<String> checkStudent(ModelledResults results, int student) throws IOException {
-    List<String> scores = new ArrayList<>();
-    List<String> expected = new ArrayList<>();
-    for (int lab = 0; lab < results.labCount; lab++) {
-      scores.add(results.score(student, lab));
-      expected.add(results.expected(student, lab));
-      results.unchanged.check(student, lab, scores.get(lab));
-    }
-    if (results.isSettled || !isNamedWithRemedy(student)) {
-      assertThat(scores).as("the grades of student " + student).isEqualTo(expected);
-      results.unchanged.settle(student);
-    }
-    return scores;
-  }
-
-  private Set<Integer> staleSums(ModelledResults results) throws IOException {
-    Set<Integer> students = new HashSet<>();
+  private void checkGrades(ModelledResults results, int lab) throws IOException {
     for (int student = 0; student < term.people.count; student++) {
-      if (!results.hasCurrentSum(student)) {
-        students.add(student);
+      Set<GradeModel.Hold> holds = results.models.get(lab).holds(student);
+      assertThat(results.score(student, lab))
+          .as("the grade of student %d in lab %d, with the holds %s", student, lab, holds)
+          .isEqualTo(results.expected(student, lab));
+      if (!holds.isEmpty() && term.people.count <= LISTED_NAMES) {
+        assertThat(term.people.isNamedIn(output(), student))
+            .as("student %d is listed for %s", student, holds)
+            .isTrue();
       }
     }
-    return students;
   }
 
-  /** True if a paragraph of the output has the student's name and a command. */
-  private boolean isNamedWithRemedy(int student) {
-    return Stream.of(program.out().split("\\R\\R"))
-        .anyMatch(
-            paragraph ->
-                term.people.isNamedIn(paragraph, student) && paragraph.contains("lab grade"));
+  /** Runs a command with a mistake, which must leave the folder as it was. */
+  void checkRejected(Path folder, String options) throws IOException {
+    Map<String, String> before = contents(folder);
+    assertThat(run(options + " --out " + folder.getFileName())).as("the exit status").isEqualTo(2);
+    assertThat(changedFiles(folder, before)).as("changed by a rejected command").isEmpty();
+  }
+
+  /** Writes one of the staff's own tables, and returns its name, which must mean nothing. */
+  String table(String... rows) throws IOException {
+    String file = "table-" + tables++ % 3 + ".csv";
+    commands.add("# " + file + ": " + String.join(" | ", rows));
+    return term.writeRows(file, List.of(rows));
   }
 
   static Set<String> changedFiles(Path folder, Map<String, String> before) throws IOException {

@@ -14,7 +14,7 @@ record TermDownload(String folder, List<Delivered> submissions, Sheet sheet) {
    * The files that students handed in at one time. Students, assignments and labs are numbered from
    * 0.
    *
-   * @param group empty if the assignment has no groups
+   * @param group the group, or a name that the student chose; else empty
    * @param isTeam true if the submission is named after the group
    * @param isLate true if it came after the assignment's deadline
    * @param content a number that is equal for equal files, and greater for newer ones
@@ -34,6 +34,11 @@ record TermDownload(String folder, List<Delivered> submissions, Sheet sheet) {
     Upload withFiles(int newContent, SortedMap<Integer, Integer> newPoints, boolean rejected) {
       return new Upload(
           assignment, authors, group, isTeam, time, isLate, newContent, newPoints, rejected);
+    }
+
+    Upload named(String name) {
+      return new Upload(
+          assignment, authors, name, isTeam, time, isLate, content, points, isRejected);
     }
   }
 
@@ -66,7 +71,14 @@ record TermDownload(String folder, List<Delivered> submissions, Sheet sheet) {
   }
 
   /** An upload, and the members that its team has at the time of the download. */
-  record Delivered(Upload upload, List<Line> members) {}
+  record Delivered(Upload upload, List<Line> members) {
+    /** Files that aren't named after their team come once for each member. */
+    List<Delivered> copies() {
+      return upload.isTeam
+          ? List.of(this)
+          : members.stream().map(member -> new Delivered(upload, List.of(member))).toList();
+    }
+  }
 
   record Sheet(int assignment, Instant due, List<Line> lines) {
     boolean hasGroups() {
@@ -87,6 +99,10 @@ record TermDownload(String folder, List<Delivered> submissions, Sheet sheet) {
     return submissions.stream()
         .filter(submission -> submission.upload.assignment == assignment())
         .toList();
+  }
+
+  List<Delivered> lateSubmissions() {
+    return submissions.stream().filter(submission -> submission.upload.isLate).toList();
   }
 
   /** A copy with only some of the students, or with other details for them. */

@@ -1,6 +1,7 @@
 package paxoslab.cli.term;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +35,9 @@ final class TermFiles {
   /** The number of the assignment that gets the total. */
   static final int TOTAL = LABS.size();
 
+  /** The start of a folder's name that identifies nobody. */
+  static final String MISNAMED = "untitled-";
+
   private static final int PAXOS_PARTS = 3;
   private static final List<String> CLASSES =
       List.of(
@@ -45,7 +49,7 @@ final class TermFiles {
           "RaftServer",
           "MasterServer");
 
-  private static final List<String> MOODLE_GROUP_PREFIXES =
+  private static final List<String> GROUP_PREFIXES =
       List.of("Group ", "Team_", "R&D #", "Blue-Green/");
 
   final Path root;
@@ -55,6 +59,8 @@ final class TermFiles {
 
   /** The students whom a number, a login, an address or a submission's name has meant. */
   final Map<String, Set<Integer>> studentsByKey = new HashMap<>();
+
+  final Set<Integer> studentsWithTwoFolders = new TreeSet<>();
 
   private final Random random;
   private final boolean hasTeams;
@@ -78,11 +84,12 @@ final class TermFiles {
         platform.hasTimes() || (platform == TermPlatform.REPOSITORIES && random.nextInt(3) > 0);
     hasTeams = platform.hasTeams() && random.nextInt(4) > 0;
     isTrial = !hasTimes && random.nextInt(4) == 0;
-    // Sakai has no addresses, so the test couldn't tell a team's namesakes apart in the grades.
-    people = new TermPeople(random, classSize, platform != TermPlatform.SAKAI || !hasTeams);
+    // Without addresses, the test couldn't tell a team's namesakes apart in the grades.
+    boolean hasAddresses = platform != TermPlatform.SAKAI && platform != TermPlatform.CANVAS;
+    people = new TermPeople(random, classSize, hasAddresses || !hasTeams);
     groupPrefix =
-        platform == TermPlatform.MOODLE
-            ? MOODLE_GROUP_PREFIXES.get(random.nextInt(MOODLE_GROUP_PREFIXES.size()))
+        platform == TermPlatform.MOODLE || platform == TermPlatform.CANVAS
+            ? GROUP_PREFIXES.get(random.nextInt(GROUP_PREFIXES.size()))
             : "Group ";
   }
 
@@ -100,8 +107,10 @@ final class TermFiles {
     boolean hasGroups =
         platform == TermPlatform.REPOSITORIES || (hasTeams && random.nextInt(4) > 0);
     // Moodle also has groups whose members submit alone.
-    boolean isTeam = hasGroups && (platform != TermPlatform.MOODLE || random.nextInt(4) > 0);
-    List<List<Integer>> teams = formTeams(assignment, isTeam && hasTeams ? 3 : 1);
+    boolean isShared = hasGroups && (platform != TermPlatform.MOODLE || random.nextInt(4) > 0);
+    // If Canvas grades a group's members individually, it names the files after each of them.
+    boolean isTeam = isShared && (platform != TermPlatform.CANVAS || random.nextBoolean());
+    List<List<Integer>> teams = formTeams(assignment, isShared && hasTeams ? 3 : 1);
     Map<Integer, Upload> uploads = new HashMap<>();
     Map<Integer, Instant> extensions = new HashMap<>();
     int rounds = 2 + random.nextInt(2);
@@ -109,7 +118,7 @@ final class TermFiles {
       List<Delivered> submissions = new ArrayList<>();
       List<Line> lines = new ArrayList<>();
       for (int team = 0; team < teams.size(); team++) {
-        String group = hasGroups ? groupPrefix + (1 + (isTeam ? team : team / 2)) : "";
+        String group = hasGroups ? groupPrefix + (1 + (isShared ? team : team / 2)) : "";
         // The first team always uploads something new, so all downloads differ.
         if (team == 0 || random.nextInt(5) < 3) {
           Instant time =
@@ -132,9 +141,12 @@ final class TermFiles {
               && random.nextInt(5) == 0) {
             next = next.withFiles(last.content(), last.points(), last.isRejected());
           }
+          if (platform == TermPlatform.FOLDERS && random.nextInt(8) == 0) {
+            next = next.named(MISNAMED + "x".repeat(1 + team) + "y".repeat(assignment));
+          }
           uploads.put(team, next);
           repositories.put(group, next);
-          if (platform.hasExtensions() && random.nextInt(6) == 0) {
+          if (platform.hasExtensions() && random.nextInt(4) == 0) {
             extensions.put(
                 teams.get(team).get(0), deadline(assignment).plus(Duration.ofDays(1L + round)));
           }
@@ -148,6 +160,16 @@ final class TermFiles {
         lines.addAll(members);
         if (upload != null) {
           submissions.add(new Delivered(upload, members));
+          if (platform == TermPlatform.FOLDERS
+              && upload.group().isEmpty()
+              && random.nextInt(12) == 0) {
+            Upload second =
+                upload
+                    .withFiles(contents++, points(lab, labCount), false)
+                    .named("final-" + "x".repeat(1 + round) + "-login" + members.get(0).who());
+            submissions.add(new Delivered(second, members));
+            studentsWithTwoFolders.add(members.get(0).who());
+          }
         }
       }
       lines.sort(Comparator.comparing(Line::who));
@@ -222,8 +244,10 @@ final class TermFiles {
   TermDownload write(TermDownload download) throws IOException {
     Path folder = root.resolve(download.folder());
     for (Delivered submission : download.submissions()) {
-      writeSources(submission.upload(), file -> folder.resolve(platform.file(submission, file)));
-      submission.members().forEach(line -> remember(platform.folder(submission), line));
+      for (Delivered copy : submission.copies()) {
+        writeSources(copy.upload(), file -> folder.resolve(platform.file(copy, file)));
+        copy.members().forEach(line -> remember(platform.folder(copy), line));
+      }
     }
     platform.about(folder, download.submissions());
     writeTable(download.roster(), download.sheet());
@@ -240,6 +264,36 @@ final class TermFiles {
               "47" + line.who())
           .forEach(key -> remember(key, line));
     }
+  }
+
+  /** Writes the export of a download's group set, and returns the file's name. */
+  String writeCanvasGroups(TermDownload download) throws IOException {
+    List<String> rows =
+        new ArrayList<>(List.of("name,canvas_user_id,user_id,sections,group_name,canvas_group_id"));
+    for (Line line : download.sheet().lines()) {
+      rows.add(
+          "%s,%s,S%2$s,One,%s,3%s"
+              .formatted(
+                  TermPlatform.lastFirst(line),
+                  platform.id(0, line.who()),
+                  line.group(),
+                  line.group().substring(groupPrefix.length())));
+    }
+    return writeRows(download.folder() + "-groups.csv", rows);
+  }
+
+  /** Writes the times that the staff copy for the uploaders of late files. */
+  String writeCanvasTimes(TermDownload download) throws IOException {
+    List<String> rows = new ArrayList<>(List.of("id,submitted"));
+    for (Delivered late : download.lateSubmissions()) {
+      rows.add(platform.id(0, late.members().get(0).who()) + "," + late.upload().time());
+    }
+    return writeRows(download.folder() + "-times.csv", rows);
+  }
+
+  String writeRows(String file, List<String> rows) throws IOException {
+    Files.write(root.resolve(file), rows);
+    return file;
   }
 
   private void remember(String key, Line line) {

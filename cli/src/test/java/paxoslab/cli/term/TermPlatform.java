@@ -44,7 +44,7 @@ enum TermPlatform {
     @Override
     String head(Sheet sheet) {
       return "Identifier,Full name,Email address,Status,"
-          + (hasOverrides(sheet) ? "Opens,Ends,Closes," : "")
+          + (listsDeadlines(sheet) ? "Opens,Ends,Closes," : "")
           + (sheet.hasGroups() ? "Group," : "")
           + "Grade,Maximum grade,Grade can be changed,Last modified (submission),"
           + "Last modified (grade),Feedback comments";
@@ -53,7 +53,7 @@ enum TermPlatform {
     @Override
     String row(Sheet sheet, Line line) {
       Instant due = Objects.requireNonNullElse(line.extension(), sheet.due());
-      boolean isExtended = line.extension() != null && !hasOverrides(sheet);
+      boolean isExtended = line.extension() != null && !listsDeadlines(sheet);
       String deadline =
           line.isGarbled() && line.extension() != null ? GARBLED : time(due, MOODLES_TIME);
       return "Participant %d,%s,%s,\"Submitted for grading%s -  - \",%s%s,%d.00,Yes,\"%s\",-,"
@@ -62,7 +62,7 @@ enum TermPlatform {
               line.name(),
               line.mail(),
               isExtended ? " - Extension granted until: " + deadline : "",
-              hasOverrides(sheet) ? ",\"" + deadline + "\",," : "",
+              listsDeadlines(sheet) ? ",\"" + deadline + "\",," : "",
               sheet.hasGroups() ? line.group() + "," : "",
               sheet.assignment() == TermFiles.TOTAL ? 7000 : 3000,
               submitted(line));
@@ -78,7 +78,8 @@ enum TermPlatform {
       return time(line.time(), MOODLES_TIME);
     }
 
-    private boolean hasOverrides(Sheet sheet) {
+    @Override
+    boolean listsDeadlines(Sheet sheet) {
       return sheet.assignment() == 1;
     }
   },
@@ -90,10 +91,9 @@ enum TermPlatform {
       return prefix(submission, /* isLate= */ false);
     }
 
-    /** Every other student has a middle name that the gradebook lacks. */
     private String prefix(Delivered submission, boolean isLate) {
       Line line = submission.members().get(0);
-      String name = lastFirst(line) + (line.who() % 2 == 0 ? "" : " Marie-Luise");
+      String name = submission.upload().isTeam() ? submission.upload().group() : lastFirst(line);
       return DownloadNames.canvas(name, isLate, id(0, line.who()));
     }
 
@@ -259,7 +259,8 @@ enum TermPlatform {
   FOLDERS {
     @Override
     String folder(Delivered submission) {
-      return "paxos-login" + submission.members().get(0).who();
+      String ownName = submission.upload().group();
+      return ownName.isEmpty() ? "paxos-login" + submission.members().get(0).who() : ownName;
     }
 
     @Override
@@ -339,7 +340,7 @@ enum TermPlatform {
   static final ZoneId ZONE = ZoneId.of("Pacific/Auckland");
 
   boolean hasTeams() {
-    return Set.of(MOODLE, GRADESCOPE, SAKAI, REPOSITORIES).contains(this);
+    return Set.of(MOODLE, CANVAS, GRADESCOPE, SAKAI, REPOSITORIES).contains(this);
   }
 
   /** True if the grader reads the folders where they are, and not from {@code handed-in}. */
@@ -385,6 +386,16 @@ enum TermPlatform {
     return this == BLACKBOARD || writesDatesAsText();
   }
 
+  /** True if its times have no offset. */
+  boolean hasLocalTimes() {
+    return Set.of(MOODLE, BLACKBOARD, BRIGHTSPACE).contains(this);
+  }
+
+  /** True if the table has a deadline for every student. */
+  boolean listsDeadlines(Sheet sheet) {
+    return false;
+  }
+
   boolean writesDatesAsText() {
     return Set.of(MOODLE, BRIGHTSPACE, GRADESCOPE, SAKAI).contains(this);
   }
@@ -426,7 +437,7 @@ enum TermPlatform {
     return line.name().substring(line.name().indexOf(' ') + 1);
   }
 
-  private static String lastFirst(Line line) {
+  static String lastFirst(Line line) {
     return "\"%s, %s\"".formatted(last(line), first(line));
   }
 }

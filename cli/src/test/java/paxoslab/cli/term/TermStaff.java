@@ -8,11 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import paxoslab.cli.term.GradeModel.Hold;
 import paxoslab.cli.term.TermDownload.Delivered;
 import paxoslab.cli.term.TermDownload.Line;
 import paxoslab.cli.term.TermDownload.Sheet;
@@ -20,106 +19,133 @@ import paxoslab.cli.term.TermDownload.Upload;
 
 /** The things that the staff do with one results folder during a term, chosen at random. */
 final class TermStaff {
-  private static final int REFUSED = 2;
   private static final int INTERRUPTED = 130;
 
   private final ModelledResults results;
   private final TermFiles term;
+  private final TermPlatform platform;
   private final TermConsole console;
   private final Random random;
-  private final StaffTables tables;
-
-  /** True once the staff have preferred a version, or corrected its time. */
-  private boolean hasOverruled;
+  private final StaffMistakes mistakes;
+  private boolean hasRepaired;
 
   TermStaff(ModelledResults results, TermConsole console, Random random) {
     this.results = results;
     this.term = results.term;
     this.console = console;
     this.random = random;
-    tables = new StaffTables(results, console, random);
+    platform = term.platform;
+    mistakes = new StaffMistakes(results, console, random);
   }
 
   void takeStep() throws IOException {
-    if (results.given.isEmpty() || random.nextInt(5) < 2) {
+    if (results.given.isEmpty()) {
+      begin(pickDownload());
+      return;
+    }
+    if (random.nextInt(3) == 0) {
       deliver(pickDownload());
       return;
     }
     TermDownload download = pick(List.copyOf(results.given));
     Delivered submission = pick(download.ownSubmissions());
     Line student = pick(submission.members());
-    int lab = results.labOf(download);
-    switch (random.nextInt(13)) {
-      case 0 -> refuse(results.folder);
-      case 1 -> tables.extend(download, student);
-      case 2 -> tables.giveWorksheet(download);
-      case 3 -> tables.appeal(submission, student, lab);
-      case 4 -> regrade(download, submission);
-      case 5 -> {
-        results.publishedLabs.addAll(term.hasTimes || lab == 0 ? Set.of(lab) : Set.of());
-        grade(download, results.publishedLabs.contains(lab) ? "--publish" : "");
-      }
-      case 6, 7 -> {
-        if (term.platform.isPlain()) {
+    StaffTables tables = tables(download);
+    switch (random.nextInt(18)) {
+      case 0 -> mistakes.giveBadOption(results.folder);
+      case 1 -> mistakes.leaveSomethingUnstated(download, student);
+      case 2 -> gradeUnderWrongLab(download);
+      case 3, 4 -> tables.extend(student);
+      case 5 -> tables.setFreeDays(student);
+      case 6, 7 -> tables.correctTime(student);
+      case 8 -> tables.dateAll();
+      case 9 -> tables.withdrawStar();
+      case 10, 11 -> tables.appeal(submission, student);
+      case 12 -> regrade(download, submission);
+      case 13 -> publish(download);
+      case 14 -> giveDatesBeforeFiles(pick(results.downloads));
+      case 15 -> {
+        if (platform.isPlain()) {
           gradeOne(download, submission);
         } else {
-          mail(download, submission);
+          repair(download, submission);
         }
       }
-      case 8, 9 -> {
-        if (term.hasTimes && results.isSettled) {
-          hasOverruled = true;
-          tables.correctTime(download, student);
-        } else {
-          grade(download, "");
+      default -> {
+        switch (platform) {
+          case MOODLE -> tables(pickOfSameLab(download)).giveWorksheet();
+          case REPOSITORIES -> tables.move(submission, pick(download.ownSubmissions()));
+          case CANVAS, FOLDERS -> tables.nameAuthors();
+          default -> completeCourse();
         }
       }
-      case 10, 11 -> extendForAnyDownload();
-      default -> grade(download, "");
     }
-    tables.sometimesWithdrawCorrection();
   }
 
-  private void extendForAnyDownload() throws IOException {
-    TermDownload download = pick(results.downloads);
-    Delivered submission = pick(download.ownSubmissions());
-    Line student = pick(submission.members());
-    boolean isListed =
-        results.given.stream()
-            .flatMap(given -> given.sheet().lines().stream())
-            .anyMatch(line -> line.mail().equals(student.mail()));
-    if (submission.upload().isTeam() && term.platform.hasExtensions() && results.isLabCertain()) {
-      tables.extendTeam(download, submission);
-    } else if (isListed && term.platform.hasTables()) {
-      tables.extend(download, student);
+  /** The first command may have a faulty roster, which the second corrects. */
+  private void begin(TermDownload download) throws IOException {
+    if (platform.writesDatesAsText() && random.nextInt(4) == 0) {
+      grade(mistakes.withGarbledDates(download));
+      results.given.clear();
+      grade(download);
+    } else if (platform == TermPlatform.MOODLE && random.nextInt(3) == 0) {
+      grade(mistakes.withoutTimes(download));
+      tables(download).giveWorksheet();
+    } else if (platform == TermPlatform.REPOSITORIES && random.nextInt(3) == 0) {
+      Delivery wrong = mistakes.withWrongTeam(download);
+      grade(wrong);
+      grade(download);
+      grade(wrong);
     } else {
-      deliver(pickDownload());
+      deliver(download);
     }
   }
 
   private void deliver(TermDownload download) throws IOException {
-    if (results.given.isEmpty() && term.platform.writesDatesAsText() && random.nextInt(3) == 0) {
-      gradeWithGarbledDates(download);
+    Delivery delivery = new Delivery(results, download, random);
+    delivery.hasGroups = random.nextInt(3) > 0;
+    delivery.hasTimes = random.nextInt(3) > 0;
+    if (random.nextInt(5) == 0
+        && (platform == TermPlatform.CANVAS || platform == TermPlatform.REPOSITORIES)) {
+      // The staff forgot to update their own table of times.
+      List<TermDownload> ofLab = ofSameLab(download);
+      delivery.tables = pick(ofLab.subList(0, ofLab.indexOf(download) + 1));
     }
-    switch (random.nextInt(6)) {
-      case 0 ->
-          gradeInShards(
-              List.copyOf(
-                  new LinkedHashSet<>(
-                      List.of(
-                          download,
-                          term.hasTimes && !results.namesLabs ? pickDownload() : download))),
-              true);
-      case 1 -> {
-        boolean hasResults = !results.given.isEmpty();
-        interrupt(download);
-        if (hasResults && random.nextBoolean()) {
-          console.check(results, "");
-        } else {
-          grade(download, "");
+    switch (random.nextInt(7)) {
+      case 0 -> gradeInShards(delivery, /* allowsAppeals= */ true);
+      case 1 -> interruptAndResume(delivery);
+      case 2 -> {
+        Line student = pick(pick(download.ownSubmissions()).members());
+        if (platform.hasTables() || results.model(download).upload(student.who()).isPresent()) {
+          delivery.otherRosters.add(tables(download).personalDatesWithFiles(student));
         }
+        grade(delivery);
       }
-      default -> grade(download, "");
+      default -> grade(delivery);
+    }
+  }
+
+  private void giveDatesBeforeFiles(TermDownload download) throws IOException {
+    Delivered submission = pick(download.ownSubmissions());
+    Line student = pick(submission.members());
+    boolean isListed =
+        platform.hasTables()
+            && results.given.stream()
+                .flatMap(given -> given.sheet().lines().stream())
+                .anyMatch(line -> line.mail().equals(student.mail()));
+    if (submission.upload().isTeam() && platform.hasExtensions()) {
+      tables(download).extendTeam(submission);
+    } else if (isListed && random.nextBoolean()) {
+      tables(download).correctTime(student);
+    } else if (isListed) {
+      tables(download).extend(student);
+    }
+  }
+
+  private void gradeUnderWrongLab(TermDownload given) throws IOException {
+    TermDownload download = pickDownload();
+    if (download.assignment() != given.assignment()) {
+      mistakes.gradeUnderWrongLab(download, given);
     }
   }
 
@@ -141,56 +167,117 @@ final class TermStaff {
             .toList());
   }
 
+  private List<TermDownload> ofSameLab(TermDownload download) {
+    return results.downloads.stream()
+        .filter(other -> other.assignment() == download.assignment())
+        .toList();
+  }
+
+  private TermDownload pickOfSameLab(TermDownload download) {
+    return pick(ofSameLab(download));
+  }
+
   /** Shards, interruptions and repetitions must give the same files as one plain command. */
   void compareWithDirectGrading(Path direct) throws IOException {
-    TermDownload download = pickDownload();
-    assertThat(console.runAndAnswer(input(download) + labOption(download), direct)).isIn(0, 1);
+    Files.createDirectories(results.labCount > 1 ? direct.resolve("labs") : direct);
+    Delivery delivery = new Delivery(results, pickDownload(), random);
+    assertThat(console.runAndAnswer(delivery.options(), direct)).isIn(0, 1);
     if (random.nextInt(3) == 0) {
-      interrupt(download);
-      grade(download, "");
+      interruptAndResume(delivery);
     } else {
-      gradeInShards(List.of(download), false);
-    }
-    // A shard grades all labs, whereas the direct command may ask for an earlier download.
-    for (int turn = 0; console.runAndAnswer("", direct) != 0; turn++) {
-      assertThat(turn).isLessThan(results.downloads.size());
-      for (TermDownload earlier : List.copyOf(results.given)) {
-        console.runAndAnswer(input(earlier) + labOption(earlier), direct);
-        grade(earlier, "");
-      }
+      gradeInShards(delivery, /* allowsAppeals= */ false);
     }
     assertThat(TermConsole.changedFiles(results.folder, TermConsole.contents(direct)))
         .as("different from direct grading")
         .noneMatch(file -> file.matches("(labs/./)?(grades|moodle|canvas|html/|handed-in/).*"));
-    Line student = pick(pick(download.ownSubmissions()).members());
-    int lab = results.labOf(download);
-    if (random.nextInt(4) == 0
-        && tables.addAppeal(direct, student, lab)
-        && tables.addAppeal(results.folder, student, lab)) {
-      tables.expectAppeal(student, lab);
+  }
+
+  /** Grants an appeal, and then halves or doubles the maximum. */
+  void changeRubricAfterAppeal() throws IOException {
+    TermDownload download = results.downloads.get(0);
+    grade(download);
+    Delivered submission = pick(download.submissions());
+    tables(download).appeal(submission, pick(submission.members()));
+    results.course.maximum = 2000;
+    console.workers.setMaximum(results.course.maximum);
+    results.course.write();
+    grade(download);
+    followRemedies();
+  }
+
+  /** The manual's remedy for each hold must release it. */
+  void followRemedies() throws IOException {
+    if (results.given.isEmpty()) {
+      return;
+    }
+    completeCourse();
+    // A new time can put a version behind another.
+    for (int turn = 0; results.expectsHolds(); turn++) {
+      assertThat(turn).as("rounds of remedies").isLessThan(4);
+      resolveHolds();
+    }
+  }
+
+  private void resolveHolds() throws IOException {
+    for (TermDownload download : List.copyOf(results.given)) {
+      GradeModel model = results.model(download);
+      StaffTables tables = tables(download);
+      tables.nameAuthors();
+      for (Delivered submission : download.ownSubmissions()) {
+        Set<Integer> authors = model.authors(platform.folder(submission));
+        if (authors.stream().anyMatch(who -> model.holds(who).contains(Hold.UNCHOSEN_VERSION))) {
+          regrade(download, submission);
+        }
+      }
+    }
+    for (TermDownload download : List.copyOf(results.given)) {
+      GradeModel model = results.model(download);
+      for (Line student : download.sheet().lines()) {
+        if (model.holds(student.who()).contains(Hold.EXTENDED_BY_PLATFORM)) {
+          tables(download).extend(student);
+        }
+        if (model.holds(student.who()).contains(Hold.NO_TIME)) {
+          tables(download).dateAll();
+        }
+        if (model.holds(student.who()).contains(Hold.CHANGED_AFTER_APPEAL)) {
+          tables(download).confirmAppeals();
+        }
+      }
+    }
+    for (TermDownload download : results.given) {
+      for (Line student : download.sheet().lines()) {
+        if (results.model(download).holds(student.who()).contains(Hold.UNEQUAL_CANVAS_GROUP)) {
+          tables(download).equalize(student);
+        }
+      }
+    }
+  }
+
+  private void completeCourse() throws IOException {
+    if (!results.course.hasZone || !results.course.hasDeadlines) {
+      results.course.complete();
+      console.commands.add("# course.json gets its zone and deadlines");
+      List<ModelledResults> used = new ArrayList<>(console.folders);
+      used.removeIf(other -> other.given.isEmpty());
+      for (ModelledResults other : used) {
+        console.runAndAnswer("", other.folder);
+      }
       console.check(results, "");
     }
   }
 
-  /** Grading the downloads again, as the output advises, must settle every grade. */
-  void followRemedies() throws IOException {
-    List<TermDownload> given = List.copyOf(results.given);
-    for (int turn = 0; !given.isEmpty() && !results.isSettled; turn++) {
-      // A newly graded version may make one from an earlier download relevant.
-      assertThat(turn).isLessThan(3 * given.size());
-      grade(given.get(turn % given.size()), "");
-    }
-  }
-
   /**
-   * Fetches a download again at the end of the term, when students have left or changed names, and
-   * gives it with any table.
+   * Fetches a download again at the end of the term, when students have left or changed names. With
+   * Moodle, the worksheet for the totals comes with it.
    */
   void exportAgain() throws IOException {
-    if (results.labCount == 1 || hasOverruled || term.platform == TermPlatform.REPOSITORIES) {
+    if (results.labCount == 1 || hasRepaired || platform == TermPlatform.REPOSITORIES) {
       return;
     }
-    TermDownload old = pick(List.copyOf(results.given));
+    List<TermDownload> ofLab = ofSameLab(pick(List.copyOf(results.given)));
+    TermDownload old = ofLab.get(ofLab.size() - 1);
+    grade(old);
+    followRemedies();
     TermDownload fresh =
         old.edited(
             "fresh",
@@ -199,213 +286,150 @@ final class TermStaff {
     if (fresh.submissions().isEmpty()) {
       return;
     }
-    grade(term.write(fresh), "");
-    Sheet total =
-        new Sheet(
-            TermFiles.TOTAL,
-            old.sheet().due(),
-            fresh.sheet().lines().stream()
-                .map(line -> term.people.line(line.who(), 1, "", null, null))
-                .toList());
-    Sheet sheet =
-        pick(
-            results.sheets.values().stream()
-                .map(other -> other.assignment() == old.assignment() ? total : other)
-                .toList());
-    String roster = "";
-    if (term.platform.hasTables() && random.nextInt(4) > 0) {
-      term.writeTable("other.csv", sheet);
-      results.sheets.put(sheet.assignment(), sheet);
-      roster = " --roster other.csv";
+    Delivery delivery = new Delivery(results, term.write(fresh), random);
+    if (platform == TermPlatform.MOODLE) {
+      Sheet total =
+          new Sheet(
+              TermFiles.TOTAL,
+              old.sheet().due(),
+              fresh.sheet().lines().stream()
+                  .map(line -> term.people.line(line.who(), 1, "", null, null))
+                  .toList());
+      term.writeTable("total.csv", total);
+      results.sheets.put(TermFiles.TOTAL, total);
+      delivery.otherRosters.add("total.csv");
     }
-    console.check(results, "--in fresh" + roster + labOption(old));
+    grade(delivery);
   }
 
-  String input(TermDownload download) {
-    return "--in " + download.folder() + rosterAndStage(download);
+  void grade(TermDownload download) throws IOException {
+    grade(new Delivery(results, download, random));
   }
 
-  private String rosterAndStage(TermDownload download) {
-    String stage = console.folders.size() > 1 ? " --stage " + results.folder.getFileName() : "";
-    return term.platform.hasTables() ? " --roster " + download.roster() + stage : stage;
+  private void grade(Delivery delivery) throws IOException {
+    delivery.expect();
+    console.check(results, delivery.options());
   }
 
-  String labOption(TermDownload download) {
-    return results.namesLabs ? " --lab " + TermFiles.LABS.get(download.assignment()) : "";
-  }
-
-  void grade(TermDownload download, String options) throws IOException {
-    results.add(download);
-    console.check(results, input(download) + labOption(download) + " " + options);
-  }
-
-  private String name(Delivered submission) {
-    return term.platform.folder(submission).replace(' ', '+');
+  private void publish(TermDownload download) throws IOException {
+    Delivery delivery = new Delivery(results, download, random);
+    delivery.expect();
+    results.publishedLabs.add(results.labOf(download));
+    console.check(results, delivery.options() + " --publish");
   }
 
   /** Gives one submission with the whole class's roster, as for a straggler. */
   private void gradeOne(TermDownload download, Delivered submission) throws IOException {
-    results.add(submission, download);
-    console.check(
-        results,
-        download.folder()
-            + "/"
-            + name(submission)
-            + rosterAndStage(download)
-            + labOption(download));
+    Delivery delivery = new Delivery(results, download, random);
+    delivery.single = submission;
+    grade(delivery);
   }
 
   private void regrade(TermDownload download, Delivered submission) throws IOException {
-    hasOverruled = true;
-    results.add(download);
-    results.model.accept(submission.upload());
-    results.bringFiles(submission.upload(), UnchangedGrades.Promise.REGRADE);
-    grade(download, "--regrade " + name(submission));
+    Delivery delivery = new Delivery(results, download, random);
+    delivery.chosen = submission;
+    grade(delivery);
   }
 
-  private void mail(TermDownload download, Delivered submission) throws IOException {
-    grade(download, "");
+  private void repair(TermDownload download, Delivered submission) throws IOException {
+    grade(download);
     Upload upload = submission.upload();
     boolean isUploadedTwice =
         results.downloads.stream()
             .flatMap(other -> other.submissions().stream())
             .map(Delivered::upload)
             .anyMatch(other -> other.content() == upload.content() && !other.equals(upload));
-    if (results.isSettled && !isUploadedTwice) {
-      hasOverruled = true;
+    if (!isUploadedTwice && submission.copies().size() == 1) {
+      hasRepaired = true;
       Upload mailed =
           term.writeMailed(
-              upload,
-              results.folder.resolve("handed-in").resolve(term.platform.folder(submission)));
-      console.commands.add("# mailed: " + mailed);
-      results.model.mail(upload, mailed);
-      results.bringFiles(mailed, null);
-      grade(download, "");
+              upload, results.folder.resolve("handed-in").resolve(platform.folder(submission)));
+      console.commands.add("# repaired: " + mailed);
+      results.model(download).repair(upload, mailed);
+      grade(download);
     }
   }
 
-  /** No deduction may rest on a date that the grader didn't understand. */
-  private void gradeWithGarbledDates(TermDownload download) throws IOException {
-    List<Line> late =
-        download.submissions().stream()
-            .filter(submission -> submission.upload().isLate())
-            .flatMap(submission -> submission.members().stream())
-            .toList();
-    // A partner's readable time would date the whole team.
-    List<Line> garbled =
-        late.stream()
-            .filter(
-                line ->
-                    line.extension() != null
-                        || late.stream().allMatch(other -> other.extension() == null))
-            .toList();
-    if (garbled.isEmpty()) {
-      return;
-    }
-    TermDownload unreadable =
-        term.write(
-            download.edited(
-                download.folder() + "-garbled",
-                line -> true,
-                line -> garbled.contains(line) ? line.garbled() : line));
-    assertThat(console.runAndAnswer(input(unreadable) + labOption(download), results.folder))
-        .isEqualTo(1);
-    assertThat(console.output()).contains("Nivose");
-    int lab = results.labOf(download);
-    results.add(download);
-    Map<String, String> uploaded =
-        ExportCheck.uploadedGrades(
-            results.labFolder(results.folder, lab).resolve("moodle.csv"), term.platform);
-    for (Line line : download.sheet().lines()) {
-      assertThat(results.score(line.who(), lab))
-          .as("the grade of " + line)
-          .isEqualTo(garbled.contains(line) ? "" : results.expected(line.who(), lab));
-    }
-    garbled.forEach(
-        line ->
-            assertThat(uploaded)
-                .doesNotContainKey(term.platform.id(download.assignment(), line.who())));
-    grade(download, "");
-  }
-
-  /** Grades downloads into parts, and merges them with one command. */
-  private void gradeInShards(List<TermDownload> downloads, boolean allowsAppeals)
-      throws IOException {
+  /** Grades a download into parts, and merges them. */
+  private void gradeInShards(Delivery delivery, boolean allowsAppeals) throws IOException {
+    delivery.expect();
     List<String> parts = new ArrayList<>();
     String unfinished = null;
-    boolean mergeHasRoster =
-        downloads.size() == 1 && console.folders.size() == 1 && random.nextBoolean();
-    for (TermDownload download : downloads) {
-      results.add(download);
-      int count = 1 + random.nextInt(4 - downloads.size());
-      for (int index = 1; index <= count; index++) {
-        // Later steps reuse these folders, as a cluster's job script does.
-        String part =
-            results.folder.getFileName()
-                + (downloads.size() == 1 ? "" : "-" + console.commands.size())
-                + "-part"
-                + parts.size();
-        parts.add(part);
-        String shard =
-            "%s --format csv --out %s --shard %d/%d"
-                .formatted(
-                    mergeHasRoster ? "--in " + download.folder() : input(download),
-                    part,
-                    index,
-                    count);
-        if (unfinished == null && random.nextInt(6) == 0) {
-          console.workers.resultsLeft = random.nextInt(2);
-          unfinished = shard;
-        }
-        int status = console.run(shard);
-        assertThat(status).isNotEqualTo(REFUSED);
-        Line student = download.ownSubmissions().get(0).members().get(0);
-        int lab = results.labOf(download);
-        if (status == 0 && random.nextInt(6) == 0) {
-          refuse(term.root.resolve(part));
-        } else if (status == 0
-            && allowsAppeals
-            && random.nextInt(6) == 0
-            && tables.addAppeal(term.root.resolve(part), student, lab)) {
-          tables.expectAppeal(student, lab);
-        }
+    boolean mergeHasRosters = !results.course.hasStages && random.nextBoolean();
+    int count = 1 + random.nextInt(3);
+    for (int index = 1; index <= count; index++) {
+      // Later steps reuse these folders, as a cluster's job script does.
+      Path part = Path.of(results.folder + "-part" + index);
+      parts.add(part.getFileName().toString());
+      String shard =
+          "%s%s --format csv --out %s --shard %d/%d"
+              .formatted(
+                  delivery.files(),
+                  mergeHasRosters ? "" : delivery.rosters(),
+                  part.getFileName(),
+                  index,
+                  count);
+      if (unfinished == null && random.nextInt(6) == 0) {
+        console.workers.resultsLeft = random.nextInt(2);
+        unfinished = shard;
+      }
+      int status = console.run(shard);
+      assertThat(status).as("a shard's status").isIn(0, 1, INTERRUPTED);
+      if (status == 0 && random.nextInt(6) == 0) {
+        mistakes.giveBadOption(part);
+      } else if (status == 0 && allowsAppeals && !mergeHasRosters && random.nextInt(4) == 0) {
+        appealInPart(delivery.download, part);
       }
     }
     Collections.shuffle(parts, random);
     String merge =
         "--merge "
             + String.join(" ", parts)
-            + labOption(downloads.get(0))
-            + (mergeHasRoster ? rosterAndStage(downloads.get(0)) : "");
-    console.check(results, merge);
+            + results.labOption(delivery.download)
+            + (mergeHasRosters ? delivery.rosters() : "");
     if (unfinished != null) {
+      checkUnfinished(merge);
       assertThat(console.run(unfinished)).isIn(0, 1);
-      console.check(results, merge);
+    }
+    console.check(results, merge);
+  }
+
+  /** Appeals only a result that the part has, and that will count after the merge. */
+  private void appealInPart(TermDownload download, Path part) throws IOException {
+    Delivered submission = download.ownSubmissions().get(0);
+    Line student = submission.members().get(0);
+    if (results.given.size() == 1
+        && !hasRepaired
+        && !term.people.mayBeAsked(student.who(), platform)
+        && results.model(download).holds(student.who()).isEmpty()
+        && results.row(part, student.who(), results.labOf(download)).isPresent()) {
+      tables(download).appeal(part, student);
     }
   }
 
-  private void interrupt(TermDownload download) {
-    results.add(download);
+  private void interruptAndResume(Delivery delivery) throws IOException {
+    boolean hasResults = !results.given.isEmpty();
+    delivery.expect();
     console.workers.resultsLeft = random.nextInt(3);
-    assertThat(
-            console.run(
-                input(download) + labOption(download) + " --out " + results.folder.getFileName()))
+    assertThat(console.run(delivery.options() + " --out " + results.folder.getFileName()))
         .isIn(0, 1, INTERRUPTED);
+    if (hasResults && random.nextBoolean()) {
+      checkUnfinished("");
+    }
+    console.check(results, delivery.options());
   }
 
-  /** Runs a command with a mistake, which must leave the folder as it was. */
-  private void refuse(Path folder) throws IOException {
-    Files.writeString(term.root.resolve("broken.csv"), "email,due\ns0@example.edu,soon\n");
-    String mistake = pick(List.of("--roster broken.csv", "--regrade nobody", "--after nowhere"));
-    Map<String, String> before = TermConsole.contents(folder);
-    assertThat(
-            console.run(
-                "--in %s --out %s --publish %s"
-                    .formatted(pick(results.downloads).folder(), folder.getFileName(), mistake)))
-        .isEqualTo(REFUSED);
-    assertThat(TermConsole.changedFiles(folder, before))
-        .as("changed by a refused command")
-        .isEmpty();
+  /** While results are missing, the command exits with 1, or else all grades are right. */
+  private void checkUnfinished(String options) throws IOException {
+    int status = console.runAndAnswer(options, results.folder);
+    assertThat(status).as("the status while results are missing").isIn(0, 1);
+    if (status == 0) {
+      console.check(results, "");
+    }
+  }
+
+  private StaffTables tables(TermDownload download) {
+    return new StaffTables(results, console, random, download);
   }
 
   private <T> T pick(List<T> choices) {
