@@ -65,7 +65,7 @@ public record SavedWorksheets(ResultFolder results) {
     String name = ".%s-%d.csv".formatted(sheet.platform().name().toLowerCase(Locale.ROOT), number);
     Path mark = results.root().resolve(name + UNCHECKED);
     if (sheet.isChecked()) {
-      Files.deleteIfExists(mark);
+      HeldFiles.delete(mark);
     } else {
       WholeFile.writeDurably(mark, sheet.gradeColumnName().getBytes(StandardCharsets.UTF_8));
     }
@@ -73,7 +73,7 @@ public record SavedWorksheets(ResultFolder results) {
     for (Worksheet old : earlier) {
       if (supersedes(sheet, old)) {
         HeldFiles.delete(file(old));
-        Files.deleteIfExists(Path.of(file(old) + UNCHECKED));
+        HeldFiles.delete(Path.of(file(old) + UNCHECKED));
       }
     }
   }

@@ -3,6 +3,7 @@
  * paxoslab.course.versions.CourseFacts}.
  *
  * <p>Imports {@code bundle}, {@code course}, {@code course.people}, {@code course.results}, {@code
- * course.rubric}, {@code course.scores}, {@code intake}, {@code lab}, {@code solution}.
+ * course.rubric}, {@code course.scores}, {@code intake}, {@code lab}, {@code solution}, {@code
+ * util.files}.
  */
 package paxoslab.course.versions;
