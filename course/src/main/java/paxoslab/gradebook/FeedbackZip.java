@@ -32,6 +32,9 @@ public final class FeedbackZip {
 
   private final SortedMap<String, byte[]> pages = new TreeMap<>();
 
+  /** True if a page waits for its grade. The zip is then written even if it is empty. */
+  private boolean lacksPage;
+
   FeedbackZip() {}
 
   /** Adds a page for a participant or a group. Moodle reads only the id. */
@@ -73,6 +76,7 @@ public final class FeedbackZip {
         grades.stream().collect(Collectors.groupingBy(grade -> grade.student().canvasAttachment()));
     for (List<Grade> members : byAttachment.values()) {
       Student first = members.get(0).student();
+      lacksPage |= !first.replyTo().isEmpty() && !canShareAPage(members);
       if (!first.replyTo().isEmpty() && canShareAPage(members)) {
         boolean isGroup = members.size() > 1 || isShared.test(first);
         String page = isGroup ? renderer.renderForGroup(members) : renderer.render(members);
@@ -102,7 +106,7 @@ public final class FeedbackZip {
 
   /** Writes the zip. Without pages it removes the last one, which could reach the wrong people. */
   Optional<Path> write(ExportFiles files, String name) throws IOException {
-    if (pages.isEmpty()) {
+    if (pages.isEmpty() && !lacksPage) {
       files.removeFile(name);
       return Optional.empty();
     }

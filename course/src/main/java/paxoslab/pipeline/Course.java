@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Submission;
-import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseLabs;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.versions.AttemptDetector;
+import paxoslab.course.versions.CourseFacts;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.UploadPlanner;
 import paxoslab.course.versions.UploadPlanner.Upload;
@@ -115,7 +115,7 @@ public record Course(
    * Matches each assignment in the saved Moodle and Canvas worksheets to the labs whose points it
    * gets.
    */
-  List<Upload> uploads(CoursePeople people) throws IOException {
+  List<Upload> uploads(CourseFacts facts) throws IOException {
     List<Worksheet> sheets = new SavedWorksheets(results).all();
     if (!hasTotal()) {
       Map<Worksheet.Platform, Worksheet> newest = new LinkedHashMap<>();
@@ -126,7 +126,7 @@ public record Course(
     }
 
     BigDecimal maxTotal = BigDecimal.valueOf(labs.stream().mapToInt(CourseLab::weight).sum());
-    return new UploadPlanner(people, rubric.assignment(), rubrics(), maxTotal).plan(sheets);
+    return new UploadPlanner(facts, rubric.assignment(), rubrics(), maxTotal).plan(sheets);
   }
 
   /**

@@ -281,7 +281,7 @@ public final class GradingPipeline implements Closeable {
     outcomes.forEach(facts::recordResultNames);
     facts.save(course.results());
 
-    List<Upload> uploads = course.uploads(facts.people);
+    List<Upload> uploads = course.uploads(facts);
     List<LabGrades> labs = new ArrayList<>();
     Map<SubmissionId, InspectedSubmission> notGraded = new LinkedHashMap<>(delivered);
     for (CourseLab lab : activeLabs()) {

@@ -75,10 +75,31 @@ class AuthorsTest {
     assertThat(folder.canvasUpload("r/labs/A")).isEqualTo("Bob Birch 500");
     assertThat(folder.totals()).isEqualTo("Ada Ash open, Bob Birch 30, Cy Cedar open, mine open");
 
+    assertThat(folder.give(2, "submission,name|mine,Ada Ahs", "--lab A")).contains("Ada Ahs");
     folder.give(0, "submission,name|mine,Ada Ash", "--lab A");
     assertThat(folder.canvasUpload("r/labs/A")).isEqualTo("Ada Ash 1000, Bob Birch 500");
     assertThat(folder.totals()).isEqualTo("Ada Ash 60, Bob Birch 30");
     assertThat(folder.read("r/grades.csv")).contains("Cy Cedar").doesNotContain("mine");
+  }
+
+  @Test
+  void assignmentGetsEachLabThatWasNamedAlthoughFewHaveBegunIt() throws IOException {
+    folder.removePenalty();
+    folder.give(0, "name|Ann|Bob|Cyd", "");
+    folder.upload("in/Ann_11_assignsubmission_file/", 1000, 1000);
+    folder.upload("in/Bob_12_assignsubmission_file/", 1000);
+    folder.upload("in/Cyd_13_assignsubmission_file/", 500);
+    String worksheet =
+        GradingFolder.MOODLE
+            + GradingFolder.moodleRow(11, "Ann", "", "10-28")
+            + GradingFolder.moodleRow(12, "Bob", "", "10-28")
+            + GradingFolder.moodleRow(13, "Cyd", "", "10-28");
+
+    folder.give(0, worksheet, "--lab A --in in");
+    folder.give(0, worksheet, "--lab B --in in");
+
+    assertThat(folder.moodleUpload("r")).isEqualTo("Ann 1000, Bob 600, Cyd 300");
+    assertThat(folder.moodleUpload("r/labs/A")).isEmpty();
   }
 
   @Test

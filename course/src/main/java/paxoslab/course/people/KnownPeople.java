@@ -136,12 +136,6 @@ final class KnownPeople {
     return isRow(mention) && mentions.get(mention).identifiesPerson();
   }
 
-  /** True if a table has a row for the person. */
-  boolean isListed(int person) {
-    regroupIfStale();
-    return mentionsByPerson.getOrDefault(person, List.of()).stream().anyMatch(this::isRow);
-  }
-
   /** The mentions of people whom neither a roster nor a download's list of members has named. */
   Set<Integer> unidentifiedMentions() {
     regroupIfStale();

@@ -143,7 +143,7 @@ public final class DeliveryRecorder {
     LabDelivery context = context(lab, List.of(roster), any -> applies);
     if (applies) {
       new AuthorRecorder(context, unidentified).correct(roster);
-      names.requireKnown(roster, lab);
+      names.requireKnown(roster, lab, unidentified);
       new DateRecorder(context).recordWithoutFiles(roster);
     }
   }

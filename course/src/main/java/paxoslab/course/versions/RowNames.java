@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.DownloadEntry;
+import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterRow;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.MistypedColumnCheck;
@@ -18,8 +19,8 @@ import paxoslab.course.people.RosterEntry;
 import paxoslab.course.people.RosterFile;
 
 /**
- * Adds the students in one command's rosters to the class list, and rejects a table of dates with a
- * name that means nobody, or several. Its dates would be lost.
+ * Adds the students in one command's rosters to the class list, and rejects a correction or a table
+ * of dates with a name that means nobody, or several.
  */
 final class RowNames {
   private final CourseFacts facts;
@@ -87,8 +88,21 @@ final class RowNames {
     return row;
   }
 
-  /** Checks all rows of a table that came without files. Call it once the authors are corrected. */
-  void requireKnown(RosterFile table, String lab) {
+  /**
+   * Checks all rows of a table that came without files. Call it once the authors are corrected.
+   *
+   * @param unidentified the mentions that stood for nobody in particular before the table
+   */
+  void requireKnown(RosterFile table, String lab, Set<Integer> unidentified) {
+    if (people.hasClassList() && table.givenColumns().contains(RosterColumn.SUBMISSION)) {
+      for (int mention : people.addTable(table)) {
+        int person = people.personOf(mention);
+        if (people.identifiesPerson(mention)
+            && (isNew(person, table) || unidentified.contains(person))) {
+          throw unknownStudent(table, people.student(person).name());
+        }
+      }
+    }
     requireKnown(
         table, lab, row -> row.hasDates() || people.hasClassList(), /* checksStudents= */ true);
   }
@@ -133,16 +147,26 @@ final class RowNames {
         continue;
       }
       int person = people.personOf(mentions.next());
-      boolean isNew = person >= mentionsBefore.getOrDefault(table, 0) && !authors.contains(person);
-      if (isNew && checksStudents && isChecked.test(row)) {
-        String problem =
-            people.findByNameOrId(row.name()).size() > 1
-                ? "several students are called"
-                : "there is no student";
-        throw new CourseException(
-            "%s: %s %s; write an id or address from the class list, or give a new class list first"
-                .formatted(table.file(), problem, row.name()));
+      if (isNew(person, table)
+          && !authors.contains(person)
+          && checksStudents
+          && isChecked.test(row)) {
+        throw unknownStudent(table, row.name());
       }
     }
+  }
+
+  private boolean isNew(int person, RosterFile table) {
+    return person >= mentionsBefore.getOrDefault(table, 0);
+  }
+
+  private CourseException unknownStudent(RosterFile table, String name) {
+    String problem =
+        people.findByNameOrId(name).size() > 1
+            ? "several students are called"
+            : "there is no student";
+    return new CourseException(
+        "%s: %s %s; write an id or address from the class list, or give a new class list first"
+            .formatted(table.file(), problem, name));
   }
 }

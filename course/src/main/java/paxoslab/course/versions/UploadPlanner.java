@@ -13,10 +13,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.SubmissionIndex;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.rubric.CourseRubric;
@@ -30,7 +31,7 @@ import paxoslab.course.rubric.CourseRubric;
  * @param maxTotal the maximum course total
  */
 public record UploadPlanner(
-    CoursePeople people, String course, Map<String, CourseRubric> labs, BigDecimal maxTotal) {
+    CourseFacts facts, String course, Map<String, CourseRubric> labs, BigDecimal maxTotal) {
 
   /**
    * A platform assignment to fill in.
@@ -79,13 +80,15 @@ public record UploadPlanner(
   }
 
   /**
-   * Assigns a worksheet to the labs that most of its submissions contain. Students often submit the
-   * whole project, and a few will have changed an earlier lab or started the next one.
+   * Assigns a worksheet to the labs for which its download was given. Files that came without a lab
+   * may also have earlier labs or the start of the next one, so of their labs it takes those that
+   * most of them contain.
    */
   private List<Upload> moodleUploads(Worksheet sheet) {
-    Map<String, Integer> totalCounts = countByLab(people.submissions().all());
-    Map<String, Integer> sheetCounts =
-        countByLab(people.submissions().inMoodleAssignment(sheet.studentIds()));
+    SubmissionIndex index = facts.people.submissions();
+    List<LabSubmission> inAssignment = index.inMoodleAssignment(sheet.studentIds());
+    Map<String, Integer> totalCounts = countByLab(index.all());
+    Map<String, Integer> sheetCounts = countByLab(inAssignment);
     if (sheetCounts.isEmpty()) {
       // An assignment for which nobody submits anything is meant for the course total.
       return sheet.hasSubmissions() ? List.of() : List.of(new Upload(sheet, List.of()));
@@ -101,11 +104,29 @@ public record UploadPlanner(
         frequentLabs.stream()
             .filter(lab -> 2 * sheetCounts.getOrDefault(lab, 0) > totalCounts.getOrDefault(lab, 0))
             .toList();
-    if (labsMostlyHere.size() == labs.size()) {
-      return List.of(new Upload(sheet, List.of()));
-    }
+    List<String> inferred = labsMostlyHere.isEmpty() ? frequentLabs : labsMostlyHere;
+    List<String> assigned =
+        labs.keySet().stream()
+            .filter(
+                lab ->
+                    sheetCounts.containsKey(lab)
+                        && (inferred.contains(lab) || wasGivenFor(lab, inAssignment)))
+            .toList();
+    boolean isTotal = assigned.size() == labs.size() && !labsMostlyHere.isEmpty();
     return List.of(
-        new Upload(sheet.withScaling(), labsMostlyHere.isEmpty() ? frequentLabs : labsMostlyHere));
+        isTotal ? new Upload(sheet, List.of()) : new Upload(sheet.withScaling(), assigned));
+  }
+
+  private boolean wasGivenFor(String lab, List<LabSubmission> submissions) {
+    Set<String> names =
+        submissions.stream()
+            .filter(submission -> submission.lab().equals(lab))
+            .map(LabSubmission::name)
+            .collect(Collectors.toSet());
+    return facts.lab(lab).versions().stream()
+        .anyMatch(
+            version ->
+                version.isForThisLab && version.isActive() && names.contains(version.files.name()));
   }
 
   /** Drops the labs that were merely included with a later one, long after their own due date. */
