@@ -172,7 +172,10 @@ public final class PartMerge {
       boolean isInLastDownload =
           shard.record().submissions().stream()
               .anyMatch(submission -> submission.labs().contains(lab.key()));
-      if (!isInLastDownload
+      // A shard also grades drafts of other labs, which the term's folder rightly lacks.
+      boolean mayBeMissed = lab.isChosen() || !course.hasResults(course.results());
+      if (mayBeMissed
+          && !isInLastDownload
           && !lab.folderIn(shard.folder()).names().isEmpty()
           && pipeline.contents.facts.submissions(lab.key()).isEmpty()) {
         throw new CourseException(

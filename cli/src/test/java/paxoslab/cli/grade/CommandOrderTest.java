@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,20 @@ class CommandOrderTest {
     folder.grade(1, "--lab B --in a --roster a.csv --out r");
     folder.grade(0, "--merge r/labs/B/earlier/1 --out r");
     assertThat(folder.scores("r/labs/B")).isEqualTo("Ada Ash 900");
+  }
+
+  @Test
+  void draftInAReusedShardDoesNotStopTheMergeOfAnotherLab() throws IOException {
+    folder.table("class.csv", "login,name|ada,Ada Ash");
+    folder.grade(0, "--roster class.csv --out r");
+    folder.table("times.csv", "login,submitted|ada,@10-28");
+    folder.upload("first/ada/", 500, 100);
+    folder.upload("second/ada/", 1000);
+    for (String download : List.of("first", "second")) {
+      folder.grade(0, "--in " + download + " --shard 1/1 --out part");
+      folder.grade(0, "--merge part --lab A --roster times.csv --out r");
+    }
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ada Ash 1000");
   }
 
   @Test
