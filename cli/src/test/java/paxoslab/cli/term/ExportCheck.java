@@ -117,7 +117,7 @@ final class ExportCheck {
               .filter(
                   row ->
                       results.term.people.matches(who, row.get(0), row.get(1))
-                          && row.toList().subList(2, row.size()).equals(cells))
+                          && isRowOf(who, cells, row.toList().subList(2, row.size())))
               .findFirst();
       own.ifPresent(left::remove);
       if (hasFiles) {
@@ -133,6 +133,18 @@ final class ExportCheck {
       }
     }
     assertThat(left).as("nobody's rows").allMatch(row -> !row.get(row.size() - 1).matches("\\d+"));
+  }
+
+  /** A student who has left the class list can't be among a lab's unknown authors. */
+  private boolean isRowOf(int student, List<String> expected, List<String> row) {
+    int labs = results.labCount;
+    boolean mayBeUnlisted = !results.term.people.isAlwaysEnrolled(student);
+    List<String> scores =
+        IntStream.range(0, labs).mapToObj(lab -> results.expected(student, lab)).toList();
+    return row.equals(expected)
+        || (mayBeUnlisted
+            && row.subList(0, labs).equals(expected.subList(0, labs))
+            && row.get(labs).equals(ModelledResults.sum(scores)));
   }
 
   /** A student's folder shows exactly their points, and not a partner's. */
@@ -208,7 +220,7 @@ final class ExportCheck {
       } else if (isMoodle
           || grades.containsKey(id)
           // Canvas has one gradebook for all labs, of which the last export counts.
-          || (people.isEnrolled(line.who(), 0) && people.isEnrolled(line.who(), 1))) {
+          || people.isAlwaysEnrolled(line.who())) {
         assertThat(grades).as("%s in %s", line, table).containsKey(id);
         assertThat(Double.parseDouble(grades.get(id)))
             .as("%s in %s", line, table)

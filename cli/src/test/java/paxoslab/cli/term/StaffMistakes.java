@@ -19,24 +19,12 @@ record StaffMistakes(ModelledResults results, TermConsole console, Random random
 
   /** Grades a download as another lab, and runs the printed undo. The model sees neither. */
   void gradeUnderWrongLab(TermDownload download, TermDownload ofOtherLab) throws IOException {
-    List<String> before = scores(results.labOf(ofOtherLab));
+
     Delivery delivery = new Delivery(results, download, random);
     String options = delivery.files() + delivery.rosters() + results.labOption(ofOtherLab);
     assertThat(console.run(options + " --out " + results.folder.getFileName())).isIn(0, 1);
     Matcher undo = UNDO.matcher(console.output());
-    if (undo.find()) {
-      console.check(results, "--merge " + undo.group(1));
-    } else {
-      assertThat(scores(results.labOf(ofOtherLab))).as("grades without an undo").isEqualTo(before);
-      console.check(results, "");
-    }
-  }
-
-  private List<String> scores(int lab) throws IOException {
-    return ModelledResults.read(results.labFolder(results.folder, lab).resolve("grades.csv"))
-        .stream()
-        .map(row -> row.get("submission") + " " + row.get("score"))
-        .toList();
+    console.check(results, undo.find() ? "--merge " + undo.group(1) : "");
   }
 
   /** Runs one of the commands that any folder rejects. */

@@ -167,7 +167,8 @@ final class TermFiles {
                 upload
                     .withFiles(contents++, points(lab, labCount), false)
                     .named("final-" + "x".repeat(1 + round) + "-login" + members.get(0).who());
-            submissions.add(new Delivered(second, members));
+            // The grader reads a download in the order of its names.
+            submissions.add(submissions.size() - 1, new Delivered(second, members));
             studentsWithTwoFolders.add(members.get(0).who());
           }
         }

@@ -46,6 +46,10 @@ final class TermPeople {
     return changes.get(who) != (assignment == 0 ? Change.JOINS : Change.LEAVES);
   }
 
+  boolean isAlwaysEnrolled(int who) {
+    return isEnrolled(who, 0) && isEnrolled(who, 1);
+  }
+
   private String name(int who, int assignment) {
     return assignment > 0 && changes.get(who) == Change.NAME
         ? FIRST.get(who % FIRST.size()) + " New" + who
