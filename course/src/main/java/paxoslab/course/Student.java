@@ -6,13 +6,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A person in one lab, as tables and pages show them: who they are, the name of their result, and
- * the dates of the version that counts. It is computed from {@link RosterRow}s and {@link
- * DownloadEntry}s.
+ * A person in one lab, as a roster's row states them or as tables and pages show them: who they
+ * are, the name of their submission or result, and its dates. Most rows give only a few of the
+ * fields.
  *
  * @param due this student's due date; null if the course's applies
  * @param lateDays this student's free late days; null if the course's number applies
- * @param person the student's number in the course's list of people, the same in all labs
+ * @param person the student's number in the course's list of people, the same in all labs; {@link
+ *     #NOBODY} until it is looked up
  * @param holds why the student's grade is open, apart from an unusable result
  */
 public record Student(
@@ -34,36 +35,6 @@ public record Student(
   /** The {@link #person} of a student who is not in the list of people. */
   public static final int NOBODY = -1;
 
-  /** Creates a student who hasn't been looked up in the course's list of people yet. */
-  public Student(
-      String submission,
-      String name,
-      String email,
-      String id,
-      String sisId,
-      String login,
-      String section,
-      @Nullable Instant submitted,
-      @Nullable Instant due,
-      @Nullable Integer lateDays,
-      String replyTo) {
-    this(
-        submission,
-        name,
-        email,
-        id,
-        sisId,
-        login,
-        section,
-        submitted,
-        due,
-        lateDays,
-        replyTo,
-        Student.NOBODY,
-        /* holds= */ List.of(),
-        DateNotes.NONE);
-  }
-
   /** A student without dates, late days or a feedback prefix. */
   public static Student undated(
       String submission,
@@ -73,7 +44,21 @@ public record Student(
       String sisId,
       String login,
       String section) {
-    return new Student(submission, name, email, id, sisId, login, section, null, null, null, "");
+    return new Student(
+        submission,
+        name,
+        email,
+        id,
+        sisId,
+        login,
+        section,
+        null,
+        null,
+        null,
+        "",
+        NOBODY,
+        List.of(),
+        DateNotes.NONE);
   }
 
   /** A student known only by the name of their submission. */
@@ -104,23 +89,41 @@ public record Student(
     return ownDateApplies ? due : courseDue;
   }
 
+  /** True if a row names no student, and so is about all authors of its submission. */
+  public boolean namesOnlySubmission() {
+    return isNameless() && hasNoIdentifier();
+  }
+
+  public boolean hasOnlyName() {
+    return submission.isEmpty() && hasNoIdentifier();
+  }
+
+  public boolean hasDates() {
+    return submitted != null || hasLabDates();
+  }
+
+  /** True if it has a deadline or free days, which unlike a time are about only one lab. */
+  public boolean hasLabDates() {
+    return due != null || lateDays != null;
+  }
+
+  /** This row's dates, for all authors of a submission. */
+  public Student forSubmission(String newSubmission) {
+    return undated(newSubmission, newSubmission, "", "", "", "", section).withDatesOf(this);
+  }
+
+  public Student withSubmission(String newSubmission) {
+    return withSubmissionAndName(newSubmission, isNameless() ? newSubmission : name);
+  }
+
   public Student withDates(
       @Nullable Instant newSubmitted, @Nullable Instant newDue, DateNotes notes) {
-    return new Student(
-        submission,
-        name,
-        email,
-        id,
-        sisId,
-        login,
-        section,
-        newSubmitted,
-        newDue,
-        lateDays,
-        replyTo,
-        person,
-        holds,
-        notes);
+    return withDetails(newSubmitted, newDue, lateDays, replyTo, notes);
+  }
+
+  /** Returns this student with another's dates, free late days and feedback prefix. */
+  public Student withDatesOf(Student other) {
+    return withDetails(other.submitted, other.due, other.lateDays, other.replyTo, other.dateNotes);
   }
 
   public Student withPerson(int newPerson) {
@@ -144,6 +147,15 @@ public record Student(
 
   /** Returns this student with the free late days and the feedback prefix of one submission. */
   public Student withSubmissionDetails(@Nullable Integer freeDays, String replyPrefix) {
+    return withDetails(submitted, due, freeDays, replyPrefix, dateNotes);
+  }
+
+  private Student withDetails(
+      @Nullable Instant newSubmitted,
+      @Nullable Instant newDue,
+      @Nullable Integer freeDays,
+      String replyPrefix,
+      DateNotes notes) {
     return new Student(
         submission,
         name,
@@ -152,13 +164,13 @@ public record Student(
         sisId,
         login,
         section,
-        submitted,
-        due,
+        newSubmitted,
+        newDue,
         freeDays,
         replyPrefix,
         person,
         holds,
-        dateNotes);
+        notes);
   }
 
   public Student withId(String newId) {
@@ -181,23 +193,6 @@ public record Student(
         replyTo,
         newPerson,
         newHolds,
-        dateNotes);
-  }
-
-  /** This student as a row of the roster that a results folder saves. */
-  public RosterRow toRow() {
-    return new RosterRow(
-        submission,
-        name,
-        email,
-        id,
-        sisId,
-        login,
-        section,
-        submitted,
-        due,
-        lateDays,
-        replyTo,
         dateNotes);
   }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The details by which rosters, downloads and grades name a student. As in a table, an unknown
  * string is empty.
  */
-public sealed interface StudentDetails permits DownloadEntry, RosterRow, Student {
+public sealed interface StudentDetails permits DownloadEntry, Student {
   /** The name of the student's submission, such as {@code Jane Doe_12345}. */
   String submission();
 

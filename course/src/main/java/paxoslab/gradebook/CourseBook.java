@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.RosterRow;
 import paxoslab.course.Student;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
@@ -58,7 +57,7 @@ public record CourseBook(
     CourseTotal total,
     Set<Grade> partlyHidden,
     List<Upload> uploads,
-    ToIntFunction<RosterRow> personLookup,
+    ToIntFunction<Student> personLookup,
     Function<Worksheet, MoodleGroups> groupLookup,
     Map<String, Gradebook> labBooks) {
   private static final String HTML_FOLDER = "html";
@@ -299,10 +298,10 @@ public record CourseBook(
   private List<Path> writeUpload(ExportFiles files, Upload upload) throws IOException {
     Worksheet sheet = upload.sheet();
     Map<String, FilledWorksheet.Entry> entries = new HashMap<>();
-    Map<RosterRow, Row> graded = new LinkedHashMap<>();
+    Map<Student, Row> graded = new LinkedHashMap<>();
     Map<Integer, Row> rowsByPerson = new HashMap<>();
     total.rows().forEach(row -> rowsByPerson.put(row.student().person(), row));
-    for (RosterRow student : sheet.people()) {
+    for (Student student : sheet.people()) {
       Row row = rowsByPerson.get(personLookup.applyAsInt(student));
       if (row != null && !row.isEmpty() && row.isFinal()) {
         graded.put(student, row);
@@ -337,11 +336,11 @@ public record CourseBook(
             });
   }
 
-  private FeedbackZip personalFeedback(Map<RosterRow, Row> graded) throws IOException {
+  private FeedbackZip personalFeedback(Map<Student, Row> graded) throws IOException {
     FeedbackZip feedback = new FeedbackZip();
     List<Map<String, List<Grade>>> teams = teamsByLab();
-    for (Map.Entry<RosterRow, Row> entry : graded.entrySet()) {
-      RosterRow student = entry.getKey();
+    for (Map.Entry<Student, Row> entry : graded.entrySet()) {
+      Student student = entry.getKey();
       studentPages(entry.getValue(), teams)
           .forEach((file, page) -> feedback.addForMoodle(student.name(), student.id(), file, page));
     }

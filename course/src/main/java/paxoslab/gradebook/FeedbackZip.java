@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import paxoslab.bundle.ZipFile;
-import paxoslab.course.RosterRow;
 import paxoslab.course.Student;
 import paxoslab.course.people.RosterEntry;
 import paxoslab.course.people.Worksheet;
@@ -119,7 +118,7 @@ public final class FeedbackZip {
    * @param sheet the worksheet as exported, because the filled one escapes names that look like
    *     formulas
    */
-  public static List<RosterRow> studentsWithoutPage(Worksheet sheet, Worksheet filled, Path zip)
+  public static List<Student> studentsWithoutPage(Worksheet sheet, Worksheet filled, Path zip)
       throws IOException {
     Set<String> prefixes = new HashSet<>();
     Set<String> names = new HashSet<>();
@@ -132,10 +131,10 @@ public final class FeedbackZip {
         }
       }
     }
-    Set<String> gradedIds = filled.people().stream().map(RosterRow::id).collect(Collectors.toSet());
-    List<RosterRow> students = new ArrayList<>();
+    Set<String> gradedIds = filled.people().stream().map(Student::id).collect(Collectors.toSet());
+    List<Student> students = new ArrayList<>();
     for (RosterEntry row : sheet.peopleWithGroups()) {
-      RosterRow student = row.student();
+      Student student = row.student();
       boolean hasPage =
           prefixes.contains(moodlePrefix(student.name(), student.id()))
               || row.groups().stream()

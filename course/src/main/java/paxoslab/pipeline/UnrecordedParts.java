@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.CourseException;
 import paxoslab.course.DownloadEntry;
-import paxoslab.course.RosterRow;
+import paxoslab.course.Student;
 import paxoslab.course.people.RosterEntry;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SavedWorksheets;
@@ -76,7 +76,7 @@ record UnrecordedParts(List<FolderContents> parts) {
       throws IOException {
     Set<String> names =
         delivery.submissions().stream().map(InspectedSubmission::name).collect(Collectors.toSet());
-    Predicate<RosterRow> hasFiles =
+    Predicate<Student> hasFiles =
         row -> row.submission().equals("*") || names.contains(row.submission());
     for (FolderContents folder :
         Stream.concat(parts.stream(), Stream.of(pipeline.contents)).toList()) {
@@ -89,7 +89,7 @@ record UnrecordedParts(List<FolderContents> parts) {
       hasFiles = hasFiles.or(row -> authors.contains(folder.facts.people.findPerson(row)));
     }
     for (RosterEntry entry : RosterFile.read(file, names, pipeline.course.rubric().zone()).rows()) {
-      RosterRow row = entry.student();
+      Student row = entry.student();
       if (row.submitted() != null && !hasFiles.test(row)) {
         throw new CourseException(
             "%s: %s has a time, but no submission in these folders; merge the missing folder too, or leave the row out"

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import paxoslab.course.Hold;
-import paxoslab.course.RosterRow;
+import paxoslab.course.Student;
 import paxoslab.course.people.CanvasGroups;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Worksheet;
@@ -99,7 +99,7 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
   private Map<Integer, Cell> foreignCells(Worksheet sheet) {
     Map<String, String> grades = sheet.isChecked() ? sheet.grades() : Map.of();
     Map<Integer, Cell> cells = new HashMap<>();
-    for (RosterRow row : sheet.people()) {
+    for (Student row : sheet.people()) {
       String grade = grades.get(row.id());
       if (grade != null
           && !sheet.isExcuse(grade)

@@ -29,7 +29,7 @@ class CourseBookTest {
   @TempDir private Path folder;
 
   private static CourseTotal.Row row(String name, String id) {
-    Student student = new Student(id, name, "", id, "", "", "", null, null, null, "");
+    Student student = Student.undated(id, name, "", id, "", "", "");
     Grade grade = Grade.of(Graded.result(id), student, Graded.rubric(Hints.FULL), List.of());
     return new CourseTotal.Row(student, List.of(grade));
   }

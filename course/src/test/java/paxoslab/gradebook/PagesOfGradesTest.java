@@ -22,6 +22,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
+import paxoslab.course.DateNotes;
 import paxoslab.course.Student;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseRubric;
@@ -308,8 +309,9 @@ class PagesOfGradesTest {
     List<Grade> grades = new ArrayList<>();
     for (int free : List.of(1, 0)) {
       Student student =
-          new Student(
-              NAME, "Free " + free, "", "", "", "", "", Graded.DUE.plusSeconds(9), null, free, "");
+          Student.undated(NAME, "Free " + free, "", "", "", "", "")
+              .withDates(Graded.DUE.plusSeconds(9), null, DateNotes.NONE)
+              .withSubmissionDetails(free, "");
       grades.add(Grade.of(Graded.result(NAME), student, rubric, List.of()));
     }
     new Gradebook(

@@ -190,7 +190,8 @@ class PlatformResultsTest {
             null,
             0,
             all.parts(),
-            List.of());
+            List.of(),
+            /* leftOutTests= */ null);
 
     assertThat(forms.gradescope(Graded.grade(crashed, RUBRIC, null)))
         .contains("The grader failed")

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import paxoslab.course.RosterRow;
+import paxoslab.course.Student;
 import paxoslab.course.people.Worksheet;
 import paxoslab.gradebook.FeedbackZip;
 
@@ -72,7 +72,7 @@ final class UploadAdvice {
           file.resolveSibling(file.getFileName().toString().replace(".csv", "-feedback.zip"));
       List<String> withoutPage =
           FeedbackZip.studentsWithoutPage(sheet, filled, zip).stream()
-              .map(RosterRow::distinguishingName)
+              .map(Student::distinguishingName)
               .toList();
       if (!withoutPage.isEmpty()) {
         lines.add("no feedback page to upload for " + String.join("; ", withoutPage));
@@ -85,7 +85,7 @@ final class UploadAdvice {
   private static List<String> names(Worksheet sheet, Predicate<String> hasId) {
     return sheet.people().stream()
         .filter(row -> hasId.test(row.id()))
-        .map(RosterRow::distinguishingName)
+        .map(Student::distinguishingName)
         .toList();
   }
 }

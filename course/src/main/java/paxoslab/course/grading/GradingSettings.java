@@ -138,7 +138,8 @@ public record GradingSettings(
         null,
         0,
         parts().stream().map(GradingSettings::notRun).toList(),
-        List.of());
+        List.of(),
+        /* leftOutTests= */ null);
   }
 
   static GradeResult.PartResult notRun(PartPlan plan) {
@@ -156,6 +157,7 @@ public record GradingSettings(
         null,
         List.of(),
         lesson.attested(),
-        lesson.topicTitle());
+        lesson.topicTitle(),
+        /* hardViolations= */ null);
   }
 }

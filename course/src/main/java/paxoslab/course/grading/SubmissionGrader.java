@@ -249,7 +249,8 @@ public record SubmissionGrader(
           compiler.jail().describe(),
           guardedHosts.replayCount(),
           parts,
-          timeoutReason == null ? leaderboard(parts) : List.of());
+          timeoutReason == null ? leaderboard(parts) : List.of(),
+          /* leftOutTests= */ null);
     }
 
     /**

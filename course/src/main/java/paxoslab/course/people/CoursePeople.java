@@ -255,7 +255,7 @@ public final class CoursePeople {
                 row ->
                     known.add(
                         PersonMention.fromRow(
-                            new RosterEntry(row.toRow(), List.of()), RosterFile.Source.STAFF)))
+                            new RosterEntry(row, List.of()), RosterFile.Source.STAFF)))
             .toList();
   }
 

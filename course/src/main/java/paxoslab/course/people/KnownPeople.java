@@ -15,7 +15,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterColumn;
-import paxoslab.course.RosterRow;
 import paxoslab.course.Student;
 import paxoslab.course.StudentDetails;
 import paxoslab.course.download.DownloadFormat;
@@ -283,26 +282,22 @@ final class KnownPeople {
   }
 
   /** Files a row's only name under its kind, if it is in fact one person's id, login or email. */
-  RosterRow withNameAsIdentifier(RosterRow row) {
+  Student withNameAsIdentifier(Student row) {
     if (!row.hasOnlyName() || findByNameOrId(row.name()).size() != 1) {
       return row;
     }
     for (Kind kind : Kind.values()) {
       if (!peopleWithIdentifier(kind, row.name()).isEmpty()) {
         Function<Kind, String> cell = column -> column == kind ? row.name() : "";
-        return new RosterRow(
-            "",
-            row.name(),
-            cell.apply(Kind.EMAIL),
-            cell.apply(Kind.ID),
-            cell.apply(Kind.SIS_ID),
-            cell.apply(Kind.LOGIN),
-            row.section(),
-            row.submitted(),
-            row.due(),
-            row.lateDays(),
-            row.replyTo(),
-            row.dateNotes());
+        return Student.undated(
+                "",
+                row.name(),
+                cell.apply(Kind.EMAIL),
+                cell.apply(Kind.ID),
+                cell.apply(Kind.SIS_ID),
+                cell.apply(Kind.LOGIN),
+                row.section())
+            .withDatesOf(row);
       }
     }
     return row;

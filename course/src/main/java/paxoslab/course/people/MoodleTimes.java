@@ -17,9 +17,9 @@ import paxoslab.course.CourseZone;
 import paxoslab.course.DateColumn;
 import paxoslab.course.DateNotes;
 import paxoslab.course.RosterColumn;
-import paxoslab.course.RosterRow;
 import paxoslab.course.RosterTable;
 import paxoslab.course.RosterTable.Row;
+import paxoslab.course.Student;
 
 /**
  * Reads submission times and personal deadlines from Moodle's grading worksheet, a table with one
@@ -106,7 +106,7 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
    *
    * @param students one per row
    */
-  List<RosterRow> addDates(List<RosterRow> students, CourseZone zone) {
+  List<Student> addDates(List<Student> students, CourseZone zone) {
     List<DateCell> staffTimes = readColumn(RosterColumn.SUBMITTED.indexIn(table.header()), zone);
     List<DateCell> moodleTimes = readColumn(submittedColumn(), zone);
     List<DateCell> staffDueDates = readColumn(columnNamed("due"), zone);
@@ -117,7 +117,7 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
         submittedColumn() == NO_COLUMN
             || cells(submittedColumn()).stream()
                 .allMatch(cell -> DateColumn.parseWithOffset(cell).isEmpty());
-    List<RosterRow> dated = new ArrayList<>();
+    List<Student> dated = new ArrayList<>();
     for (int i = 0; i < students.size(); i++) {
       DateCell time = staffTimes.get(i).or(moodleTimes.get(i));
       boolean isTimeFromMoodle = staffTimes.get(i).isAbsent() && time.moment != null;

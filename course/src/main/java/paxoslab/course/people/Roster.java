@@ -120,7 +120,7 @@ public final class Roster {
     List<RosterEntry> rows = RosterFile.fromStaffTable(table, CourseZone.MACHINE_DEFAULT).rows();
     List<Student> students = new ArrayList<>();
     for (RosterTable.Row row : table.rows()) {
-      Student student = rows.get(students.size()).student().toStudent();
+      Student student = rows.get(students.size()).student();
       DateNotes notes = DateNotes.read(column -> table.cell(row, column));
       students.add(student.withDates(student.submitted(), student.due(), notes));
     }

@@ -27,7 +27,6 @@ import paxoslab.course.CourseZone;
 import paxoslab.course.DateColumn;
 import paxoslab.course.DateNotes;
 import paxoslab.course.RosterColumn;
-import paxoslab.course.RosterRow;
 import paxoslab.course.RosterTable;
 import paxoslab.course.RosterTable.Row;
 import paxoslab.course.Student;
@@ -98,7 +97,7 @@ public record RosterFile(
     return mayBePartial() && row.student().namesOnlySubmission();
   }
 
-  public RosterFile withRows(UnaryOperator<RosterRow> change) {
+  public RosterFile withRows(UnaryOperator<Student> change) {
     List<RosterEntry> changed =
         rows.stream()
             .map(row -> new RosterEntry(change.apply(row.student()), row.groups()))
@@ -109,7 +108,7 @@ public record RosterFile(
   /** A roster with only students, and no information about columns or groups. */
   public static RosterFile of(List<Student> students) {
     List<RosterEntry> rows =
-        students.stream().map(student -> new RosterEntry(student.toRow(), List.of())).toList();
+        students.stream().map(student -> new RosterEntry(student, List.of())).toList();
     return new RosterFile(Path.of(""), rows, List.of(), Set.of(), Source.STAFF, false);
   }
 
@@ -179,7 +178,7 @@ public record RosterFile(
     for (Row row : table.rows()) {
       String location = table.file() + ":" + row.line() + ": ";
       String group = cell(row, columns, RosterColumn.GROUP);
-      RosterRow student = parseStudent(row, columns, location, zone);
+      Student student = parseStudent(row, columns, location, zone);
       boolean namesOnlyGroup =
           student.namesOnlySubmission() && cell(row, columns, RosterColumn.SUBMISSION).isEmpty();
       students.add(
@@ -195,7 +194,7 @@ public record RosterFile(
   }
 
   /** True for a row of totals that someone added in a spreadsheet. */
-  private static boolean isTotalRow(RosterRow row) {
+  private static boolean isTotalRow(Student row) {
     return row.email().isEmpty() && row.name().matches("(?i)(total|sum):?");
   }
 
@@ -205,11 +204,11 @@ public record RosterFile(
   private static void requireOneRowEach(RosterTable table, List<RosterEntry> rows) {
     // A temporary list of people finds the rows that describe the same person.
     List<Integer> people =
-        new CoursePeople().addPeople(rows.stream().map(row -> row.student().toStudent()).toList());
+        new CoursePeople().addPeople(rows.stream().map(RosterEntry::student).toList());
     record PersonAndSubmission(int person, String submission) {}
     Map<PersonAndSubmission, Integer> firstRows = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
-      RosterRow student = rows.get(i).student();
+      Student student = rows.get(i).student();
       Integer earlierRow =
           firstRows.putIfAbsent(new PersonAndSubmission(people.get(i), student.submission()), i);
       if (earlierRow != null && !student.submission().isEmpty()) {
@@ -229,7 +228,7 @@ public record RosterFile(
     return index == null ? "" : row.cells().get(index).strip();
   }
 
-  private static RosterRow parseStudent(
+  private static Student parseStudent(
       Row row, Map<RosterColumn, Integer> columns, String location, CourseZone zone) {
     Function<RosterColumn, String> cells = column -> cell(row, columns, column);
     // Brightspace prefixes "#" to values that a spreadsheet must not treat as numbers.
@@ -263,19 +262,15 @@ public record RosterFile(
                 () ->
                     new CourseException(
                         location + "no submission and no name; write the submission's name"));
-    return new RosterRow(
-        submission,
-        shownName,
-        email,
-        id,
-        sisId,
-        login,
-        cells.apply(RosterColumn.SECTION),
-        parseTime(cells.apply(RosterColumn.SUBMITTED), location + "submitted", zone),
-        parseTime(cells.apply(RosterColumn.DUE), location + "due", zone),
-        parseLateDays(cells.apply(RosterColumn.LATE_DAYS), location),
-        cells.apply(RosterColumn.REPLY_TO),
-        DateNotes.NONE);
+    return Student.undated(
+            submission, shownName, email, id, sisId, login, cells.apply(RosterColumn.SECTION))
+        .withDates(
+            parseTime(cells.apply(RosterColumn.SUBMITTED), location + "submitted", zone),
+            parseTime(cells.apply(RosterColumn.DUE), location + "due", zone),
+            DateNotes.NONE)
+        .withSubmissionDetails(
+            parseLateDays(cells.apply(RosterColumn.LATE_DAYS), location),
+            cells.apply(RosterColumn.REPLY_TO));
   }
 
   /**
@@ -322,8 +317,9 @@ public record RosterFile(
         String name = text(user, "name").isEmpty() ? submission : text(user, "name");
         String email = text(user, "email");
         String id = text(user, "id");
-        RosterRow student =
-            RosterRow.undated(submission, name, email, id)
+        Student student =
+            Student.of(submission, name, email)
+                .withId(id)
                 .withDates(submitted, due, DateNotes.NONE);
         students.add(new RosterEntry(student, /* groups= */ List.of()));
       }

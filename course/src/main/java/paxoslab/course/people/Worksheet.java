@@ -22,9 +22,9 @@ import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DateNotes;
 import paxoslab.course.RosterColumn;
-import paxoslab.course.RosterRow;
 import paxoslab.course.RosterTable;
 import paxoslab.course.RosterTable.Row;
+import paxoslab.course.Student;
 
 /**
  * A grade table exported from Moodle or Canvas. It serves as a roster, and the grader fills it in
@@ -297,7 +297,7 @@ public record Worksheet(
   /** The normalized ids of its students. */
   public Set<String> studentIds() {
     return people().stream()
-        .map(RosterRow::id)
+        .map(Student::id)
         .map(PersonMention::normalizeId)
         .collect(Collectors.toSet());
   }
@@ -344,7 +344,7 @@ public record Worksheet(
   }
 
   /** The worksheet's students, for callers that need only their names and ids. */
-  public List<RosterRow> people() {
+  public List<Student> people() {
     // Skip Moodle's dates, which are slow to read.
     return isFromMoodle()
         ? table.rows().stream().map(this::moodleStudent).toList()
@@ -377,7 +377,7 @@ public record Worksheet(
     return withGroups(new MoodleTimes(table, gradeColumn).addDates(people(), zone));
   }
 
-  private List<RosterEntry> withGroups(List<RosterRow> students) {
+  private List<RosterEntry> withGroups(List<Student> students) {
     List<RosterEntry> entries = new ArrayList<>();
     for (Row row : table.rows()) {
       List<String> groups = candidateCells(row, RosterColumn.GROUP, MOODLE_GROUP_INDEX);
@@ -396,7 +396,7 @@ public record Worksheet(
         && RosterColumn.EMAIL.indexIn(table.header()) != MOODLE_NAME_INDEX;
   }
 
-  private RosterRow moodleStudent(Row row) {
+  private Student moodleStudent(Row row) {
     boolean hasNames = hasMoodleNames();
     String name =
         hasNames ? candidateCells(row, RosterColumn.NAME, MOODLE_NAME_INDEX).get(0).strip() : "";
@@ -407,19 +407,15 @@ public record Worksheet(
             .filter(cell -> cell.contains("@"))
             .findFirst()
             .orElse("");
-    return new RosterRow(
-        /* submission= */ "",
-        name,
-        email.strip(),
-        id(row),
-        /* sisId= */ "",
-        /* login= */ "",
-        /* section= */ "",
-        /* submitted= */ null,
-        /* due= */ null,
-        lateDays(row),
-        /* replyTo= */ "",
-        DateNotes.NONE);
+    return Student.undated(
+            /* submission= */ "",
+            name,
+            email.strip(),
+            id(row),
+            /* sisId= */ "",
+            /* login= */ "",
+            /* section= */ "")
+        .withSubmissionDetails(lateDays(row), /* replyPrefix= */ "");
   }
 
   /**
@@ -447,19 +443,9 @@ public record Worksheet(
         RosterFile.parseTime(addedCell(row, RosterColumn.SUBMITTED), location + "submitted", zone);
     Instant due = RosterFile.parseTime(addedCell(row, RosterColumn.DUE), location + "due", zone);
     return new RosterEntry(
-        new RosterRow(
-            /* submission= */ "",
-            name,
-            /* email= */ "",
-            id(row),
-            sisId,
-            login,
-            section,
-            submitted,
-            due,
-            lateDays(row),
-            /* replyTo= */ "",
-            DateNotes.NONE),
+        Student.undated(/* submission= */ "", name, /* email= */ "", id(row), sisId, login, section)
+            .withDates(submitted, due, DateNotes.NONE)
+            .withSubmissionDetails(lateDays(row), /* replyPrefix= */ ""),
         /* groups= */ List.of());
   }
 

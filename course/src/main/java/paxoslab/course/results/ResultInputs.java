@@ -24,10 +24,6 @@ public record ResultInputs(
     String submission,
     @Nullable String base) {
 
-  public ResultInputs(String lab, String rubric, String secret, String lessons, String submission) {
-    this(lab, rubric, secret, lessons, submission, null);
-  }
-
   public ResultInputs withRubric(String digest) {
     return new ResultInputs(lab, digest, secret, lessons, submission, base);
   }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.RosterColumn;
-import paxoslab.course.RosterRow;
+import paxoslab.course.Student;
 import paxoslab.course.StudentDetails;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterEntry;
@@ -54,7 +54,7 @@ final class DateRecorder {
     Collection<List<SubmittedVersion>> uploads =
         byUpload(arrived.values().stream().flatMap(List::stream)).values();
     for (RosterFile roster : context.rosters()) {
-      Map<Integer, List<RosterRow>> rows = rowsByPerson(roster);
+      Map<Integer, List<Student>> rows = rowsByPerson(roster);
       rows.forEach((person, ofPerson) -> addPersonalDates(person, ofPerson, roster));
       uploads.forEach(team -> addTime(team, rowsOf(team, rows)));
     }
@@ -62,7 +62,7 @@ final class DateRecorder {
   }
 
   void recordWithoutFiles(RosterFile roster) {
-    Map<Integer, List<RosterRow>> rows = rowsByPerson(roster);
+    Map<Integer, List<Student>> rows = rowsByPerson(roster);
     Map<Object, List<SubmittedVersion>> uploads = byUpload(facts.versions().stream());
     GroupChanges groupChanges = new GroupChanges(people, roster);
     rows.forEach(
@@ -72,11 +72,11 @@ final class DateRecorder {
           } else {
             correctPersonalDates(person, ofPerson, roster);
           }
-          for (RosterRow row : ofPerson) {
+          for (Student row : ofPerson) {
             SubmittedVersion version = describedBy(row, person).orElse(null);
             if (version != null) {
               List<SubmittedVersion> team = uploads.getOrDefault(uploadOf(version), List.of());
-              List<RosterRow> teamRows = new ArrayList<>(rowsOf(team, rows));
+              List<Student> teamRows = new ArrayList<>(rowsOf(team, rows));
               teamRows.removeIf(
                   teamRow -> groupChanges.hasOtherGroupsTime(teamRow, version.files.name()));
               correctTime(team, teamRows, roster);
@@ -91,11 +91,11 @@ final class DateRecorder {
   }
 
   /** A table's rows by person. A row that names only a submission is about each of its authors. */
-  private Map<Integer, List<RosterRow>> rowsByPerson(RosterFile roster) {
-    Map<Integer, List<RosterRow>> rows = new LinkedHashMap<>();
+  private Map<Integer, List<Student>> rowsByPerson(RosterFile roster) {
+    Map<Integer, List<Student>> rows = new LinkedHashMap<>();
     Iterator<Integer> mentions = people.addTable(roster).iterator();
     for (RosterEntry entry : roster.rows()) {
-      RosterRow row = entry.student();
+      Student row = entry.student();
       List<Integer> students =
           roster.isAboutTeam(entry)
               ? authorsOfNewest(teams.find(row.submission()))
@@ -115,7 +115,7 @@ final class DateRecorder {
         .toList();
   }
 
-  private void addPersonalDates(int person, List<RosterRow> rows, RosterFile roster) {
+  private void addPersonalDates(int person, List<Student> rows, RosterFile roster) {
     deadlineIn(rows)
         .filter(due -> !isOutdatedExtension(person, due))
         .ifPresent(
@@ -146,7 +146,7 @@ final class DateRecorder {
             .anyMatch(stated::isBefore);
   }
 
-  private void correctPersonalDates(int person, List<RosterRow> rows, RosterFile roster) {
+  private void correctPersonalDates(int person, List<Student> rows, RosterFile roster) {
     Optional<StatedDate> due = deadlineIn(rows);
     if (due.isPresent() || roster.givenColumns().contains(RosterColumn.DUE)) {
       facts.deadlines().correct(person, due.orElse(null), people);
@@ -158,7 +158,7 @@ final class DateRecorder {
     noticeKeptDeadline(person, rows, roster);
   }
 
-  private void noticeKeptDeadline(int person, List<RosterRow> rows, RosterFile roster) {
+  private void noticeKeptDeadline(int person, List<Student> rows, RosterFile roster) {
     Optional<Instant> stated = deadlineIn(rows).map(due -> due.in(zone));
     if (roster.givenColumns().contains(RosterColumn.DUE)) {
       Statement.effective(facts.deadlines().of(person, people))
@@ -173,16 +173,16 @@ final class DateRecorder {
     }
   }
 
-  private Optional<StatedDate> deadlineIn(List<RosterRow> rows) {
+  private Optional<StatedDate> deadlineIn(List<Student> rows) {
     return ownRowsFirst(rows).flatMap(row -> StatedDate.deadlineIn(row, zone).stream()).findFirst();
   }
 
-  private static Optional<Integer> freeDaysIn(List<RosterRow> rows) {
+  private static Optional<Integer> freeDaysIn(List<Student> rows) {
     return ownRowsFirst(rows).flatMap(row -> Stream.ofNullable(row.lateDays())).findFirst();
   }
 
-  private static Stream<RosterRow> ownRowsFirst(List<RosterRow> rows) {
-    return rows.stream().sorted(Comparator.comparing(RosterRow::namesOnlySubmission));
+  private static Stream<Student> ownRowsFirst(List<Student> rows) {
+    return rows.stream().sorted(Comparator.comparing(Student::namesOnlySubmission));
   }
 
   /** Adds the times that came with an upload's files. */
@@ -233,7 +233,7 @@ final class DateRecorder {
     return source == Source.ROSTER || isEarlier != wereReplaced;
   }
 
-  private void correctTime(List<SubmittedVersion> team, List<RosterRow> rows, RosterFile roster) {
+  private void correctTime(List<SubmittedVersion> team, List<Student> rows, RosterFile roster) {
     // A platform's table has the time of the latest upload, which the grader may not have seen. So
     // it only fills in a missing time.
     earliestTime(team, rows, Source.PLATFORM)
@@ -269,7 +269,7 @@ final class DateRecorder {
 
   private void applyStarRow(RosterFile roster) {
     for (RosterEntry entry : roster.rows()) {
-      RosterRow row = entry.student();
+      Student row = entry.student();
       if (!row.submission().equals(STAR)) {
         continue;
       } else if (row.hasLabDates() || !row.namesOnlySubmission()) {
@@ -332,10 +332,10 @@ final class DateRecorder {
   }
 
   /** The rows of an upload's authors, except those that name another submission. */
-  private List<RosterRow> rowsOf(List<SubmittedVersion> team, Map<Integer, List<RosterRow>> rows) {
-    List<RosterRow> found = new ArrayList<>();
+  private List<Student> rowsOf(List<SubmittedVersion> team, Map<Integer, List<Student>> rows) {
+    List<Student> found = new ArrayList<>();
     for (SubmittedVersion version : team) {
-      for (RosterRow row : rows.getOrDefault(people.personOf(version.author), List.of())) {
+      for (Student row : rows.getOrDefault(people.personOf(version.author), List.of())) {
         List<SubmittedVersion> named = teams.find(row.submission());
         if (named.isEmpty() || named.get(0).files.name().equals(version.files.name())) {
           found.add(row);
@@ -346,7 +346,7 @@ final class DateRecorder {
   }
 
   /** The person's newest version, of the submission that the row names if it names one. */
-  private Optional<SubmittedVersion> describedBy(RosterRow row, int person) {
+  private Optional<SubmittedVersion> describedBy(Student row, int person) {
     List<SubmittedVersion> named = teams.find(row.submission());
     return newest(
         versionsOf(person).stream().filter(version -> named.isEmpty() || named.contains(version)));

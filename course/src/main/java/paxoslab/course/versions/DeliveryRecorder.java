@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.DownloadEntry;
-import paxoslab.course.RosterRow;
+import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterEntry;
 import paxoslab.course.people.RosterFile;
@@ -82,7 +82,7 @@ public final class DeliveryRecorder {
             ? facts.labs().stream().filter(lab -> !delivery.submissionsWith(lab).isEmpty()).toList()
             : List.of(namedLab);
     if (labs.size() > 1 && !facts.holdsOnlyForResults) {
-      rosters.forEach(roster -> requireNoDates(roster, RosterRow::hasLabDates));
+      rosters.forEach(roster -> requireNoDates(roster, Student::hasLabDates));
     }
     for (String lab : labs) {
       List<DownloadEntry> entries =
@@ -148,7 +148,7 @@ public final class DeliveryRecorder {
     }
   }
 
-  private static void requireNoDates(RosterFile roster, Predicate<RosterRow> hasDate) {
+  private static void requireNoDates(RosterFile roster, Predicate<Student> hasDate) {
     if (roster.rows().stream().map(RosterEntry::student).anyMatch(hasDate)) {
       throw new CourseException(
           roster.file() + " has dates, but no lab is named; give it with --lab");

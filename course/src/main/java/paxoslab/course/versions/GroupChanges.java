@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.RosterRow;
+import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.GroupIndex;
 import paxoslab.course.people.RosterEntry;
@@ -19,7 +19,7 @@ import paxoslab.course.people.SubmissionIndex;
 final class GroupChanges {
   private final GroupIndex<String> knownGroups;
   private final GroupIndex<RosterEntry> presentMembers;
-  private final Set<RosterRow> rowsWithGroup = new HashSet<>();
+  private final Set<Student> rowsWithGroup = new HashSet<>();
 
   GroupChanges(CoursePeople people, @Nullable RosterFile roster) {
     List<RosterEntry> rows = roster != null && roster.isFromMoodle() ? roster.rows() : List.of();
@@ -33,7 +33,7 @@ final class GroupChanges {
   }
 
   /** True if the row's time is that of another group than the one that made this submission. */
-  boolean hasOtherGroupsTime(RosterRow row, String submission) {
+  boolean hasOtherGroupsTime(Student row, String submission) {
     boolean hasStaffTime = row.submitted() != null && row.dateNotes().platformTime().isEmpty();
     List<String> groups = groupsNamedBy(submission);
     boolean isStillMember =

@@ -65,7 +65,7 @@ record LabFacts(
         ofAuthors.add(copy);
         // The dates of a submission without names were given for whoever made it.
         int former = people.personOf(first.author);
-        if (people.student(former).toRow().namesOnlySubmission()) {
+        if (people.student(former).namesOnlySubmission()) {
           deadlines.copy(former, people.personOf(author), people);
           freeDays.copy(former, people.personOf(author), people);
         }

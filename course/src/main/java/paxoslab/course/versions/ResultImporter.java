@@ -137,7 +137,7 @@ public final class ResultImporter {
   }
 
   private void importPersonalDates(int person, Student row) {
-    StatedDate.deadlineIn(row.toRow(), facts.rubric(lab).zone())
+    StatedDate.deadlineIn(row, facts.rubric(lab).zone())
         .ifPresent(
             due -> {
               boolean isFromPlatform = due.isExtension() || due.unreadable() != null;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
-import paxoslab.course.RosterRow;
+import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.MistypedColumnCheck;
 import paxoslab.course.people.RosterEntry;
@@ -60,8 +60,8 @@ final class RowNames {
     return table;
   }
 
-  private RosterRow withTeamAsSubmission(
-      RosterRow row,
+  private Student withTeamAsSubmission(
+      Student row,
       RosterFile table,
       TeamNames teams,
       Set<Integer> unidentified,
@@ -126,7 +126,7 @@ final class RowNames {
   }
 
   private void requireKnown(
-      RosterFile table, String lab, Predicate<RosterRow> isChecked, boolean checksStudents) {
+      RosterFile table, String lab, Predicate<Student> isChecked, boolean checksStudents) {
     if (!table.mayBePartial()) {
       return;
     }
@@ -134,7 +134,7 @@ final class RowNames {
     Set<Integer> authors = facts.lab(lab).versionsByPerson(people).keySet();
     Iterator<Integer> mentions = people.addTable(table).iterator();
     for (RosterEntry entry : table.rows()) {
-      RosterRow row = entry.student();
+      Student row = entry.student();
       if (row.namesOnlySubmission()) {
         if (row.hasDates()
             && isChecked.test(row)

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DateNotes;
-import paxoslab.course.RosterRow;
+import paxoslab.course.Student;
 import paxoslab.course.StudentDetails;
 
 /**
@@ -37,7 +37,7 @@ record StatedDate(
         /* isExtension= */ false);
   }
 
-  static Optional<StatedDate> deadlineIn(RosterRow row, CourseZone zone) {
+  static Optional<StatedDate> deadlineIn(Student row, CourseZone zone) {
     DateNotes notes = row.dateNotes();
     boolean lacksZone = notes.lacksZone() && notes.isExtension();
     return of(row.due(), notes.unreadableDue(), lacksZone ? zone : null, notes.isExtension());

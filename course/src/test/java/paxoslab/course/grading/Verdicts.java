@@ -76,7 +76,8 @@ public final class Verdicts {
         "sandboxed by a test",
         0,
         parts,
-        List.of());
+        List.of(),
+        /* leftOutTests= */ null);
   }
 
   public static Sources sources(GradingSettings job, Submission submission) {
@@ -108,7 +109,8 @@ public final class Verdicts {
             null,
             List.of(),
             false,
-            lesson.topicTitle());
+            lesson.topicTitle(),
+            /* hardViolations= */ null);
     return graded(job, submission, sources, List.of(part));
   }
 
@@ -144,6 +146,7 @@ public final class Verdicts {
         passed ? null : failure,
         List.of(),
         lesson.attested(),
-        lesson.topicTitle());
+        lesson.topicTitle(),
+        passed ? null : List.of(failure.rule()));
   }
 }

@@ -25,7 +25,7 @@ class CoursePeopleTest {
   }
 
   private static Student row(String name, String email, String id) {
-    return new Student("", name, email, id, "", "", "", null, null, null, "");
+    return Student.undated("", name, email, id, "", "", "");
   }
 
   private static DownloadEntry moodle(String folder) {

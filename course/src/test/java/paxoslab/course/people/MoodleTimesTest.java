@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.CourseZone;
-import paxoslab.course.RosterRow;
 import paxoslab.course.RosterTable;
+import paxoslab.course.Student;
 
 /** Grading worksheets as Moodle exports them. */
 class MoodleTimesTest {
@@ -26,7 +26,7 @@ class MoodleTimesTest {
         .orElseThrow();
   }
 
-  private static List<RosterRow> students(String text) {
+  private static List<Student> students(String text) {
     return sheet(text).rosterEntries(BERLIN).stream().map(listed -> listed.student()).toList();
   }
 
@@ -39,7 +39,7 @@ class MoodleTimesTest {
                 Participant 5,Ada,ada@x,Submitted for grading - 1 days 12 hours late,,5.00,Yes,"Saturday, 10 October 2026, 12:00 PM",-,
                 Participant 6,Bob,bob@x,No submission,,5.00,Yes,-,-,
                 """))
-        .extracting(RosterRow::submitted)
+        .extracting(Student::submitted)
         .containsExactly(SATURDAY_NOON, null);
     assertThat(
             students(
@@ -47,7 +47,7 @@ class MoodleTimesTest {
                 ID,Vollst\u00e4ndiger Name,Status,Bewertung,Beste Bewertung,Bewertungsworkflow,\u00c4nderbar,Ge\u00e4ndert (Abgabe),Texteingabe online,Ge\u00e4ndert (Bewertung),Feedback
                 Teilnehmer/in5,Ada,Abgegeben,"4,00","5,00",Nicht bewertet,Ja,"Samstag, 10. Oktober 2026, 12:00","um 12:30","Montag, 12. Oktober 2026, 09:00",Gut
                 """))
-        .extracting(RosterRow::submitted)
+        .extracting(Student::submitted)
         .containsExactly(SATURDAY_NOON);
   }
 
@@ -59,7 +59,7 @@ class MoodleTimesTest {
                 Identifier,Full name,Email address,Grade,Maximum grade,Grade can be changed,Last modified (grade),Feedback comments
                 Participant 5,Ada,ada@x,4.00,5.00,Yes,"Saturday, 10 October 2026, 12:00 PM",Good
                 """))
-        .extracting(RosterRow::submitted)
+        .extracting(Student::submitted)
         .containsExactly((Instant) null);
   }
 
@@ -74,8 +74,8 @@ class MoodleTimesTest {
                 Participant 7,Cy,cy@x,Submitted,,5.00,Yes,"Saturday, 10 October 2026, 12:00 PM",-,,,2026-10-10 12:00
                 """))
         .satisfies(
-            all -> assertThat(all).extracting(RosterRow::submitted).containsOnly(SATURDAY_NOON))
-        .extracting(RosterRow::due)
+            all -> assertThat(all).extracting(Student::submitted).containsOnly(SATURDAY_NOON))
+        .extracting(Student::due)
         .containsExactly(null, null, SATURDAY_NOON);
   }
 
@@ -89,12 +89,12 @@ class MoodleTimesTest {
                 Participant 6,Bob,No submission,"Thursday, 1 October 2026, 12:00 AM","Thursday, 8 October 2026, 11:59 PM","Friday, 16 October 2026, 12:00 AM",,5.00,Yes,-,-
                 Participant 7,Cy,No submission,"Thursday, 1 October 2026, 12:00 AM","Saturday, 10 October 2026, 12:00 PM","Friday, 16 October 2026, 12:00 AM",,5.00,Yes,-,-
                 """))
-        .extracting(RosterRow::due)
+        .extracting(Student::due)
         .containsExactly(SATURDAY_NOON, null, SATURDAY_NOON);
   }
 
   /** A worksheet with unrecognizable headers, as in an unknown language; | separates the cells. */
-  private static List<RosterRow> rows(String... statusAndDates) {
+  private static List<Student> rows(String... statusAndDates) {
     int cells = statusAndDates[0].split("\\|", -1).length;
     StringBuilder text = new StringBuilder("a;b;" + "c;".repeat(cells) + "d;e;f;g;h\n");
     for (int i = 0; i < statusAndDates.length; i++) {
@@ -104,10 +104,8 @@ class MoodleTimesTest {
     return students(text.toString());
   }
 
-  private static List<Instant> due(List<RosterRow> students) {
-    return students.stream()
-        .map(student -> student.toStudent().effectiveDue(DUE.toInstant()))
-        .toList();
+  private static List<Instant> due(List<Student> students) {
+    return students.stream().map(student -> student.effectiveDue(DUE.toInstant())).toList();
   }
 
   @ParameterizedTest
@@ -127,7 +125,7 @@ class MoodleTimesTest {
   @ValueSource(strings = {"ok||%s||Di 14:00", "ok|1.9.2026 08:00|%s|", "ok||%s|1.12.2026 08:00"})
   void overrideIsFoundAmongDatesThatAreNotSet(String row) {
     String extended = row.formatted("10.10.2026 12:00");
-    List<RosterRow> students = rows(extended, extended, row.formatted("8.10.2026 23:59"));
+    List<Student> students = rows(extended, extended, row.formatted("8.10.2026 23:59"));
 
     assertThat(due(students)).containsExactly(SATURDAY_NOON, SATURDAY_NOON, DUE.toInstant());
   }
@@ -155,7 +153,7 @@ class MoodleTimesTest {
 
   @Test
   void staffColumnOverridesAnUnreadableExtension() {
-    List<RosterRow> students =
+    List<Student> students =
         students(
             """
             Identifier,Full name,Status,Due date,Grade,Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade),due
@@ -181,7 +179,7 @@ class MoodleTimesTest {
         "ok|10.10.2026 12:00"
       })
   void unreadableDueDateIsReported(String row) {
-    RosterRow student = rows(row).get(0);
+    Student student = rows(row).get(0);
 
     assertThat(student.due()).isNull();
     assertThat(student.dateNotes().unreadableDue()).startsWith("worksheet.csv:2");
@@ -195,7 +193,7 @@ class MoodleTimesTest {
                 Identifier,Status,Group,Grade,Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade)
                 Participant 5,Submitted for grading,Team 1,,5.00,Yes,-,-
                 """))
-        .extracting(RosterRow::name)
+        .extracting(Student::name)
         .containsExactly("");
   }
 }

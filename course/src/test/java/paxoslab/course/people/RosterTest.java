@@ -67,7 +67,7 @@ public class RosterTest {
     Map<SubmissionId, GradeResult> results = new HashMap<>();
     for (String name : handedIn.stream().map(DownloadEntry::submission).distinct().toList()) {
       submissions.add(new InspectedSubmission(name, name, false, Set.of(""), true, ""));
-      ResultInputs inputs = new ResultInputs("", "", "", "", name);
+      ResultInputs inputs = new ResultInputs("", "", "", "", name, null);
       results.put(
           new SubmissionId(name, name),
           new GradeResult(
@@ -81,7 +81,8 @@ public class RosterTest {
               null,
               0,
               List.of(),
-              List.of()));
+              List.of(),
+              /* leftOutTests= */ null));
     }
     try {
       new DeliveryRecorder(

@@ -93,7 +93,7 @@ class LatePolicyTest {
   }
 
   private static Student withFreeDays(int days) {
-    return new Student("ada", "Ada", "", "", "", "", "", null, null, days, "");
+    return Student.undated("ada", "Ada", "", "", "", "", "").withSubmissionDetails(days, "");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import paxoslab.course.DateNotes;
 import paxoslab.course.Student;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.PartResult;
@@ -21,7 +22,7 @@ class ScoreComparisonTest {
     List<PartResult> parts = List.of(part("A01", first), part("B05", second));
     return new GradeResult(
         name,
-        new ResultInputs("lab", "rubric", "", "A01 B05", name),
+        new ResultInputs("lab", "rubric", "", "A01 B05", name, null),
         GradedPart.A,
         Status.GRADED,
         null,
@@ -30,7 +31,8 @@ class ScoreComparisonTest {
         null,
         0,
         parts,
-        List.of());
+        List.of(),
+        /* leftOutTests= */ null);
   }
 
   private static PartResult part(String id, int earned) {
@@ -47,7 +49,8 @@ class ScoreComparisonTest {
         null,
         List.of(),
         false,
-        "Topic");
+        "Topic",
+        /* hardViolations= */ null);
   }
 
   private static Grade grade(GradeResult result, LatePolicy late, String submitted) {
@@ -60,18 +63,8 @@ class ScoreComparisonTest {
     Student student =
         Student.of(result.submission()).withSubmissionAndName(result.submission(), "A student");
     Student dated =
-        new Student(
-            student.submission(),
-            student.name(),
-            "",
-            "",
-            "",
-            "",
-            "",
-            Instant.parse(submitted),
-            null,
-            null,
-            "");
+        Student.undated(student.submission(), student.name(), "", "", "", "", "")
+            .withDates(Instant.parse(submitted), null, DateNotes.NONE);
     return Grade.of(result, dated, rubric, List.of());
   }
 

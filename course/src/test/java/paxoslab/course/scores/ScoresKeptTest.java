@@ -42,7 +42,7 @@ class ScoresKeptTest {
 
   private static Student student(String name, String id) {
     int person = id.isEmpty() ? 1 : Integer.parseInt(id);
-    return new Student("ada", name, "", id, "", "", "", null, null, null, "").withPerson(person);
+    return Student.undated("ada", name, "", id, "", "", "").withPerson(person);
   }
 
   /** Writes grades, and returns the reasons that the history has now. */
@@ -78,7 +78,7 @@ class ScoresKeptTest {
   }
 
   private static WrittenScore written(int earned, String version, String... byHand) {
-    ResultInputs basis = new ResultInputs("lab", "rubric", "", "A01", version);
+    ResultInputs basis = new ResultInputs("lab", "rubric", "", "A01", version, null);
     List<String> person = List.of("Ada", "", "", "", "");
     return new WrittenScore(
         "ada", person, "1", earned, 15, 0, 0, List.of(byHand), null, basis, false);
@@ -121,11 +121,11 @@ class ScoresKeptTest {
 
   @Test
   void newGraderVersionIsNotReportedAsADifferentRubric() {
-    ResultInputs now = new ResultInputs("lab 2", "rubric 2", "", "A01", "ada");
+    ResultInputs now = new ResultInputs("lab 2", "rubric 2", "", "A01", "ada", null);
 
-    assertThat(now.differencesTo(new ResultInputs("lab 1", "rubric 1", "", "A01", "ada")))
+    assertThat(now.differencesTo(new ResultInputs("lab 1", "rubric 1", "", "A01", "ada", null)))
         .containsExactly("another version of Paxos Lab");
-    assertThat(now.differencesTo(new ResultInputs("lab 2", "rubric 1", "", "A01", "ada")))
+    assertThat(now.differencesTo(new ResultInputs("lab 2", "rubric 1", "", "A01", "ada", null)))
         .containsExactly("another rubric");
   }
 
