@@ -43,7 +43,7 @@ public record DateColumn(List<@Nullable Instant> times, Set<Integer> unreadableI
               + "\\s?(Z|[+-]\\d\\d(?::?\\d\\d)?)",
           Pattern.CASE_INSENSITIVE);
 
-  private static final Pattern OFFSET = Pattern.compile("^([+-]\\d\\d):?(\\d\\d)$");
+  private static final Pattern OFFSET = Pattern.compile("([+-]\\d\\d):?(\\d\\d)$");
 
   /** The order of day and month in an all-numeric date such as 10/09/2026. */
   public enum DateOrder {
@@ -107,14 +107,7 @@ public record DateColumn(List<@Nullable Instant> times, Set<Integer> unreadableI
     Matcher time = WITH_OFFSET.matcher(text.strip());
     String iso =
         time.matches()
-            ? time.group(1)
-                + "-"
-                + time.group(2)
-                + "-"
-                + time.group(3)
-                + "T"
-                + time.group(4)
-                + OFFSET.matcher(time.group(5)).replaceFirst("$1:$2")
+            ? OFFSET.matcher(time.replaceFirst("$1-$2-$3T$4$5")).replaceFirst("$1:$2")
             : text;
     try {
       return Optional.of(OffsetDateTime.parse(iso));

@@ -1,7 +1,6 @@
 package paxoslab.course;
 
 import com.google.gson.annotations.SerializedName;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import paxoslab.course.RosterTable.Row;
@@ -28,14 +27,6 @@ public record DateNotes(
   /** The columns that hold these notes in a results folder's saved roster. */
   public static final List<String> COLUMNS =
       List.of("is_extension", "unread_time", "unread_due", "delivered");
-
-  static DateNotes forPlatformTime(Instant time, boolean lacksZone) {
-    return new DateNotes(false, "", "", time.toString(), lacksZone);
-  }
-
-  static DateNotes forUnreadablePlatformTime(String cell) {
-    return new DateNotes(false, cell, "", cell, false);
-  }
 
   /** Describes a cell's location and content for a message to the staff. */
   public static String describeCell(RosterTable table, Row row, int column) {

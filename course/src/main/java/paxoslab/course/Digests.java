@@ -107,15 +107,14 @@ public final class Digests {
           && !file.getFileName().toString().startsWith(".")
           && Files.isRegularFile(file)) {
         digests.put(
-            name.toString().replace('\\', '/'),
-            hex(DigestUtils.getSha256Digest(), Files.readAllBytes(file)));
+            name.toString().replace('\\', '/'), hex(DigestUtils.sha256(Files.readAllBytes(file))));
       }
     }
     return digests;
   }
 
   public static String ofText(String text) {
-    return hex(DigestUtils.getSha256Digest(), text.getBytes(StandardCharsets.UTF_8));
+    return hex(DigestUtils.sha256(text));
   }
 
   /**
@@ -149,13 +148,13 @@ public final class Digests {
           }
         }
       }
-      return hex(digest, new byte[0]);
+      return hex(digest.digest());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static String hex(MessageDigest digest, byte[] finalBytes) {
-    return HexFormat.of().formatHex(digest.digest(finalBytes), 0, 16);
+  private static String hex(byte[] digest) {
+    return HexFormat.of().formatHex(digest, 0, 16);
   }
 }

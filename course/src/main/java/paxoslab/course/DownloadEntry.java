@@ -48,8 +48,8 @@ public record DownloadEntry(
   public DownloadEntry withPlatformTime(@Nullable Instant time, String cell, boolean lacksZone) {
     DateNotes notes =
         time == null
-            ? DateNotes.forUnreadablePlatformTime(cell)
-            : DateNotes.forPlatformTime(time, lacksZone);
+            ? new DateNotes(false, cell, "", cell, false)
+            : new DateNotes(false, "", "", time.toString(), lacksZone);
     return new DownloadEntry(submission, name, email, id, sisId, login, time, replyTo, notes);
   }
 }

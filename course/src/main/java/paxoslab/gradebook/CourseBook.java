@@ -15,13 +15,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.ToIntFunction;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.course.Student;
+import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
 import paxoslab.course.results.ResultFolder;
@@ -45,20 +44,15 @@ import paxoslab.intake.Intake;
  * @param results the course's folder, with each lab's results in {@code labs/NAME}
  * @param assignment the course's name in page titles
  * @param total the table of grades; an {@code int lab} parameter is an index into its labs
- * @param partlyHidden the grades that include results which students may not see yet
  * @param uploads the assignments in Moodle or Canvas, each with the labs whose points it gets
- * @param personLookup maps a student in a worksheet to their {@link Student#person} number
- * @param groupLookup finds the groups of a Moodle assignment
  * @param labBooks the exported labs, by name
  */
 public record CourseBook(
     ResultFolder results,
     String assignment,
     CourseTotal total,
-    Set<Grade> partlyHidden,
     List<Upload> uploads,
-    ToIntFunction<Student> personLookup,
-    Function<Worksheet, MoodleGroups> groupLookup,
+    CoursePeople people,
     Map<String, Gradebook> labBooks) {
   private static final String HTML_FOLDER = "html";
   private static final String NOT_SUBMITTED = "nothing handed in";
@@ -69,12 +63,12 @@ public record CourseBook(
     List<Path> written =
         new ArrayList<>(files.writeTable("grades.csv", total.csv().bytesForExcel()));
     Map<Row, String> folders = studentFolderNames();
-    List<Map<String, List<Grade>>> teams = teamsByLab();
+
     SortedMap<String, byte[]> pages = new TreeMap<>();
     pages.put("index.html", utf8(staffIndex(folders)));
     for (Row row : total.rows()) {
       if (!row.isEmpty()) {
-        studentPages(row, teams)
+        studentPages(row)
             .forEach((name, page) -> pages.put("students/" + folders.get(row) + "/" + name, page));
       }
     }
@@ -84,15 +78,7 @@ public record CourseBook(
       if (upload.labs().size() != 1) {
         CourseTotal sum = upload.isTotal() ? total : total.restrictedTo(upload.labs());
         written.addAll(
-            new CourseBook(
-                    results,
-                    assignment,
-                    sum,
-                    partlyHidden,
-                    uploads,
-                    personLookup,
-                    groupLookup,
-                    labBooks)
+            new CourseBook(results, assignment, sum, uploads, people, labBooks)
                 .writeUpload(files, upload));
       }
     }
@@ -148,20 +134,12 @@ public record CourseBook(
     return Intake.foldCase(toFolderName(name));
   }
 
-  /** For each lab, the grades by the name of their result. */
-  private List<Map<String, List<Grade>>> teamsByLab() {
-    return IntStream.range(0, total.labs().size())
-        .mapToObj(lab -> gradesIn(lab).stream().collect(Collectors.groupingBy(Grade::name)))
-        .toList();
-  }
-
   private List<Grade> gradesIn(int lab) {
     return total.rows().stream().flatMap(row -> Stream.ofNullable(row.grades().get(lab))).toList();
   }
 
   /** A student's pages by file name: the total, and a copy of their page for each lab. */
-  private SortedMap<String, byte[]> studentPages(Row row, List<Map<String, List<Grade>>> teams)
-      throws IOException {
+  private SortedMap<String, byte[]> studentPages(Row row) throws IOException {
     SortedMap<String, byte[]> pages = new TreeMap<>();
     HtmlTable table = new HtmlTable(/* cssClass= */ "adds");
     for (int lab = 0; lab < total.labs().size(); lab++) {
@@ -170,7 +148,7 @@ public record CourseBook(
       String title = GradeHtml.escape(column.title());
       if (grade != null) {
         String file = column.name() + ".html";
-        TeamPages team = new TeamPages(teams.get(lab).getOrDefault(grade.name(), List.of()));
+        TeamPages team = new TeamPages(grade.teamIn(gradesIn(lab)));
         Path page = labHtmlFolder(column).resolve(team.pathOf(grade));
         if (Files.isRegularFile(page)) {
           pages.put(file, Files.readAllBytes(page));
@@ -198,7 +176,7 @@ public record CourseBook(
    * hold or partly hidden.
    */
   private String totalHeading(Row row) {
-    boolean showsSum = row.isFinal() && row.grades().stream().noneMatch(this::isPartlyHidden);
+    boolean showsSum = row.isFinal() && labs().noneMatch(lab -> isPartlyHidden(row, lab));
     String sum = showsSum ? CourseTotal.formatPoints(total.total(row)) : "Incomplete";
     BigDecimal maxSoFar = total.maxPointsSoFar(row);
     boolean hasFutureLabs = maxSoFar.compareTo(total.maxPoints()) < 0;
@@ -216,7 +194,7 @@ public record CourseBook(
     } else if (!grade.isFinal()) {
       return "open until the staff have reviewed it";
     }
-    return isPartlyHidden(grade)
+    return isPartlyHidden(row, lab)
         ? "includes results that are not shown"
         : "%s of %d points".formatted(grade.scoreText(), grade.result().points());
   }
@@ -225,7 +203,7 @@ public record CourseBook(
   private String weightedPointsText(Row row, int lab) {
     Grade grade = row.grades().get(lab);
     String points;
-    if (!total.isSubmittedOrDue(row, lab) || isPartlyHidden(grade)) {
+    if (!total.isSubmittedOrDue(row, lab) || isPartlyHidden(row, lab)) {
       points = "–";
     } else if (grade == null) {
       points = "0";
@@ -235,8 +213,19 @@ public record CourseBook(
     return points + " of " + total.labs().get(lab).weight().toPlainString();
   }
 
-  private boolean isPartlyHidden(@Nullable Grade grade) {
-    return grade != null && partlyHidden.contains(grade);
+  private IntStream labs() {
+    return IntStream.range(0, total.labs().size());
+  }
+
+  /** True if the grade includes results which students may not see yet. */
+  private boolean isPartlyHidden(Row row, int lab) {
+    return hasGrade(row, lab, (book, grade) -> !book.isFullyVisible(grade));
+  }
+
+  private boolean hasGrade(Row row, int lab, BiPredicate<Gradebook, Grade> condition) {
+    Grade grade = row.grades().get(lab);
+    Gradebook book = labBooks.get(total.labs().get(lab).name());
+    return grade != null && book != null && condition.test(book, grade);
   }
 
   private Path labHtmlFolder(CourseTotal.Lab lab) {
@@ -302,10 +291,11 @@ public record CourseBook(
     Map<Integer, Row> rowsByPerson = new HashMap<>();
     total.rows().forEach(row -> rowsByPerson.put(row.student().person(), row));
     for (Student student : sheet.people()) {
-      Row row = rowsByPerson.get(personLookup.applyAsInt(student));
+      Row row = rowsByPerson.get(people.findPerson(student));
       if (row != null && !row.isEmpty() && row.isFinal()) {
         graded.put(student, row);
-        if (sheet.isChecked() && awaitsPublication(row)) {
+        if (sheet.isChecked()
+            && labs().anyMatch(lab -> hasGrade(row, lab, Gradebook::awaitsPublication))) {
           continue;
         }
         entries.put(
@@ -318,7 +308,7 @@ public record CourseBook(
             files.writeTable(upload.file() + ".csv", new FilledWorksheet(sheet, entries).bytes()));
     // Canvas accepts feedback files only for a submission, and a total has none.
     if (sheet.isFromMoodle()) {
-      MoodleGroups groups = groupLookup.apply(sheet);
+      MoodleGroups groups = MoodleGroups.of(sheet, people);
       FeedbackZip feedback =
           groups.addressesGroups() ? groupFeedback(groups) : personalFeedback(graded);
       feedback.write(files, upload.file() + "-feedback.zip").ifPresent(written::add);
@@ -326,22 +316,12 @@ public record CourseBook(
     return written;
   }
 
-  private boolean awaitsPublication(Row row) {
-    return IntStream.range(0, total.labs().size())
-        .anyMatch(
-            lab -> {
-              Grade grade = row.grades().get(lab);
-              Gradebook book = labBooks.get(total.labs().get(lab).name());
-              return grade != null && book != null && book.awaitsPublication(grade);
-            });
-  }
-
   private FeedbackZip personalFeedback(Map<Student, Row> graded) throws IOException {
     FeedbackZip feedback = new FeedbackZip();
-    List<Map<String, List<Grade>>> teams = teamsByLab();
+
     for (Map.Entry<Student, Row> entry : graded.entrySet()) {
       Student student = entry.getKey();
-      studentPages(entry.getValue(), teams)
+      studentPages(entry.getValue())
           .forEach((file, page) -> feedback.addForMoodle(student.name(), student.id(), file, page));
     }
     return feedback;

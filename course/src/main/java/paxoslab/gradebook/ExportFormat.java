@@ -1,9 +1,7 @@
 package paxoslab.gradebook;
 
-import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.people.Worksheet.Platform;
@@ -36,10 +34,6 @@ public enum ExportFormat {
 
   public static ExportFormat forPlatform(Platform platform) {
     return platform == Platform.MOODLE ? MOODLE : CANVAS;
-  }
-
-  public static Set<ExportFormat> all() {
-    return EnumSet.allOf(ExportFormat.class);
   }
 
   public static String names() {

@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.CsvTable;
 import paxoslab.course.Student;
 import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
@@ -53,9 +54,13 @@ public record Gradebook(
   }
 
   /** True if students may now see all test results in a grade. */
-  public boolean isFullyVisible(Grade grade) {
-    return studentAudience().visibleGrade(grade, rubric).result().parts().size()
-        == grade.result().parts().size();
+  boolean isFullyVisible(Grade grade) {
+    return visibilities(grade).allMatch(studentAudience()::sees);
+  }
+
+  private Stream<Visibility> visibilities(Grade grade) {
+    return grade.result().parts().stream()
+        .map(part -> rubric.visibility(part.lesson(), part.part()));
   }
 
   /** See {@link Worksheet#isChecked}. */
@@ -70,8 +75,7 @@ public record Gradebook(
    * them away.
    */
   public boolean awaitsPublication(Grade grade) {
-    return grade.result().parts().stream()
-        .map(part -> rubric.visibility(part.lesson(), part.part()))
+    return visibilities(grade)
         .anyMatch(
             visibility -> visibility != Visibility.HIDDEN && !studentAudience().sees(visibility));
   }
@@ -81,7 +85,7 @@ public record Gradebook(
    */
   public static Set<ExportFormat> exportedFormats(ResultFolder results) {
     Set<ExportFormat> written = EnumSet.noneOf(ExportFormat.class);
-    for (ExportFormat format : ExportFormat.all()) {
+    for (ExportFormat format : ExportFormat.values()) {
       if (new ExportFiles(results).wasExported(format.target())) {
         written.add(format);
       }
@@ -103,15 +107,11 @@ public record Gradebook(
     List<Path> written = new ArrayList<>();
     for (ExportFormat format : formats) {
       switch (format) {
-        case CSV ->
-            written.addAll(
-                files()
-                    .writeTable(format.target(), new GradesCsv(rubric).fullTable(grades).bytes()));
-        case EXCEL ->
-            written.addAll(
-                files()
-                    .writeTable(
-                        format.target(), new GradesCsv(rubric).fullTable(grades).bytesForExcel()));
+        case CSV, EXCEL -> {
+          CsvTable table = new GradesCsv(rubric).fullTable(grades);
+          byte[] bytes = format == ExportFormat.EXCEL ? table.bytesForExcel() : table.bytes();
+          written.addAll(files().writeTable(format.target(), bytes));
+        }
         case CANVAS -> written.addAll(writeUpload(format, Platform.CANVAS, grades, deducted));
         case MOODLE -> written.addAll(writeUpload(format, Platform.MOODLE, grades, Set.of()));
         default -> written.add(files().writeFolder(format.target(), renderFolder(format, grades)));
@@ -197,7 +197,7 @@ public record Gradebook(
       throws IOException {
     PlatformResults platforms = new PlatformResults(rubric, studentAudience());
     Map<String, String> texts = new LinkedHashMap<>();
-    Map<String, List<Grade>> teams = grades.stream().collect(Collectors.groupingBy(Grade::name));
+
     for (Grade grade : Grade.bySubmission(grades)) {
       String name = grade.name();
       switch (format) {
@@ -213,10 +213,10 @@ public record Gradebook(
           texts.put(name + ".txt", platforms.classroomOutput(grade));
         }
         default -> { // HTML
-          Audience staff = Audience.forStaff(now);
-          List<Grade> members = teams.getOrDefault(name, List.of());
+          List<Grade> members = grade.teamIn(grades);
           texts.putAll(studentPages(name, members));
-          texts.put("staff/" + name + ".html", page(staff, members));
+          StudentPage staffPage = new StudentPage(rubric, Audience.forStaff(now), results);
+          texts.put("staff/" + name + ".html", staffPage.render(members));
         }
       }
     }
@@ -228,20 +228,16 @@ public record Gradebook(
     return contents;
   }
 
-  private String page(Audience audience, List<Grade> members) throws IOException {
-    return new StudentPage(rubric, audience, results).render(members);
-  }
-
   private Map<String, String> studentPages(String name, List<Grade> members) throws IOException {
     TeamPages team = new TeamPages(members);
     String sharedPath = "students/" + name + ".html";
     if (team.areAlike()) {
-      return Map.of(sharedPath, page(studentAudience(), members));
+      return Map.of(sharedPath, studentPage().render(members));
     }
     Map<String, String> pages = new LinkedHashMap<>();
     pages.put(sharedPath, studentPage().renderTestsOnly(members));
     for (Grade member : members) {
-      pages.put(team.pathOf(member), page(studentAudience(), List.of(member)));
+      pages.put(team.pathOf(member), studentPage().render(List.of(member)));
     }
     return pages;
   }

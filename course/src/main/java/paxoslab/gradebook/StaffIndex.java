@@ -214,8 +214,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
     HtmlTable table = new HtmlTable(/* cssClass= */ "submissions", "submission", "result", "score");
     for (Grade grade : grades) {
       String name = grade.student().name().equals(grade.name()) ? "" : grade.student().name();
-      List<Grade> members =
-          studentGrades.stream().filter(member -> member.name().equals(grade.name())).toList();
+      List<Grade> members = grade.teamIn(studentGrades);
       table.addRow(
           link(grade) + (name.isEmpty() ? "" : "<small>" + GradeHtml.escape(name) + "</small>"),
           grade.safety().isUnsafe()

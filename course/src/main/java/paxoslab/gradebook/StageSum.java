@@ -48,7 +48,10 @@ public record StageSum(
    */
   public static Path write(ResultFolder results, List<Path> folders, CoursePeople people)
       throws IOException {
-    List<StageSum> stages = read(folders);
+    List<StageSum> stages = new ArrayList<>();
+    for (Path folder : folders) {
+      stages.add(read(folder));
+    }
     List<String> header = new ArrayList<>(List.of("name", "email"));
     stages.forEach(stage -> header.add(stage.name + " of " + stage.maxPoints));
     header.add(
@@ -104,44 +107,35 @@ public record StageSum(
     return isIncomplete || scores.containsValue(Optional.<BigDecimal>empty());
   }
 
-  /** Reads and checks the grades in these results folders. */
-  public static List<StageSum> read(List<Path> folders) throws IOException {
-    List<StageSum> stages = new ArrayList<>();
-    for (Path folder : folders) {
-      Path file = folder.resolve("grades.csv");
-      if (!Files.isRegularFile(file)) {
-        throw new CourseException(file + ": no such file; grade that stage with the format csv");
-      }
-      RosterTable table = RosterTable.readHandEdited(file, COLUMNS::contains);
-      Path rosterFile = folder.resolve(".roster.csv");
-      Roster roster = Files.isRegularFile(rosterFile) ? Roster.readSaved(rosterFile) : Roster.EMPTY;
-      Map<Student, Optional<BigDecimal>> scores = new LinkedHashMap<>();
-      BigDecimal maxPoints = BigDecimal.ZERO;
-      for (RosterTable.Row row : table.rows()) {
-        Student student =
-            Student.of(
-                table.cell(row, "submission"), table.cell(row, "name"), table.cell(row, "email"));
-        // Prefer the roster's entry, whose ids distinguish students with the same name.
-        Student known =
-            roster.students(student.submission()).stream()
-                .filter(
-                    listed -> listed.name().equals(student.name()) && !scores.containsKey(listed))
-                .sorted(Comparator.comparing(listed -> !listed.email().equals(student.email())))
-                .findFirst()
-                .orElse(student);
-        String score = table.cell(row, "score");
-        scores.put(
-            known, score.isEmpty() ? Optional.empty() : Optional.of(parseNumber(score, file, row)));
-        maxPoints = maxPoints.max(parseNumber(table.cell(row, "points"), file, row));
-      }
-      stages.add(
-          new StageSum(
-              String.valueOf(folder.getFileName()),
-              scores,
-              maxPoints,
-              new StageLinks(new ResultFolder(folder)).isIncomplete()));
+  /** Reads and checks the grades in a results folder. */
+  public static StageSum read(Path folder) throws IOException {
+    Path file = folder.resolve("grades.csv");
+    if (!Files.isRegularFile(file)) {
+      throw new CourseException(file + ": no such file; grade that stage with the format csv");
     }
-    return stages;
+    RosterTable table = RosterTable.readHandEdited(file, COLUMNS::contains);
+    Path rosterFile = folder.resolve(".roster.csv");
+    Roster roster = Files.isRegularFile(rosterFile) ? Roster.readSaved(rosterFile) : Roster.EMPTY;
+    Map<Student, Optional<BigDecimal>> scores = new LinkedHashMap<>();
+    BigDecimal maxPoints = BigDecimal.ZERO;
+    for (RosterTable.Row row : table.rows()) {
+      Student student =
+          Student.of(
+              table.cell(row, "submission"), table.cell(row, "name"), table.cell(row, "email"));
+      // Prefer the roster's entry, whose ids distinguish students with the same name.
+      Student known =
+          roster.students(student.submission()).stream()
+              .filter(listed -> listed.name().equals(student.name()) && !scores.containsKey(listed))
+              .sorted(Comparator.comparing(listed -> !listed.email().equals(student.email())))
+              .findFirst()
+              .orElse(student);
+      String score = table.cell(row, "score");
+      scores.put(
+          known, score.isEmpty() ? Optional.empty() : Optional.of(parseNumber(score, file, row)));
+      maxPoints = maxPoints.max(parseNumber(table.cell(row, "points"), file, row));
+    }
+    boolean isIncomplete = new StageLinks(new ResultFolder(folder)).isIncomplete();
+    return new StageSum(String.valueOf(folder.getFileName()), scores, maxPoints, isIncomplete);
   }
 
   /** Parses a number that a spreadsheet may have saved with a decimal comma. */

@@ -10,7 +10,7 @@
  *
  * <pre>{@code
  * new Gradebook(results, rubric, Instant.now(), false, null, List.of(), MoodleGroups.NONE, student -> false)
- *     .write(ExportFormat.all(), grades, Set.of());
+ *     .write(Set.of(ExportFormat.CSV), grades, Set.of());
  * }</pre>
  */
 package paxoslab.gradebook;

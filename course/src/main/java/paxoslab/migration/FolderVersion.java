@@ -1,18 +1,15 @@
 package paxoslab.migration;
 
 import com.google.gson.Gson;
-import com.google.gson.JsonParseException;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import paxoslab.course.CourseException;
+import paxoslab.course.results.JsonRecord;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.util.files.WholeFile;
 
 /**
  * The contents of {@value #FILE}, which a results folder and each of its labs' folders have.
@@ -36,25 +33,18 @@ record FolderVersion(int version, List<Assumption> assumed) {
       return new FolderVersion(0, List.of());
     }
     record Header(int version) {}
-    try {
-      String text = Files.readString(file);
-      Header header = new Gson().fromJson(text, Header.class);
-      if (header != null && header.version > CURRENT) {
-        throw new CourseException(
-            "%s is a results folder of version %d, and this Paxos Lab reads up to version %d; update it"
-                .formatted(folder.root(), header.version, CURRENT));
-      }
-      FolderVersion saved = new Gson().fromJson(text, FolderVersion.class);
-      if (saved == null || !saved.isComplete()) {
-        throw damaged(file);
-      }
-      return saved;
-    } catch (JsonParseException | CharacterCodingException e) {
-      throw damaged(file);
+    Header header =
+        new JsonRecord<>(folder, FILE, Header.class).read().orElseThrow(() -> damaged(file));
+    if (header.version > CURRENT) {
+      throw new CourseException(
+          "%s is a results folder of version %d, and this Paxos Lab reads up to version %d; update it"
+              .formatted(folder.root(), header.version, CURRENT));
     }
+    return new JsonRecord<>(folder, FILE, FolderVersion.class)
+        .read(FolderVersion::isComplete)
+        .orElseThrow(() -> damaged(file));
   }
 
-  /** Gson leaves missing fields null. */
   private boolean isComplete() {
     return assumed != null
         && assumed.stream().allMatch(Objects::nonNull)
@@ -70,7 +60,6 @@ record FolderVersion(int version, List<Assumption> assumed) {
   }
 
   void save(ResultFolder folder) throws IOException {
-    byte[] text = (new Gson().toJson(this) + "\n").getBytes(StandardCharsets.UTF_8);
-    WholeFile.writeDurably(folder.root().resolve(FILE), text);
+    new JsonRecord<>(folder, FILE, FolderVersion.class).write(this);
   }
 }

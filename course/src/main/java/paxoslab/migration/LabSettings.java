@@ -5,10 +5,8 @@ import static paxoslab.config.JsonFile.textIn;
 
 import com.google.gson.JsonObject;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile;
@@ -119,21 +117,10 @@ record LabSettings(JsonObject course, String lab, List<LessonMethod> suite, bool
 
   /** A test's share of its topic's total; 0 if it has none. */
   int shareOfTopic(String id) {
-    TopicTotal topic = topicOf(id).orElse(null);
-    if (topic == null) {
-      return 0;
-    }
-    Map<String, Integer> weights = new TreeMap<>();
-    int rest = topic.points();
-    for (LessonMethod test : suite.stream().filter(topic::covers).filter(this::counts).toList()) {
-      Integer fixed = number(test.id(), "points");
-      if (fixed != null) {
-        rest -= fixed;
-      } else if (test.points() > 0) {
-        weights.put(test.id(), test.points());
-      }
-    }
-    return TopicTotal.apportion(Math.max(0, rest), weights).getOrDefault(id, 0);
+    List<LessonMethod> counting = suite.stream().filter(this::counts).toList();
+    return topicOf(id)
+        .map(topic -> topic.divide(counting, test -> number(test, "points")).get(id))
+        .orElse(0);
   }
 
   boolean counts(LessonMethod test) {

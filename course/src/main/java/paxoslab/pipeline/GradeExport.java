@@ -95,7 +95,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
 
     Instant now = Instant.now();
     List<ResultFolder> backups = folder.earlier().recent();
-    ScoreHistory history = ScoreHistory.open(folder, backups.isEmpty() ? null : backups.get(0));
+    ScoreHistory history = ScoreHistory.open(folder);
 
     Set<String> sharedNumbers = outcome.sharedUploadNumbers();
     Gradebook book =
@@ -198,7 +198,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
       Course course, List<LabGrades> labs, FolderContents contents, List<Upload> uploads) {
     CoursePeople people = contents.facts.people;
     Map<Integer, Map<String, Grade>> byPerson = new LinkedHashMap<>();
-    Set<Grade> partlyHidden = new HashSet<>();
+
     Map<Integer, List<Hold>> holds = new HashMap<>();
     for (LabGrades lab : labs) {
       for (Student student : lab.outcome().heldWithoutGrade()) {
@@ -209,9 +209,6 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
         byPerson
             .computeIfAbsent(grade.student().person(), person -> new HashMap<>())
             .put(lab.lab().key(), grade);
-        if (!lab.book().isFullyVisible(grade)) {
-          partlyHidden.add(grade);
-        }
       }
     }
     List<CourseTotal.Row> rows = new ArrayList<>();
@@ -236,10 +233,8 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
         course.results(),
         course.rubric().assignment(),
         withPlatformHolds(new CourseTotal(columns, rows), uploads, contents),
-        partlyHidden,
         uploads,
-        people::findPerson,
-        sheet -> MoodleGroups.of(sheet, people),
+        people,
         labs.stream().collect(Collectors.toMap(lab -> lab.lab().name(), LabGrades::book)));
   }
 

@@ -81,7 +81,7 @@ final class ResultStore {
             folder.names(),
             results,
             facts.people.savedFacts().isEmpty()
-                ? ScoreHistory.open(folder, /* replaced= */ null)::wasFinal
+                ? ScoreHistory.open(folder)::wasFinal
                 : name -> false);
   }
 

@@ -31,8 +31,8 @@ record StageSums(Course course, List<Path> named) {
             "the earlier stage %s is gone; name its folder with --after, or delete %s"
                 .formatted(stage, course.results().root().resolve(StageLinks.EARLIER)));
       }
+      var unused = StageSum.read(stage);
     }
-    var unused = StageSum.read(earlier());
   }
 
   /** Call it after the stage's grades are exported. */
@@ -44,7 +44,7 @@ record StageSums(Course course, List<Path> named) {
       links.saveEarlier(earlier());
       listener.stageSumWritten(writeSum(course.results(), people));
       for (Path stage : earlier()) {
-        if (StageSum.read(List.of(stage)).get(0).hasOpenGrades()) {
+        if (StageSum.read(stage).hasOpenGrades()) {
           listener.stageIsOpen(stage);
         }
       }

@@ -10,7 +10,6 @@ import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.Student;
 import paxoslab.course.UnicodeFileNames;
+import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
@@ -42,10 +42,8 @@ class CourseBookTest {
                 new ResultFolder(folder),
                 "Course",
                 total,
-                Set.of(),
                 worksheets.stream().map(sheet -> new Upload(sheet, List.of())).toList(),
-                row -> Student.NOBODY,
-                sheet -> MoodleGroups.NONE,
+                new CoursePeople(),
                 Map.of())
             .write();
   }
@@ -80,14 +78,7 @@ class CourseBookTest {
 
     var unused =
         new CourseBook(
-                new ResultFolder(folder),
-                "Course",
-                total,
-                Set.of(),
-                List.of(),
-                s -> -1,
-                sheet -> MoodleGroups.NONE,
-                Map.of())
+                new ResultFolder(folder), "Course", total, List.of(), new CoursePeople(), Map.of())
             .write();
 
     assertThat(folder.resolve("html/students/Ada/total.html"))

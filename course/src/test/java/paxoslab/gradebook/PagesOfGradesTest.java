@@ -172,7 +172,11 @@ class PagesOfGradesTest {
     Files.writeString(file, "{\"lessons\": [{\"id\": \"B05\", \"visibility\": \"hidden\"}]}");
     CourseRubric rubric =
         CourseRubric.read(
-            file, GradedSuite.lessons(), GradedSuite.lessons(), ProjectRoot.ofProcess());
+            file,
+            /* lab= */ "",
+            GradedSuite.lessons(),
+            GradedSuite.lessons(),
+            ProjectRoot.ofProcess());
     new Gradebook(
             results, rubric, before(), false, null, List.of(), MoodleGroups.NONE, student -> false)
         .write(

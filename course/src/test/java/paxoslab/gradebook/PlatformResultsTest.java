@@ -120,6 +120,7 @@ class PlatformResultsTest {
     CourseRubric rubric =
         CourseRubric.read(
             Files.writeString(folder.resolve("rubric.json"), text),
+            /* lab= */ "",
             GradedSuite.lessons(),
             GradedSuite.lessons(),
             folder);

@@ -77,8 +77,8 @@ final class DownloadSplitter {
   /** The number of attempts that were left out because the student made a later one. */
   private int earlierAttempts;
 
-  /** The submissions that are marked late but have no time, each with its student's name. */
-  private final Map<String, String> markedLate = new TreeMap<>();
+  /** The submissions that are marked late but have no time. */
+  final Set<String> markedLate = new TreeSet<>();
 
   private DownloadSplitter(Path path, DownloadFormat format, String root, CourseZone zone) {
     this.path = path;
@@ -227,7 +227,7 @@ final class DownloadSplitter {
     entriesBySubmission.computeIfAbsent(submission, key -> new ArrayList<>()).add(name);
     students.putIfAbsent(submission, List.of(studentWithTime(entry, name)));
     if (format.isMarkedLate(name)) {
-      markedLate.put(submission, entry.student().name());
+      markedLate.add(submission);
     }
   }
 
@@ -308,10 +308,6 @@ final class DownloadSplitter {
     metadata.keySet().stream()
         .filter(name -> !entriesBySubmission.containsKey(name))
         .forEach(withoutFile::add);
-  }
-
-  Set<String> markedLate() {
-    return markedLate.keySet();
   }
 
   List<DownloadEntry> students() {

@@ -2,7 +2,6 @@ package paxoslab.course.download;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import paxoslab.course.DownloadEntry;
 import paxoslab.course.Submission;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.intake.Intake;
+import paxoslab.util.files.Folders;
 
 /** Finds the submissions that a user named. */
 public final class Submissions {
@@ -122,26 +122,20 @@ public final class Submissions {
     notes.addAll(notGradedNote(contents.ignoredEntries));
     List<Path> unpacked = contents.unpack(handedIn);
 
-    return new Found(unpacked, contents.students(), notes, contents.markedLate());
+    return new Found(unpacked, contents.students(), notes, contents.markedLate);
   }
 
   private static Found listPlainDirectory(Path directory) throws IOException {
     List<Path> entries = new ArrayList<>();
     List<String> notGraded = new ArrayList<>();
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(directory)) {
-      for (Path entry : found) {
-        String name = entry.getFileName().toString();
-        if (!name.startsWith(".")) {
-          boolean mayBeSubmission = Intake.isArchive(name) || Intake.isSource(name);
-          if (Files.isRegularFile(entry) && !mayBeSubmission) {
-            notGraded.add(name);
-          } else {
-            entries.add(entry);
-          }
-        }
+    for (Path entry : Folders.entries(directory, "[!.]*")) {
+      String name = entry.getFileName().toString();
+      if (Files.isRegularFile(entry) && !Intake.isArchive(name) && !Intake.isSource(name)) {
+        notGraded.add(name);
+      } else {
+        entries.add(entry);
       }
     }
-    notGraded.sort(null);
     return new Found(entries, List.of(), notGradedNote(notGraded), Set.of());
   }
 

@@ -44,10 +44,10 @@ public final class GradingRound {
   private final WorkerLauncher launcher;
   private final RoundListener listener;
 
-  /** The running workers. Its monitor also guards {@link #stopped}. */
+  /** The running workers. {@link #stopped} changes only under its monitor. */
   private final Set<Worker> workers = new LinkedHashSet<>();
 
-  private boolean stopped;
+  private volatile boolean stopped;
 
   public GradingRound(
       GradingSettings settings,
@@ -117,7 +117,7 @@ public final class GradingRound {
         task.get();
       }
       replacer.close();
-      if (isStopped()) {
+      if (stopped) {
         listener.stopped();
       }
     } catch (ExecutionException e) {
@@ -134,7 +134,7 @@ public final class GradingRound {
       var unused = slots.awaitTermination(GRACE_SECONDS, TimeUnit.SECONDS);
       listener.roundEnds();
     }
-    return !isStopped();
+    return !stopped;
   }
 
   /** Kills all workers. The next round grades their submissions. */
@@ -145,16 +145,10 @@ public final class GradingRound {
     }
   }
 
-  private boolean isStopped() {
-    synchronized (workers) {
-      return stopped;
-    }
-  }
-
   private void gradeUntilEmpty(Queue<Submission> queue, int slot, ResultReplacer replacer)
       throws IOException, InterruptedException {
     Submission next = queue.poll();
-    while (next != null && !isStopped()) {
+    while (next != null && !stopped) {
       gradeInWorker(next, slot, replacer);
       next = queue.poll();
     }
@@ -176,7 +170,7 @@ public final class GradingRound {
     GradeResult result = ResultFolder.read(file, submission.name()).orElse(null);
     GradingAttempts attempts = new GradingAttempts(settings, file);
     if (result == null) {
-      if (isStopped()) {
+      if (stopped) {
         return;
       } else if (!exitedInTime) {
         // The tests that finished before the time limit still count.

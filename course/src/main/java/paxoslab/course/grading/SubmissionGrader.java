@@ -124,11 +124,9 @@ public record SubmissionGrader(
       // The Paxos lab is built in.
       return SolutionFinder.sources(path.toString(), path);
     }
-    boolean usesOwnConsensus = settings.peers() == null;
-    if (usesOwnConsensus) {
-      return installedLab.sources(path.toString(), path);
-    }
-    return installedLab.sourcesWithoutBase(path.toString(), path);
+    return settings.peers() == null
+        ? installedLab.sources(path.toString(), path)
+        : installedLab.sourcesWithoutBase(path.toString(), path);
   }
 
   /**

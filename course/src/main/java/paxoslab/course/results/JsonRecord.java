@@ -8,12 +8,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Predicate;
 import paxoslab.util.files.WholeFile;
 
 /** A hidden JSON file in a results folder, which the grader can do without if it is damaged. */
 public record JsonRecord<T>(ResultFolder folder, String name, Class<T> type) {
   /** Empty if the file is missing, or damaged, which the command then reports. */
   public Optional<T> read() throws IOException {
+    return read(content -> true);
+  }
+
+  /** As {@link #read()}, with a check for the missing fields, which Gson leaves null. */
+  public Optional<T> read(Predicate<T> isComplete) throws IOException {
     Path file = folder.fileToRead(name);
     if (!Files.isRegularFile(file)) {
       return Optional.empty();
@@ -24,10 +30,11 @@ public record JsonRecord<T>(ResultFolder folder, String name, Class<T> type) {
     } catch (JsonParseException | CharacterCodingException e) {
       content = null;
     }
-    if (content == null) {
+    if (content == null || !isComplete.test(content)) {
       folder.userFiles().addDamaged(file);
+      return Optional.empty();
     }
-    return Optional.ofNullable(content);
+    return Optional.of(content);
   }
 
   public Path path() {

@@ -1,7 +1,6 @@
 package paxoslab.course.results;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -38,10 +37,8 @@ public final class ResultReplacer implements AutoCloseable {
   /** Starts a new result as a copy of another result's files. */
   public Path begin(String submission, Path other) throws IOException {
     Path staged = begin(submission);
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(other, Files::isRegularFile)) {
-      for (Path file : files) {
-        Files.copy(file, staged.resolve(file.getFileName()));
-      }
+    for (Path file : Folders.entries(other).stream().filter(Files::isRegularFile).toList()) {
+      Files.copy(file, staged.resolve(file.getFileName()));
     }
     return staged;
   }
@@ -52,11 +49,9 @@ public final class ResultReplacer implements AutoCloseable {
     Path target = results.folderOf(submission);
     if (isUnchanged(submission)) {
       // Keep the folder, because it may hold notes on the traces.
-      try (DirectoryStream<Path> files = Files.newDirectoryStream(staged)) {
-        for (Path file : files) {
-          HeldFiles.move(
-              file, target.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-        }
+      for (Path file : Folders.entries(staged)) {
+        HeldFiles.move(
+            file, target.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }
       return;
     }

@@ -33,23 +33,14 @@ public record LatePolicy(
     ZoneId zone,
     List<String> ambiguities) {
   /** Lateness costs nothing. */
-  public static final LatePolicy NONE = new LatePolicy(0, 0, Integer.MAX_VALUE, 0);
+  public static final LatePolicy NONE =
+      new LatePolicy(0, BigDecimal.ZERO, Integer.MAX_VALUE, 0, ZoneOffset.UTC, List.of());
 
   private static final long DAY_SECONDS = 24 * 60 * 60;
   private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
   public LatePolicy {
     percentPerDay = percentPerDay.stripTrailingZeros();
-  }
-
-  public LatePolicy(int freeDays, int percentPerDay, int mostDays, int graceMinutes) {
-    this(
-        freeDays,
-        BigDecimal.valueOf(percentPerDay),
-        mostDays,
-        graceMinutes,
-        ZoneOffset.UTC,
-        List.of());
   }
 
   public LatePolicy inZone(ZoneId other) {

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import paxoslab.course.rubric.CourseRubric.Stage;
 import paxoslab.course.rubric.CourseRubric.TestSettings;
 import paxoslab.course.rubric.TestPoints.Source;
@@ -33,25 +32,12 @@ final class PointsResolver {
   }
 
   List<TestPoints> resolve() {
-    rubric.topics().forEach(this::divide);
-    return suite.stream().map(this::describe).toList();
-  }
-
-  private void divide(TopicTotal topic) {
-    Map<String, Integer> weights = new TreeMap<>();
-    int rest = topic.points();
-    for (LessonMethod test : suite) {
-      if (!topic.covers(test) || standing(test) != Standing.COUNTS) {
-        continue;
-      }
-      Integer fixed = rubric.settingsOf(test.id()).points();
-      if (fixed != null) {
-        rest -= fixed;
-      } else if (test.points() > 0) {
-        weights.put(test.id(), test.points());
-      }
+    List<LessonMethod> counting =
+        suite.stream().filter(test -> standing(test) == Standing.COUNTS).toList();
+    for (TopicTotal topic : rubric.topics()) {
+      shares.putAll(topic.divide(counting, id -> rubric.settingsOf(id).points()));
     }
-    shares.putAll(TopicTotal.apportion(Math.max(0, rest), weights));
+    return suite.stream().map(this::describe).toList();
   }
 
   private Standing standing(LessonMethod test) {

@@ -28,19 +28,16 @@ final class TestSettingsReader {
           "visibility",
           "secretVisibility");
 
-  /** All tests that the file may name, including those of the course's other labs. */
-  private final Set<String> knownIds;
-
-  TestSettingsReader(Set<String> knownIds) {
-    this.knownIds = knownIds;
-  }
+  private TestSettingsReader() {}
 
   static List<Fields> entries(Fields top) {
     return top.items("lessons", "a test");
   }
 
-  /** The settings of each test that the file lists, by id. */
-  Map<String, TestSettings> read(Fields top) {
+  /**
+   * The settings of each test that the file lists, by id. It may list the tests of other labs too.
+   */
+  static Map<String, TestSettings> read(Fields top, Set<String> knownIds) {
     Map<String, TestSettings> settings = new LinkedHashMap<>();
     for (Fields entry : entries(top)) {
       String id = entry.allowOnly(TEST_FIELDS).require("id").text("id");

@@ -3,8 +3,12 @@ package paxoslab.course.rubric;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.runner.LessonMethod;
 
 /**
@@ -24,8 +28,29 @@ public record TopicTotal(String topic, int points) {
     return test.id().substring(0, 1);
   }
 
+  /**
+   * Divides the points among this topic's tests that have none of their own.
+   *
+   * @param counting the lab's tests that count
+   * @param ownPoints the points that the course gives the test with an id, or null
+   */
+  public Map<String, Integer> divide(
+      List<LessonMethod> counting, Function<String, @Nullable Integer> ownPoints) {
+    Map<String, Integer> weights = new TreeMap<>();
+    int rest = points;
+    for (LessonMethod test : counting.stream().filter(this::covers).toList()) {
+      Integer own = ownPoints.apply(test.id());
+      if (own != null) {
+        rest -= own;
+      } else if (test.points() > 0) {
+        weights.put(test.id(), test.points());
+      }
+    }
+    return apportion(Math.max(0, rest), weights);
+  }
+
   /** Divides points by Webster's method. A tie goes to the first of the positive weights. */
-  public static Map<String, Integer> apportion(int points, Map<String, Integer> weights) {
+  static Map<String, Integer> apportion(int points, Map<String, Integer> weights) {
     Map<String, Integer> shares = new HashMap<>();
     if (weights.isEmpty()) {
       return shares;

@@ -2,16 +2,15 @@ package paxoslab.course.scores;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVPrinter;
+import java.util.function.IntPredicate;
 import paxoslab.course.CourseException;
+import paxoslab.course.CsvTable;
 import paxoslab.course.RosterTable;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.ResultFolder;
@@ -114,23 +113,18 @@ public final class ChangesFile {
     if (Files.isRegularFile(file) && added().isEmpty()) {
       return;
     }
-    StringBuilder text = new StringBuilder("\uFEFF");
-    // CsvTable would escape a cell such as +15, which this file must read back.
-    try (CSVPrinter printer = new CSVPrinter(text, CSVFormat.DEFAULT)) {
-      printer.printRecord(table.header());
-      for (RosterTable.Row row : table.rows()) {
-        printer.printRecord(row.cells());
-      }
-      for (PointChange.Row row : added()) {
-        printer.printRecord(
-            table.header().stream().map(column -> cell(row, normalizeColumn(column))));
-      }
+    // Nothing is escaped, because this file must read back a cell such as +15.
+    IntPredicate trusted = column -> true;
+    CsvTable csv = new CsvTable().row(table.header(), trusted);
+    table.rows().forEach(row -> csv.row(row.cells(), trusted));
+    for (PointChange.Row row : added()) {
+      csv.row(table.header().stream().map(column -> cell(row, column)).toList(), trusted);
     }
-    WholeFile.writeDurably(file, text.toString().getBytes(StandardCharsets.UTF_8));
+    WholeFile.writeDurably(file, csv.bytesForExcel());
   }
 
   private static String cell(PointChange.Row row, String column) {
-    return switch (column) {
+    return switch (normalizeColumn(column)) {
       case "student" -> row.student();
       case "points" -> row.change().signedPoints().replace('\u2212', '-');
       case "reason" -> row.change().reason();

@@ -64,6 +64,11 @@ public record Grade(
     return withStudent(student.withHolds(added));
   }
 
+  /** Those of the grades that share this one's result. */
+  public List<Grade> teamIn(List<Grade> grades) {
+    return grades.stream().filter(grade -> grade.name().equals(name())).toList();
+  }
+
   /** One grade per submission, with the names of a group's members joined. */
   public static List<Grade> bySubmission(List<Grade> grades) {
     Map<String, List<Grade>> byResult =
@@ -88,10 +93,7 @@ public record Grade(
   public String resultKey() {
     return "%s %s %d/%d"
         .formatted(
-            result.inputs().submission(),
-            result.status().name(),
-            result.parts().stream().mapToInt(PartResult::earned).sum(),
-            result.points());
+            result.inputs().submission(), result.status().name(), result.earned(), result.points());
   }
 
   /** The final score, which is never negative. */
@@ -173,11 +175,7 @@ public record Grade(
   }
 
   public String comment() {
-    return (result.status() == GradeResult.Status.NEEDS_A_LOOK ? "needs a look: " : "") + remark();
-  }
 
-  /** The comment without "needs a look", for a list whose heading already says so. */
-  public String remark() {
     String reason = result.shortReason();
     String lateness = daysLate == 0 ? "" : "; " + Phrases.count(daysLate, "day") + " late";
     String limit =
@@ -191,7 +189,7 @@ public record Grade(
                 .map(change -> "; " + change.signedPoints() + " by the staff")
                 .collect(Collectors.joining());
     return switch (result.status()) {
-      case NEEDS_A_LOOK -> reason + suffix;
+      case NEEDS_A_LOOK -> "needs a look: " + reason + suffix;
       case REFUSED -> "could not be used: " + reason + suffix;
       case CRASHED -> "the grading failed; ask the staff" + suffix;
       case OUT_OF_TIME -> "ran out of time: " + reason + suffix;

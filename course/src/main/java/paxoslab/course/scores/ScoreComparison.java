@@ -43,7 +43,7 @@ public record ScoreComparison(
       if (all.isEmpty()) {
         throw new CourseException(results.root() + ": there are no results to compare with");
       }
-      return new Baseline(all, ScoreHistory.open(results, /* replaced= */ null).previousScores());
+      return new Baseline(all, ScoreHistory.open(results).previousScores());
     }
 
     private Optional<WrittenScore> scoreFor(Grade grade) {

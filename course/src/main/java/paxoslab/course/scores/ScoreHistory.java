@@ -1,8 +1,6 @@
 package paxoslab.course.scores;
 
-import com.google.gson.JsonParseException;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -13,12 +11,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseZone;
 import paxoslab.course.CsvTable;
@@ -26,7 +26,7 @@ import paxoslab.course.DateColumn;
 import paxoslab.course.RosterTable;
 import paxoslab.course.RosterTable.Row;
 import paxoslab.course.Student;
-import paxoslab.course.results.GradeResult;
+import paxoslab.course.results.JsonRecord;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.util.files.WholeFile;
 
@@ -41,12 +41,10 @@ import paxoslab.util.files.WholeFile;
  *
  * @param results the folder with the file
  * @param previousScores the previously exported scores
- * @param replaced the folder with the results that the current command replaced, or null
  */
-public record ScoreHistory(
-    ResultFolder results, List<WrittenScore> previousScores, @Nullable ResultFolder replaced) {
+public record ScoreHistory(ResultFolder results, List<WrittenScore> previousScores) {
   private static final String HISTORY_FILE = "history.csv";
-  private static final String LAST_SCORES_FILE = ".scores.json";
+
   private static final List<String> COLUMNS =
       List.of("time", "by", "submission", "student", "before", "score", "why");
 
@@ -55,32 +53,22 @@ public record ScoreHistory(
    * history, or else from {@code grades.csv}. Call it before exporting the grades again, which
    * overwrites that table.
    */
-  public static ScoreHistory open(ResultFolder results, @Nullable ResultFolder replaced)
-      throws IOException {
-    Path root = results.root();
-    if (Files.isRegularFile(results.fileToRead(LAST_SCORES_FILE))) {
-      List<WrittenScore> last = readLastScores(results);
-      if (!last.isEmpty()) {
-        return new ScoreHistory(results, last, replaced);
-      }
+  public static ScoreHistory open(ResultFolder results) throws IOException {
+    Optional<WrittenScore[]> last =
+        lastScores(results).read(scores -> Stream.of(scores).allMatch(WrittenScore::isComplete));
+    if (last.isPresent() && last.get().length > 0) {
+      return new ScoreHistory(results, List.of(last.get()));
     }
-    Path history = root.resolve(HISTORY_FILE);
+    Path history = results.root().resolve(HISTORY_FILE);
     return new ScoreHistory(
         results,
         isHistory(history)
             ? readScores(history, "student")
-            : readScores(root.resolve("grades.csv"), "name"),
-        replaced);
+            : readScores(results.root().resolve("grades.csv"), "name"));
   }
 
-  private static List<WrittenScore> readLastScores(ResultFolder results) throws IOException {
-    Path file = results.fileToRead(LAST_SCORES_FILE);
-    try {
-      return WrittenScore.read(Files.readString(file));
-    } catch (JsonParseException | CharacterCodingException e) {
-      results.userFiles().addDamaged(file);
-      return List.of();
-    }
+  private static JsonRecord<WrittenScore[]> lastScores(ResultFolder results) {
+    return new JsonRecord<>(results, ".scores.json", WrittenScore[].class);
   }
 
   /**
@@ -88,35 +76,31 @@ public record ScoreHistory(
    * annotate the file.
    */
   private static boolean isHistory(Path file) throws IOException {
+    return hasScores(file, "student");
+  }
+
+  private static boolean hasScores(Path file, String nameColumn) throws IOException {
+    List<String> columns = List.of("submission", nameColumn, "score");
     return Files.isRegularFile(file)
         && Files.size(file) > 0
-        && RosterTable.read(file, COLUMNS::contains)
-            .header()
-            .containsAll(List.of("submission", "student", "score"));
+        && RosterTable.read(file, columns::contains).header().containsAll(columns);
   }
 
   /** The last score of each student in a table. */
   private static List<WrittenScore> readScores(Path file, String nameColumn) throws IOException {
-    if (!Files.isRegularFile(file) || Files.size(file) == 0) {
+    if (!hasScores(file, nameColumn)) {
       return List.of();
     }
-    List<String> columns = List.of("submission", nameColumn, "score");
-    RosterTable table = RosterTable.read(file, columns::contains);
-    if (!table.header().containsAll(columns)) {
-      return List.of();
-    }
-    List<WrittenScore> scores = new ArrayList<>();
+    RosterTable table = RosterTable.read(file, COLUMNS::contains);
+    Map<List<String>, WrittenScore> scores = new LinkedHashMap<>();
     for (Row row : table.rows()) {
-      WrittenScore score =
-          WrittenScore.of(
-              table.cell(row, "submission"), table.cell(row, nameColumn), table.cell(row, "score"));
-      scores.removeIf(
-          old ->
-              old.submission().equals(score.submission()) && old.person().equals(score.person()));
-      String points = table.cell(row, "points");
-      scores.add(points.matches("\\d{1,9}") ? score.withPoints(Integer.valueOf(points)) : score);
+      String submission = table.cell(row, "submission");
+      String name = table.cell(row, nameColumn);
+      scores.put(
+          List.of(submission, name),
+          WrittenScore.of(submission, name, table.cell(row, "score"), table.cell(row, "points")));
     }
-    return scores;
+    return List.copyOf(scores.values());
   }
 
   /** False if a result's grade was open, or has never been exported while others were. */
@@ -166,7 +150,7 @@ public record ScoreHistory(
     }
     byte[] bytes = hasHistory ? rows.table.bytes() : rows.table.bytesForExcel();
     Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-    WholeFile.writeDurably(results.root().resolve(LAST_SCORES_FILE), WrittenScore.toJson(toSave));
+    lastScores(results).write(toSave.toArray(WrittenScore[]::new));
     return rows.changes;
   }
 
@@ -198,33 +182,21 @@ public record ScoreHistory(
     }
 
     void addNew(WrittenScore score, String why) {
-      table.row(
-          List.of(
-              time,
-              user,
-              score.submission(),
-              score.shownName(sharedNames),
-              "",
-              score.score(),
-              why));
+      add(score.submission(), score.shownName(sharedNames), /* before= */ "", score.score(), why);
     }
 
     void addChange(ScoreChange change) {
-      table.row(
-          List.of(
-              time,
-              user,
-              change.submission(),
-              change.student(),
-              change.before(),
-              change.after(),
-              change.why()));
+      add(change.submission(), change.student(), change.before(), change.after(), change.why());
       changes.add(change);
+    }
+
+    private void add(String submission, String student, String before, String after, String why) {
+      table.row(List.of(time, user, submission, student, before, after, why));
     }
   }
 
-  private void logScore(WrittenScore current, @Nullable WrittenScore previous, NewRows rows)
-      throws IOException {
+  private static void logScore(
+      WrittenScore current, @Nullable WrittenScore previous, NewRows rows) {
     if (previous == null || previous.isOnHold()) {
       if (!current.isOnHold()) {
         rows.addNew(current, "first grade");
@@ -239,7 +211,7 @@ public record ScoreHistory(
               current.score(),
               current.maximumsSince(previous),
               current.cause(previous),
-              explainChange(current, previous)));
+              current.explainChange(previous)));
     } else if (previous.isGone()) {
       rows.addNew(current, "the result was restored");
     }
@@ -262,17 +234,6 @@ public record ScoreHistory(
             /* maximums= */ null,
             ScoreChange.Cause.REMOVED,
             why));
-  }
-
-  private String explainChange(WrittenScore current, WrittenScore previous) throws IOException {
-    // A score from a table lacks its grading's inputs, but the replaced result has them.
-    if (previous.inputs() == null && replaced != null) {
-      Optional<GradeResult> oldResult = replaced.read(current.submission());
-      if (oldResult.isPresent() && oldResult.get().earned() != current.earned()) {
-        return current.explainRegrade(oldResult.get().inputs());
-      }
-    }
-    return current.explainChange(previous);
   }
 
   /**
@@ -334,7 +295,7 @@ public record ScoreHistory(
         RosterTable.read(sourceHistory, COLUMNS::contains)
             .rows()
             .forEach(row -> rows.add(row.cells()));
-        last.addAll(open(source, /* replaced= */ null).previousScores);
+        last.addAll(open(source).previousScores);
       }
     }
     if (!rows.isEmpty()) {
@@ -346,7 +307,7 @@ public record ScoreHistory(
       CsvTable table = new CsvTable().row(COLUMNS);
       rows.forEach(table::row);
       WholeFile.writeDurably(file, table.bytesForExcel());
-      WholeFile.writeDurably(results.root().resolve(LAST_SCORES_FILE), WrittenScore.toJson(last));
+      lastScores(results).write(last.toArray(WrittenScore[]::new));
     }
   }
 }

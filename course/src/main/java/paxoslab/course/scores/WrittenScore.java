@@ -1,19 +1,15 @@
 package paxoslab.course.scores;
 
-import com.google.gson.JsonParseException;
 import com.google.gson.annotations.SerializedName;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Student;
 import paxoslab.course.people.PersonName;
 import paxoslab.course.results.ResultInputs;
 import paxoslab.course.scores.ScoreChange.Cause;
-import paxoslab.report.ResultsFile;
 import paxoslab.util.Phrases;
 
 /**
@@ -68,13 +64,14 @@ record WrittenScore(
   }
 
   /** A score from a table that has no further details. */
-  static WrittenScore of(String submission, String name, String score) {
+  static WrittenScore of(String submission, String name, String score, String points) {
+    Integer maximum = points.matches("\\d{1,9}") ? Integer.valueOf(points) : null;
     return new WrittenScore(
         submission,
         List.of(name, "", "", "", ""),
         score,
         0,
-        null,
+        maximum,
         0,
         0,
         List.of(),
@@ -104,21 +101,6 @@ record WrittenScore(
         personNumber,
         inputs,
         true);
-  }
-
-  WrittenScore withPoints(@Nullable Integer newPoints) {
-    return new WrittenScore(
-        submission,
-        person,
-        score,
-        earned,
-        newPoints,
-        unsafeCost,
-        daysLate,
-        byHand,
-        personNumber,
-        inputs,
-        isGone);
   }
 
   /** Null unless the maximum is known to have changed. */
@@ -165,19 +147,8 @@ record WrittenScore(
     return earned == before.earned ? Cause.DATES : Cause.REGRADED;
   }
 
-  /** The scores in a file that {@link #toJson} wrote. */
-  static List<WrittenScore> read(String json) {
-    WrittenScore[] scores = ResultsFile.GSON.fromJson(json, WrittenScore[].class);
-    if (scores == null
-        || Stream.of(scores)
-            .anyMatch(saved -> saved == null || saved.person == null || saved.person.size() != 5)) {
-      throw new JsonParseException("not a list of scores");
-    }
-    return List.of(scores);
-  }
-
-  static byte[] toJson(List<WrittenScore> scores) {
-    return (ResultsFile.GSON.toJson(scores) + "\n").getBytes(StandardCharsets.UTF_8);
+  static boolean isComplete(@Nullable WrittenScore saved) {
+    return saved != null && saved.person != null && saved.person.size() == 5;
   }
 
   /** True if the score has this student's person number or name. */
@@ -192,8 +163,8 @@ record WrittenScore(
   }
 
   /** Explains why the submission was regraded, given the previous result's inputs. */
-  String explainRegrade(ResultInputs before) {
-    if (inputs == null || !inputs.submission().equals(before.submission())) {
+  private static String explainRegrade(ResultInputs inputs, ResultInputs before) {
+    if (!inputs.submission().equals(before.submission())) {
       return "another version counts";
     }
     List<String> differences = inputs.differencesTo(before);
@@ -205,7 +176,7 @@ record WrittenScore(
   String explainChange(WrittenScore before) {
     ResultInputs oldInputs = before.inputs;
     if (inputs == null || oldInputs == null) {
-      return "dates, roster or changes by hand";
+      return "the earlier score has no details";
     }
     List<String> reasons = new ArrayList<>();
     if (isOnHold()) {
@@ -221,7 +192,7 @@ record WrittenScore(
     } else if (earned != before.earned
         || unsafeCost != before.unsafeCost
         || cause(before) == Cause.VERSION) {
-      reasons.add(explainRegrade(oldInputs));
+      reasons.add(explainRegrade(inputs, oldInputs));
     }
     if (daysLate != before.daysLate) {
       reasons.add(Phrases.count(daysLate, "day") + " late, before: " + before.daysLate);

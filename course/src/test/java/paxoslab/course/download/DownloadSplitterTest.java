@@ -286,7 +286,7 @@ class DownloadSplitterTest {
         .extracting(DownloadEntry::replyTo)
         .contains("doejane_12345_678901", "leekim_12346_678903");
     assertThat(canvas.students()).extracting(DownloadEntry::submitted).containsOnlyNulls();
-    assertThat(canvas.markedLate()).containsExactly("doejane_12345");
+    assertThat(canvas.markedLate).containsExactly("doejane_12345");
   }
 
   /** Canvas names a group's file after the group, with the number of one member. */

@@ -2,16 +2,24 @@ package paxoslab.course.rubric;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.course.Student;
 
 class LatePolicyTest {
   private static final Instant DUE = Instant.parse("2026-10-01T21:59:00Z");
 
-  private final LatePolicy policy = new LatePolicy(1, 10, 5, 15);
+  private final LatePolicy policy = policy(1, 10, 5, 15);
+
+  private static LatePolicy policy(int freeDays, int percent, int maxDays, int graceMinutes) {
+    return new LatePolicy(
+        freeDays, BigDecimal.valueOf(percent), maxDays, graceMinutes, ZoneOffset.UTC, List.of());
+  }
 
   @Test
   void partOfADayCountsAsAWholeLateDay() {
@@ -63,26 +71,24 @@ class LatePolicyTest {
   @Test
   void closesAfterTheLastDayThatEarnsSomething() {
     assertThat(policy.closingTime(DUE, 1)).as("mostDays").isEqualTo(DUE.plus(Duration.ofDays(5)));
-    assertThat(new LatePolicy(0, 25, 99, 0).closingTime(DUE, 1))
+    assertThat(policy(0, 25, 99, 0).closingTime(DUE, 1))
         .as("the fourth that isn't free takes the rest")
         .isEqualTo(DUE.plus(Duration.ofDays(4)));
-    assertThat(new LatePolicy(0, 0, 3, 0).closingTime(DUE, 0))
-        .isEqualTo(DUE.plus(Duration.ofDays(3)));
-    assertThat(new LatePolicy(0, 100, 9, 15).closingTime(DUE, 0))
-        .isEqualTo(DUE.plusSeconds(15 * 60));
+    assertThat(policy(0, 0, 3, 0).closingTime(DUE, 0)).isEqualTo(DUE.plus(Duration.ofDays(3)));
+    assertThat(policy(0, 100, 9, 15).closingTime(DUE, 0)).isEqualTo(DUE.plusSeconds(15 * 60));
     assertThat(LatePolicy.NONE.closingTime(DUE, 0)).isEqualTo(DUE);
   }
 
   @Test
   void aPenaltyNeverTakesMoreThanWasEarned() {
-    assertThat(new LatePolicy(0, 40, 99, 0).pointsAfterPenalty(655, 3, 0)).isZero();
+    assertThat(policy(0, 40, 99, 0).pointsAfterPenalty(655, 3, 0)).isZero();
   }
 
   @Test
   void eitherAPercentageOrALimitMakesLatenessCost() {
-    assertThat(new LatePolicy(0, 1, Integer.MAX_VALUE, 0).hasPenalty()).isTrue();
-    assertThat(new LatePolicy(0, 0, 3, 0).hasPenalty()).isTrue();
-    assertThat(new LatePolicy(2, 0, Integer.MAX_VALUE, 15).hasPenalty()).isFalse();
+    assertThat(policy(0, 1, Integer.MAX_VALUE, 0).hasPenalty()).isTrue();
+    assertThat(policy(0, 0, 3, 0).hasPenalty()).isTrue();
+    assertThat(policy(2, 0, Integer.MAX_VALUE, 15).hasPenalty()).isFalse();
   }
 
   @Test
@@ -98,12 +104,12 @@ class LatePolicyTest {
 
   @Test
   void theDescriptionHasOnlyTheTermsThatApply() {
-    assertThat(new LatePolicy(2, 10, 5, 0).describe())
+    assertThat(policy(2, 10, 5, 0).describe())
         .containsSubsequence("2 days", "further", "10 %", "5 days");
-    assertThat(new LatePolicy(0, 10, Integer.MAX_VALUE, 0).describe())
+    assertThat(policy(0, 10, Integer.MAX_VALUE, 0).describe())
         .contains("10 %")
         .doesNotContain("further", "days");
-    assertThat(new LatePolicy(0, 0, 5, 0).describe()).contains("5 days").doesNotContain("%");
+    assertThat(policy(0, 0, 5, 0).describe()).contains("5 days").doesNotContain("%");
     assertThat(LatePolicy.NONE.describe()).isEmpty();
   }
 }

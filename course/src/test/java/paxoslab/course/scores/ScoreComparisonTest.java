@@ -2,7 +2,9 @@ package paxoslab.course.scores;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.course.DateNotes;
@@ -107,7 +109,11 @@ class ScoreComparisonTest {
   void latenessChangesAScoreToo() {
     GradeResult same = result("ada", 5, 5);
     Grade inTime = grade(same);
-    Grade late = grade(same, new LatePolicy(0, 20, 9, 0), "2026-10-01T12:00:00Z");
+    Grade late =
+        grade(
+            same,
+            new LatePolicy(0, BigDecimal.valueOf(20), 9, 0, ZoneOffset.UTC, List.of()),
+            "2026-10-01T12:00:00Z");
 
     assertThat(
             ScoreComparison.between(

@@ -47,7 +47,7 @@ class ScoresKeptTest {
 
   /** Writes grades, and returns the reasons that the history has now. */
   private List<String> history(Grade... grades) throws IOException {
-    ScoreHistory.open(results(), null)
+    ScoreHistory.open(results())
         .append(List.of(grades), List.of(), Instant.EPOCH.atOffset(ZoneOffset.ofHours(2)), "me");
     return Files.readAllLines(root.resolve("history.csv")).stream()
         .skip(1)
@@ -116,7 +116,7 @@ class ScoresKeptTest {
     Files.writeString(root.resolve(file), "\uFEFFsubmission," + name + ",score\nada,ada,12\n");
 
     assertThat(history(grade(student("Ada", "1"), "1")).get(file.startsWith("grades") ? 0 : 1))
-        .isEqualTo("Ada,12,0,\"dates, roster or changes by hand\"");
+        .isEqualTo("Ada,12,0,the earlier score has no details");
   }
 
   @Test
