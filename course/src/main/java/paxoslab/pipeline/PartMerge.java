@@ -278,6 +278,7 @@ public final class PartMerge {
     }
     if (!importers.isEmpty()) {
       pipeline.saveUndo(lab);
+      listener.note(lab.title() + ": the earlier results and dates are restored.");
     }
   }
 

@@ -174,8 +174,7 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
                 grade.isFinal() && byUpload.containsKey(grade.student().replyTo())
                     ? grade.withHolds(
                         List.of(
-                            new Hold(
-                                Hold.Reason.UNEQUAL_GROUP, grade.student().canvasSubmission())))
+                            new Hold(Hold.Reason.UNEQUAL_GROUP, "would get " + grade.scoreText())))
                     : grade)
         .toList();
   }

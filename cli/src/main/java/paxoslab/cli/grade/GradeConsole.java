@@ -175,6 +175,9 @@ final class GradeConsole implements PipelineListener {
 
     GradeReport report = new GradeReport(surroundings, grades, course.hasTotal(), isShard);
     report.print(versions.deliveredResults(), oldScoresByLab.get(grades.lab().key()));
+    if (!grades.backups().isEmpty()) {
+      note("  " + lowered.undoAdvice(grades));
+    }
   }
 
   @Override

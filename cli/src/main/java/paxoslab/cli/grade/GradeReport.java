@@ -78,11 +78,9 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     warnings.warnAboutWithheldRows(book, lab.grades());
     for (ResultFolder backup : lab.backups()) {
       String folder = surroundings.named(backup.root());
-      note(
-          folder
-              + (backup.names().isEmpty()
-                  ? "  --merge it to undo this command"
-                  : "  the replaced results, for --compare; --merge it to undo"));
+      if (!backup.names().isEmpty()) {
+        note(folder + "  the replaced results; --compare " + folder);
+      }
     }
 
     for (String name : damagedResults()) {

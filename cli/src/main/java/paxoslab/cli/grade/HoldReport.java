@@ -105,7 +105,7 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
     if (submission.isEmpty()) {
       return students.stream().map(Student::nameWithIdentifier).collect(Collectors.joining("; "));
     }
-    String names = students.stream().map(Student::name).collect(Collectors.joining(", "));
+    String names = students.stream().map(Student::name).collect(Collectors.joining(" and "));
     return names.equals(submission) ? names : "%s (%s)".formatted(submission, names);
   }
 
@@ -147,7 +147,7 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
               .formatted(surroundings.named(people.questionsFile(course.results())));
       case SEVERAL_VERSIONS -> "Grade the files that should count with --regrade and their name.";
       case NO_TIME ->
-          "Give a table with the columns submission,submitted %s. The row *,2026-10-01 23:59 dates all that it doesn't list."
+          "Give a table with the columns submission,submitted %s. A row for the submission * dates all the others."
               .formatted(asRoster);
       case NO_DEADLINE -> "Add \"due\" to course.json.";
       case UNREADABLE_DEADLINE ->

@@ -16,6 +16,7 @@ import paxoslab.course.versions.SubmissionId;
 import paxoslab.pipeline.CourseLab;
 import paxoslab.pipeline.LabGrades;
 import paxoslab.report.Shell;
+import paxoslab.util.LineWrap;
 
 /** Collects the grades that a command lowered or removed, and prints them at the end. */
 final class LoweredGrades {
@@ -49,7 +50,7 @@ final class LoweredGrades {
     }
     lossesByRemedy.forEach(
         (remedy, lossLines) -> {
-          lines.addAll(lossLines);
+          lossLines.forEach(line -> lines.addAll(LineWrap.wrap(line, LineWrap.WIDTH)));
           lines.add("    " + remedy);
         });
   }
@@ -81,9 +82,7 @@ final class LoweredGrades {
     }
     boolean isFromFiles = change.cause() == Cause.VERSION || change.cause() == Cause.REGRADED;
     if (!grades.backups().isEmpty() && isFromFiles) {
-      List<String> folders =
-          grades.backups().stream().map(backup -> shellArgument(backup.root())).toList();
-      return "To undo: ./lab grade --merge " + String.join(" ", folders) + " " + outOption;
+      return undoAdvice(grades);
     }
 
     Path changes = grades.lab().results().root().resolve(ResultFolder.CHANGES);
@@ -97,6 +96,12 @@ final class LoweredGrades {
       case OPEN -> "The list of open grades has the remedy.";
       case REMOVED -> "If that is wrong, grade their files with a roster that names them.";
     };
+  }
+
+  String undoAdvice(LabGrades grades) {
+    List<String> folders =
+        grades.backups().stream().map(backup -> shellArgument(backup.root())).toList();
+    return "To undo: ./lab grade --merge " + String.join(" ", folders) + " " + outOption;
   }
 
   /**
