@@ -91,7 +91,9 @@ final class HeldGrades {
     } else if (canvasGroups.lacksMembers(student)) {
       return Optional.of(new Hold(Reason.UNKNOWN_GROUP));
     }
-    return expectsListedAuthors && unidentified.contains(student.person())
+    // Without a class list, a login in the download is as good as a row.
+    boolean isNamedByPlatform = !people.hasClassList() && !student.login().isEmpty();
+    return expectsListedAuthors && !isNamedByPlatform && unidentified.contains(student.person())
         ? Optional.of(new Hold(Reason.UNKNOWN_AUTHORS))
         : Optional.empty();
   }
