@@ -145,12 +145,8 @@ public record Student(
     return withIdentity(newSubmission, newName, id, person, holds);
   }
 
-  /** Returns this student with the free late days and the feedback prefix of one submission. */
-  public Student withSubmissionDetails(@Nullable Integer freeDays, String replyPrefix) {
-    return withDetails(submitted, due, freeDays, replyPrefix, dateNotes);
-  }
-
-  private Student withDetails(
+  /** Returns this student with the dates, free late days and feedback prefix of one submission. */
+  public Student withDetails(
       @Nullable Instant newSubmitted,
       @Nullable Instant newDue,
       @Nullable Integer freeDays,

@@ -17,7 +17,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
@@ -26,6 +25,7 @@ import paxoslab.course.people.Worksheet.Platform;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.versions.UploadPlanner.Upload;
+import paxoslab.gradebook.CourseTotal.Lab;
 import paxoslab.gradebook.CourseTotal.Row;
 import paxoslab.intake.Intake;
 
@@ -43,7 +43,6 @@ import paxoslab.intake.Intake;
  *
  * @param results the course's folder, with each lab's results in {@code labs/NAME}
  * @param assignment the course's name in page titles
- * @param total the table of grades; an {@code int lab} parameter is an index into its labs
  * @param uploads the assignments in Moodle or Canvas, each with the labs whose points it gets
  * @param labBooks the exported labs, by name
  */
@@ -63,7 +62,6 @@ public record CourseBook(
     List<Path> written =
         new ArrayList<>(files.writeTable("grades.csv", total.csv().bytesForExcel()));
     Map<Row, String> folders = studentFolderNames();
-
     SortedMap<String, byte[]> pages = new TreeMap<>();
     pages.put("index.html", utf8(staffIndex(folders)));
     for (Row row : total.rows()) {
@@ -76,7 +74,7 @@ public record CourseBook(
     for (Upload upload : uploads) {
       // The worksheet for a single lab is filled in by that lab's Gradebook.
       if (upload.labs().size() != 1) {
-        CourseTotal sum = upload.isTotal() ? total : total.restrictedTo(upload.labs());
+        CourseTotal sum = total.restrictedTo(upload);
         written.addAll(
             new CourseBook(results, assignment, sum, uploads, people, labBooks)
                 .writeUpload(files, upload));
@@ -134,22 +132,21 @@ public record CourseBook(
     return Intake.foldCase(toFolderName(name));
   }
 
-  private List<Grade> gradesIn(int lab) {
-    return total.rows().stream().flatMap(row -> Stream.ofNullable(row.grades().get(lab))).toList();
+  private List<Grade> gradesIn(Lab lab) {
+    return total.rows().stream().flatMap(row -> Stream.ofNullable(row.gradeIn(lab))).toList();
   }
 
   /** A student's pages by file name: the total, and a copy of their page for each lab. */
   private SortedMap<String, byte[]> studentPages(Row row) throws IOException {
     SortedMap<String, byte[]> pages = new TreeMap<>();
     HtmlTable table = new HtmlTable(/* cssClass= */ "adds");
-    for (int lab = 0; lab < total.labs().size(); lab++) {
-      CourseTotal.Lab column = total.labs().get(lab);
-      Grade grade = row.grades().get(lab);
-      String title = GradeHtml.escape(column.title());
+    for (Lab lab : total.labs()) {
+      Grade grade = row.gradeIn(lab);
+      String title = GradeHtml.escape(lab.title());
       if (grade != null) {
-        String file = column.name() + ".html";
+        String file = lab.name() + ".html";
         TeamPages team = new TeamPages(grade.teamIn(gradesIn(lab)));
-        Path page = labHtmlFolder(column).resolve(team.pathOf(grade));
+        Path page = labHtmlFolder(lab).resolve(team.pathOf(grade));
         if (Files.isRegularFile(page)) {
           pages.put(file, Files.readAllBytes(page));
           title = "<a href=\"%s\">%s</a>".formatted(GradeHtml.urlEncode(file), title);
@@ -176,8 +173,9 @@ public record CourseBook(
    * hold or partly hidden.
    */
   private String totalHeading(Row row) {
-    boolean showsSum = row.isFinal() && labs().noneMatch(lab -> isPartlyHidden(row, lab));
-    String sum = showsSum ? CourseTotal.formatPoints(total.total(row)) : "Incomplete";
+    boolean showsSum =
+        row.isFinal() && total.labs().stream().noneMatch(lab -> isPartlyHidden(row, lab));
+    String sum = showsSum ? total.totalText(row) : "Incomplete";
     BigDecimal maxSoFar = total.maxPointsSoFar(row);
     boolean hasFutureLabs = maxSoFar.compareTo(total.maxPoints()) < 0;
     return "%s of %s points%s"
@@ -185,12 +183,10 @@ public record CourseBook(
   }
 
   /** A student's unweighted score in a lab, or the reason why none is shown. */
-  private String labStatus(Row row, int lab) {
-    Grade grade = row.grades().get(lab);
+  private String labStatus(Row row, Lab lab) {
+    Grade grade = row.gradeIn(lab);
     if (grade == null) {
-      return total.isSubmittedOrDue(row, lab)
-          ? NOT_SUBMITTED
-          : "due on " + total.labs().get(lab).futureDueDay();
+      return lab.futureDueDay() == null ? NOT_SUBMITTED : "due on " + lab.futureDueDay();
     } else if (!grade.isFinal()) {
       return "open until the staff have reviewed it";
     }
@@ -200,47 +196,34 @@ public record CourseBook(
   }
 
   /** A lab's contribution to a student's total, such as {@code 17.5 of 20}. */
-  private String weightedPointsText(Row row, int lab) {
-    Grade grade = row.grades().get(lab);
-    String points;
-    if (!total.isSubmittedOrDue(row, lab) || isPartlyHidden(row, lab)) {
-      points = "–";
-    } else if (grade == null) {
-      points = "0";
-    } else {
-      points = total.cells(row).get(lab);
-    }
-    return points + " of " + total.labs().get(lab).weight().toPlainString();
-  }
-
-  private IntStream labs() {
-    return IntStream.range(0, total.labs().size());
+  private String weightedPointsText(Row row, Lab lab) {
+    boolean isShown = CourseTotal.isSubmittedOrDue(row, lab) && !isPartlyHidden(row, lab);
+    return (isShown ? CourseTotal.pointsText(row, lab) : "–")
+        + " of "
+        + lab.weight().toPlainString();
   }
 
   /** True if the grade includes results which students may not see yet. */
-  private boolean isPartlyHidden(Row row, int lab) {
+  private boolean isPartlyHidden(Row row, Lab lab) {
     return hasGrade(row, lab, (book, grade) -> !book.isFullyVisible(grade));
   }
 
-  private boolean hasGrade(Row row, int lab, BiPredicate<Gradebook, Grade> condition) {
-    Grade grade = row.grades().get(lab);
-    Gradebook book = labBooks.get(total.labs().get(lab).name());
+  private boolean hasGrade(Row row, Lab lab, BiPredicate<Gradebook, Grade> condition) {
+    Grade grade = row.gradeIn(lab);
+    Gradebook book = labBooks.get(lab.name());
     return grade != null && book != null && condition.test(book, grade);
   }
 
-  private Path labHtmlFolder(CourseTotal.Lab lab) {
+  private Path labHtmlFolder(Lab lab) {
     return results.root().resolve("labs").resolve(lab.name()).resolve(HTML_FOLDER);
   }
 
   /** The staff's index page: the table of grades, with links to each lab's pages. */
   private String staffIndex(Map<Row, String> folders) {
     List<String> headings = new ArrayList<>(List.of("student"));
-    total
-        .headings()
-        .forEach(
-            head ->
-                headings.add(
-                    GradeHtml.escape(head.name()) + "<small>" + head.outOf() + "</small>"));
+    for (CourseTotal.Heading head : total.headings()) {
+      headings.add(HtmlTable.withSubtitle(head.name(), head.outOf()));
+    }
     HtmlTable table = new HtmlTable(/* cssClass= */ "total", headings.toArray(String[]::new));
     for (Row row : total.rows()) {
       table.addRow(staffIndexCells(row, folders.getOrDefault(row, "")).toArray(String[]::new));
@@ -263,20 +246,18 @@ public record CourseBook(
     String name = HtmlTable.withSubtitle(row.student().name(), row.student().email());
     String totalPage = "students/" + GradeHtml.urlEncode(studentFolder) + "/total.html";
     cells.add(row.isEmpty() ? name : "<a href=\"" + totalPage + "\">" + name + "</a>");
-    List<String> points = total.cells(row);
-    for (int lab = 0; lab < total.labs().size(); lab++) {
-      Grade grade = row.grades().get(lab);
+    for (Lab lab : total.labs()) {
+      Grade grade = row.gradeIn(lab);
       if (grade == null) {
         cells.add("–");
       } else {
         String staffPage =
             "../labs/%s/html/staff/%s.html"
-                .formatted(total.labs().get(lab).name(), GradeHtml.urlEncode(grade.name()));
-        cells.add("<a href=\"%s\">%s</a>".formatted(staffPage, points.get(lab)));
+                .formatted(lab.name(), GradeHtml.urlEncode(grade.name()));
+        cells.add("<a href=\"%s\">%s</a>".formatted(staffPage, CourseTotal.pointsText(row, lab)));
       }
     }
-    String totalPoints = points.get(points.size() - 1);
-    cells.add(totalPoints);
+    cells.add(total.totalText(row));
     return cells;
   }
 
@@ -295,7 +276,8 @@ public record CourseBook(
       if (row != null && !row.isEmpty() && row.isFinal()) {
         graded.put(student, row);
         if (sheet.isChecked()
-            && labs().anyMatch(lab -> hasGrade(row, lab, Gradebook::awaitsPublication))) {
+            && total.labs().stream()
+                .anyMatch(lab -> hasGrade(row, lab, Gradebook::awaitsPublication))) {
           continue;
         }
         entries.put(
@@ -318,7 +300,6 @@ public record CourseBook(
 
   private FeedbackZip personalFeedback(Map<Student, Row> graded) throws IOException {
     FeedbackZip feedback = new FeedbackZip();
-
     for (Map.Entry<Student, Row> entry : graded.entrySet()) {
       Student student = entry.getKey();
       studentPages(entry.getValue())
@@ -330,11 +311,11 @@ public record CourseBook(
   /** A group gets the page of each lab that it did together. A total is personal. */
   private FeedbackZip groupFeedback(MoodleGroups groups) throws IOException {
     FeedbackZip feedback = new FeedbackZip();
-    for (int lab = 0; lab < total.labs().size(); lab++) {
-      String name = total.labs().get(lab).name();
-      Gradebook book = labBooks.get(name);
+    for (Lab lab : total.labs()) {
+      Gradebook book = labBooks.get(lab.name());
       if (book != null) {
-        feedback.addForMoodleGroups(groups, gradesIn(lab), book.studentPage(), name + ".html");
+        feedback.addForMoodleGroups(
+            groups, gradesIn(lab), book.studentPage(), lab.name() + ".html");
       }
     }
     return feedback;
@@ -343,10 +324,10 @@ public record CourseBook(
   /** The feedback beside a total, such as {@code A: 17.5 of 20; B: nothing handed in}. */
   private String worksheetComment(Row row) {
     List<String> parts = new ArrayList<>();
-    for (int lab = 0; lab < total.labs().size(); lab++) {
-      boolean isSubmitted = row.grades().get(lab) != null;
+    for (Lab lab : total.labs()) {
+      boolean isSubmitted = row.gradeIn(lab) != null;
       String summary = isSubmitted ? weightedPointsText(row, lab) : labStatus(row, lab);
-      parts.add(total.labs().get(lab).name() + ": " + summary);
+      parts.add(lab.name() + ": " + summary);
     }
     return String.join("; ", parts);
   }

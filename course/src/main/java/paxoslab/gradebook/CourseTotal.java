@@ -3,21 +3,21 @@ package paxoslab.gradebook;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CsvTable;
 import paxoslab.course.Student;
 import paxoslab.course.scores.Grade;
+import paxoslab.course.versions.UploadPlanner.Upload;
 
 /**
  * The grade table of a course with several labs: a row per student, with a weighted total.
  *
- * @param labs the course's labs, in order; an {@code int lab} parameter is an index into this list
+ * @param labs the course's labs, in order
  */
 public record CourseTotal(List<Lab> labs, List<Row> rows) {
   /** The cell for a grade that is on hold until the staff decide something. */
@@ -41,78 +41,75 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
   /**
    * One student.
    *
-   * @param grades one per lab; null where nothing was submitted
+   * @param grades by the names of the labs that they submitted
    */
-  public record Row(Student student, List<@Nullable Grade> grades) {
+  public record Row(Student student, Map<String, Grade> grades) {
+    @Nullable Grade gradeIn(Lab lab) {
+      return grades.get(lab.name);
+    }
+
     /**
      * False while a grade is on hold or the student's identity is unclear, because the total could
      * be wrong.
      */
     public boolean isFinal() {
-      return student.holds().isEmpty()
-          && grades.stream().filter(Objects::nonNull).allMatch(Grade::isFinal);
+      return student.holds().isEmpty() && grades.values().stream().allMatch(Grade::isFinal);
     }
 
     public boolean isEmpty() {
-      return grades.stream().allMatch(Objects::isNull);
+      return grades.isEmpty();
     }
   }
 
-  /** This table with only the named labs. */
-  public CourseTotal restrictedTo(List<String> names) {
-    List<Integer> indices =
-        IntStream.range(0, labs.size())
-            .filter(i -> names.contains(labs.get(i).name))
-            .boxed()
-            .toList();
+  /** This table with only the labs whose sum an assignment gets. */
+  public CourseTotal restrictedTo(Upload upload) {
+    if (upload.isTotal()) {
+      return this;
+    }
+    List<Row> restricted = new ArrayList<>();
+    for (Row row : rows) {
+      Map<String, Grade> grades = new HashMap<>(row.grades);
+      grades.keySet().retainAll(upload.labs());
+      restricted.add(new Row(row.student, grades));
+    }
     return new CourseTotal(
-        indices.stream().map(labs::get).toList(),
-        rows.stream()
-            .map(row -> new Row(row.student, indices.stream().map(row.grades::get).toList()))
-            .toList());
+        labs.stream().filter(lab -> upload.labs().contains(lab.name)).toList(), restricted);
   }
 
-  /** A student's weighted points for a lab; empty if they have no grade in it. */
-  Optional<BigDecimal> weightedPoints(Row row, int lab) {
-    Grade grade = row.grades().get(lab);
+  /** A student's weighted points for a lab; 0 without a submission. */
+  private static BigDecimal weightedPoints(Row row, Lab lab) {
+    Grade grade = row.gradeIn(lab);
     if (grade == null) {
-      return Optional.empty();
+      return BigDecimal.ZERO;
     }
-    int maxPoints = Math.max(1, grade.result().points());
-    return Optional.of(
-        grade
-            .score()
-            .multiply(labs.get(lab).weight())
-            .divide(BigDecimal.valueOf(maxPoints), 2, RoundingMode.HALF_UP));
+    BigDecimal maxPoints = BigDecimal.valueOf(Math.max(1, grade.result().points()));
+    return grade.score().multiply(lab.weight).divide(maxPoints, 2, RoundingMode.HALF_UP);
   }
 
-  /** The sum over all labs. A lab without a submission counts as 0. */
+  /** The sum over all labs. */
   public BigDecimal total(Row row) {
-    BigDecimal total = BigDecimal.ZERO;
-    for (int lab = 0; lab < labs.size(); lab++) {
-      total = total.add(weightedPoints(row, lab).orElse(BigDecimal.ZERO));
-    }
-    return total;
+    return sum(lab -> weightedPoints(row, lab));
+  }
+
+  private BigDecimal sum(Function<Lab, BigDecimal> points) {
+    return labs.stream().map(points).reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 
   /**
    * True if a lab already counts for a student: they submitted it, or it has no future due date.
    */
-  boolean isSubmittedOrDue(Row row, int lab) {
-    return row.grades().get(lab) != null || labs.get(lab).futureDueDay() == null;
+  static boolean isSubmittedOrDue(Row row, Lab lab) {
+    return row.gradeIn(lab) != null || lab.futureDueDay == null;
   }
 
   /** The most points that a student can have so far. */
   BigDecimal maxPointsSoFar(Row row) {
-    return IntStream.range(0, labs.size())
-        .filter(lab -> isSubmittedOrDue(row, lab))
-        .mapToObj(lab -> labs.get(lab).weight())
-        .reduce(BigDecimal.ZERO, BigDecimal::add);
+    return sum(lab -> isSubmittedOrDue(row, lab) ? lab.weight : BigDecimal.ZERO);
   }
 
   /** The maximum total at the end of the course. */
   public BigDecimal maxPoints() {
-    return labs.stream().map(Lab::weight).reduce(BigDecimal.ZERO, BigDecimal::add);
+    return sum(Lab::weight);
   }
 
   /** The headings after the student's column: each lab, then the total. */
@@ -126,21 +123,25 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
   /** A row's cells under {@link #headings}; empty where nothing was submitted. */
   public List<String> cells(Row row) {
     List<String> cells = new ArrayList<>();
-    for (int lab = 0; lab < labs.size(); lab++) {
-      Grade grade = row.grades().get(lab);
-      boolean isOpen = grade != null && !grade.isFinal();
-      cells.add(isOpen ? OPEN : weightedPoints(row, lab).map(CourseTotal::formatPoints).orElse(""));
-    }
-    if (!row.isFinal()) {
-      cells.add(OPEN);
-    } else {
-      cells.add(row.isEmpty() ? "" : formatPoints(total(row)));
-    }
+    labs.forEach(lab -> cells.add(row.gradeIn(lab) == null ? "" : pointsText(row, lab)));
+    cells.add(totalText(row));
     return cells;
   }
 
-  static String formatPoints(BigDecimal points) {
-    return points.signum() == 0 ? "0" : points.stripTrailingZeros().toPlainString();
+  static String pointsText(Row row, Lab lab) {
+    Grade grade = row.gradeIn(lab);
+    return grade == null || grade.isFinal() ? formatPoints(weightedPoints(row, lab)) : OPEN;
+  }
+
+  String totalText(Row row) {
+    if (!row.isFinal()) {
+      return OPEN;
+    }
+    return row.isEmpty() ? "" : formatPoints(total(row));
+  }
+
+  private static String formatPoints(BigDecimal points) {
+    return points.stripTrailingZeros().toPlainString();
   }
 
   CsvTable csv() {

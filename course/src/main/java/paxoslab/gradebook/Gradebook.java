@@ -197,7 +197,6 @@ public record Gradebook(
       throws IOException {
     PlatformResults platforms = new PlatformResults(rubric, studentAudience());
     Map<String, String> texts = new LinkedHashMap<>();
-
     for (Grade grade : Grade.bySubmission(grades)) {
       String name = grade.name();
       switch (format) {

@@ -44,7 +44,8 @@ record GradesCsv(CourseRubric rubric) {
       row.put("name", grade.student().name());
       row.put("email", grade.student().email());
       row.put("status", result.status().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-      row.put("score", score(grade));
+      // Empty for an open grade, so that staff who enter grades by hand don't mistake it for a 0.
+      row.put("score", grade.scoreOr(""));
       row.put("earned", grade.safety().earned());
       row.put("points", result.points());
       row.put("days late", grade.daysLate());
@@ -62,13 +63,6 @@ record GradesCsv(CourseRubric rubric) {
       table.row(header.stream().map(name -> row.getOrDefault(name, "").toString()).toList());
     }
     return table;
-  }
-
-  /**
-   * Empty for a grade on hold, so that staff who enter grades manually don't mistake it for a 0.
-   */
-  private static String score(Grade grade) {
-    return grade.isFinal() ? grade.scoreText() : "";
   }
 
   /** A table for importing into Canvas's gradebook. */

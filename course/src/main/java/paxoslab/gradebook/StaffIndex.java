@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.PartResult;
@@ -96,7 +97,11 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
             .filter(grade -> grade.result().status() != Status.GRADED)
             .map(
                 grade ->
-                    "<li>" + link(grade) + ": " + GradeHtml.escape(grade.comment()) + "</li>\n")
+                    "<li>"
+                        + link(grade.name())
+                        + ": "
+                        + GradeHtml.escape(grade.comment())
+                        + "</li>\n")
             .collect(Collectors.joining());
     return items.isEmpty() ? "" : alertSection("Not graded in full", "<ul>\n" + items + "</ul>");
   }
@@ -173,7 +178,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
    * verify.
    */
   private String violatedRules() {
-    Map<String, Map<String, Grade>> violatorsByRule = new TreeMap<>();
+    Map<String, Set<String>> violatorsByRule = new TreeMap<>();
     Map<String, String> descriptions = new HashMap<>();
     Set<String> attested = new HashSet<>();
     for (Grade grade : grades) {
@@ -181,8 +186,8 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
         PartFailure failure = part.failure();
         if (failure != null) {
           violatorsByRule
-              .computeIfAbsent(failure.rule(), rule -> new TreeMap<>())
-              .put(grade.name(), grade);
+              .computeIfAbsent(failure.rule(), rule -> new TreeSet<>())
+              .add(grade.name());
           descriptions.put(failure.rule(), failure.sentence());
           if (failure.attested()) {
             attested.add(failure.rule());
@@ -195,7 +200,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
     HtmlTable table = new HtmlTable(/* cssClass= */ "bars", "rule", "violated by", "submissions");
     for (var rule : mostViolatedFirst) {
       String id = rule.getKey();
-      Collection<Grade> violators = rule.getValue().values();
+      Set<String> violators = rule.getValue();
       String links =
           violators.stream()
               .map(StaffIndex::link)
@@ -214,19 +219,24 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
     HtmlTable table = new HtmlTable(/* cssClass= */ "submissions", "submission", "result", "score");
     for (Grade grade : grades) {
       String name = grade.student().name().equals(grade.name()) ? "" : grade.student().name();
-      List<Grade> members = grade.teamIn(studentGrades);
+      String scores =
+          grade.teamIn(studentGrades).stream()
+              .map(member -> member.scoreOr(CourseTotal.OPEN))
+              .distinct()
+              .collect(Collectors.joining(" or "));
       table.addRow(
-          link(grade) + (name.isEmpty() ? "" : "<small>" + GradeHtml.escape(name) + "</small>"),
+          link(grade.name())
+              + (name.isEmpty() ? "" : "<small>" + GradeHtml.escape(name) + "</small>"),
           grade.safety().isUnsafe()
               ? HtmlTable.withSubtitle(grade.comment(), grade.safety().describe())
               : GradeHtml.escape(grade.comment()),
-          (grade.isFinal() ? GradeText.scores(members) : "open") + " / " + grade.result().points());
+          scores + " / " + grade.result().points());
     }
     return table.html();
   }
 
-  private static String link(Grade grade) {
+  private static String link(String submission) {
     return "<a href=\"staff/%s.html\">%s</a>"
-        .formatted(GradeHtml.urlEncode(grade.name()), GradeHtml.escape(grade.name()));
+        .formatted(GradeHtml.urlEncode(submission), GradeHtml.escape(submission));
   }
 }

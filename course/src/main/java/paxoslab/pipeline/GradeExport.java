@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import paxoslab.course.Hold;
 import paxoslab.course.Student;
 import paxoslab.course.people.CanvasGroups;
@@ -198,7 +197,6 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
       Course course, List<LabGrades> labs, FolderContents contents, List<Upload> uploads) {
     CoursePeople people = contents.facts.people;
     Map<Integer, Map<String, Grade>> byPerson = new LinkedHashMap<>();
-
     Map<Integer, List<Hold>> holds = new HashMap<>();
     for (LabGrades lab : labs) {
       for (Student student : lab.outcome().heldWithoutGrade()) {
@@ -214,11 +212,9 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     List<CourseTotal.Row> rows = new ArrayList<>();
     for (Student student : people.students(byPerson.keySet())) {
       Map<String, Grade> byLab = byPerson.getOrDefault(student.person(), Map.of());
-      List<@Nullable Grade> row = new ArrayList<>();
-      course.labs().forEach(lab -> row.add(byLab.get(lab.key())));
       rows.add(
           new CourseTotal.Row(
-              student.withHolds(holds.getOrDefault(student.person(), List.of())), row));
+              student.withHolds(holds.getOrDefault(student.person(), List.of())), byLab));
     }
     List<CourseTotal.Lab> columns = new ArrayList<>();
     for (CourseLab lab : course.labs()) {
@@ -249,9 +245,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     List<CourseTotal.Row> rows = new ArrayList<>(total.rows());
     for (Upload upload : uploads) {
       if (upload.labs().size() != 1) {
-        Map<Integer, List<Hold>> holds =
-            guard.check(
-                upload.sheet(), upload.isTotal() ? total : total.restrictedTo(upload.labs()));
+        Map<Integer, List<Hold>> holds = guard.check(upload.sheet(), total.restrictedTo(upload));
         rows.replaceAll(
             row ->
                 new CourseTotal.Row(

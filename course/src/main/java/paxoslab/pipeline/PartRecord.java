@@ -1,12 +1,8 @@
 package paxoslab.pipeline;
 
-import com.google.gson.JsonParseException;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.course.CourseException;
 import paxoslab.course.DownloadEntry;
-import paxoslab.course.InstantJson;
 import paxoslab.course.grading.Shard;
+import paxoslab.course.results.JsonRecord;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.InspectedSubmission;
@@ -153,9 +149,7 @@ public record PartRecord(
   }
 
   private void write(ResultFolder folder) throws IOException {
-    WholeFile.writeDurably(
-        folder.root().resolve(FILE),
-        InstantJson.GSON.toJson(this).getBytes(StandardCharsets.UTF_8));
+    new JsonRecord<>(folder, FILE, PartRecord.class).write(this);
   }
 
   /** Makes a shard's folder an ordinary results folder. */
@@ -165,23 +159,12 @@ public record PartRecord(
 
   /** Reads a folder's record; empty if it is damaged or absent. */
   public static Optional<PartRecord> read(ResultFolder folder) throws IOException {
-    Path file = folder.fileToRead(FILE);
-    if (!Files.isRegularFile(file)) {
-      return Optional.empty();
+    JsonRecord<PartRecord> file = new JsonRecord<>(folder, FILE, PartRecord.class);
+    Optional<PartRecord> saved = file.read(part -> part.version > VERSION || part.hasAllFields());
+    if (saved.isPresent() && saved.get().version > VERSION) {
+      throw new CourseException(file.path() + " was written by a newer version; update Paxos Lab");
     }
-    PartRecord parsed;
-    try {
-      parsed = InstantJson.GSON.fromJson(Files.readString(file), PartRecord.class);
-    } catch (JsonParseException | DateTimeException | CharacterCodingException e) {
-      parsed = null;
-    }
-    if (parsed != null && parsed.version > VERSION) {
-      throw new CourseException(file + " was written by a newer version; update Paxos Lab");
-    } else if (parsed == null || !parsed.hasAllFields()) {
-      folder.userFiles().addDamaged(file);
-      return Optional.empty();
-    }
-    return Optional.of(parsed);
+    return saved;
   }
 
   private boolean hasAllFields() {

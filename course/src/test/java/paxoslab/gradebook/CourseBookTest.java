@@ -7,7 +7,6 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -31,7 +30,7 @@ class CourseBookTest {
   private static CourseTotal.Row row(String name, String id) {
     Student student = Student.undated(id, name, "", id, "", "", "");
     Grade grade = Grade.of(Graded.result(id), student, Graded.rubric(Hints.FULL), List.of());
-    return new CourseTotal.Row(student, List.of(grade));
+    return new CourseTotal.Row(student, Map.of("A", grade));
   }
 
   private void write(List<Worksheet> worksheets, CourseTotal.Row... rows) throws IOException {
@@ -67,14 +66,14 @@ class CourseBookTest {
   @Test
   void labThatIsNotDueYetSaysSoAndCostsNothing() throws IOException {
     CourseTotal.Row ada = row("Ada", "17");
-    List<Grade> grades = Arrays.asList(ada.grades().get(0), null, null);
+
     CourseTotal total =
         new CourseTotal(
             List.of(
                 new CourseTotal.Lab("A", "Part A", BigDecimal.TEN, null),
                 new CourseTotal.Lab("B", "Part B", BigDecimal.TEN, null),
                 new CourseTotal.Lab("D", "Part D", BigDecimal.TEN, "28 February 2027")),
-            List.of(new CourseTotal.Row(ada.student(), grades)));
+            List.of(ada));
 
     var unused =
         new CourseBook(

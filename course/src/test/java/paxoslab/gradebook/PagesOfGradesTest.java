@@ -23,6 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.DateNotes;
+import paxoslab.course.Hold;
 import paxoslab.course.Student;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseRubric;
@@ -70,6 +71,15 @@ class PagesOfGradesTest {
 
   private static Instant before() {
     return Graded.DUE.minusSeconds(1);
+  }
+
+  @Test
+  void staffIndexShowsNoScoreForAPartnerWhoseGradeIsOpen() {
+    CourseRubric rubric = Graded.rubric(Hints.FULL);
+    Grade punctual = Graded.grade(Graded.result("team"), rubric, null);
+    Grade held = punctual.withHolds(List.of(new Hold(Hold.Reason.NO_DEADLINE)));
+
+    assertThat(new StaffIndex(rubric, List.of(punctual, held)).page()).contains("5 or open / 20");
   }
 
   @Test
@@ -314,8 +324,7 @@ class PagesOfGradesTest {
     for (int free : List.of(1, 0)) {
       Student student =
           Student.undated(NAME, "Free " + free, "", "", "", "", "")
-              .withDates(Graded.DUE.plusSeconds(9), null, DateNotes.NONE)
-              .withSubmissionDetails(free, "");
+              .withDetails(Graded.DUE.plusSeconds(9), null, free, "", DateNotes.NONE);
       grades.add(Grade.of(Graded.result(NAME), student, rubric, List.of()));
     }
     new Gradebook(

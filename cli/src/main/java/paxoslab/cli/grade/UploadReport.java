@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
@@ -66,9 +65,9 @@ record UploadReport(
         uploads.stream().filter(upload -> upload.sheet().platform() == platform).toList();
     List<String> missing =
         new ArrayList<>(
-            IntStream.range(0, total.labs().size())
-                .filter(lab -> total.rows().stream().anyMatch(row -> row.grades().get(lab) != null))
-                .mapToObj(lab -> total.labs().get(lab).name())
+            total.labs().stream()
+                .map(CourseTotal.Lab::name)
+                .filter(lab -> total.rows().stream().anyMatch(row -> row.grades().containsKey(lab)))
                 .filter(
                     lab ->
                         platformUploads.stream().noneMatch(upload -> upload.labs().contains(lab)))

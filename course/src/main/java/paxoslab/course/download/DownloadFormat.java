@@ -120,7 +120,8 @@ public enum DownloadFormat {
       "Sakai download", "(?<name>.+) \\(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}\\)") {
     @Override
     ParsedEntry parseMatch(Matcher match) {
-      return ParsedEntry.undatedUpload(submissionOnly(match.group()), /* fileName= */ null);
+      return ParsedEntry.undatedUpload(
+          studentWithoutIds(match.group(), /* name= */ ""), /* fileName= */ null);
     }
   },
 
@@ -165,7 +166,7 @@ public enum DownloadFormat {
     @Override
     ParsedEntry parseMatch(Matcher match) {
       boolean isArchiveOrSource = match.group("end") != null || Intake.isArchive(match.group());
-      DownloadEntry student = submissionOnly(match.group("name"));
+      DownloadEntry student = studentWithoutIds(match.group("name"), /* name= */ "");
       return ParsedEntry.undatedUpload(student, isArchiveOrSource ? match.group() : null);
     }
   };
@@ -205,11 +206,6 @@ public enum DownloadFormat {
 
   /** Interprets a name that matches this platform's pattern; null if it is still not one of its. */
   abstract @Nullable ParsedEntry parseMatch(Matcher match);
-
-  /** Creates a student of whom only the submission's name is known. */
-  private static DownloadEntry submissionOnly(String submission) {
-    return studentWithoutIds(submission, /* name= */ "");
-  }
 
   private static DownloadEntry studentWithoutIds(String submission, String name) {
     return student(submission, name, /* id= */ "", /* login= */ "", /* replyTo= */ "");

@@ -1,7 +1,6 @@
 package paxoslab.course.people;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -14,10 +13,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVPrinter;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
+import paxoslab.course.CsvTable;
 import paxoslab.course.DateNotes;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterTable;
@@ -86,32 +84,31 @@ public final class Roster {
     return new Roster(numbered, isComplete);
   }
 
-  public byte[] toCsv() throws IOException {
-    StringBuilder text = new StringBuilder();
-    try (CSVPrinter rows = new CSVPrinter(text, CSVFormat.DEFAULT)) {
-      Stream<String> columns =
-          Stream.of(RosterColumn.values())
-              .filter(column -> !READ_ONLY.contains(column))
-              .map(column -> column.name().toLowerCase(Locale.ROOT));
-      rows.printRecord(Stream.concat(columns, DateNotes.COLUMNS.stream()));
-      for (Student student : students) {
-        Stream<Object> cells =
-            Stream.of(
-                student.submission(),
-                student.name(),
-                student.email(),
-                student.id(),
-                student.sisId(),
-                student.login(),
-                student.section(),
-                Objects.toString(student.submitted(), ""),
-                Objects.toString(student.due(), ""),
-                Objects.toString(student.lateDays(), ""),
-                student.replyTo());
-        rows.printRecord(Stream.concat(cells, student.dateNotes().cells().stream()));
-      }
+  public byte[] toCsv() {
+    Stream<String> columns =
+        Stream.of(RosterColumn.values())
+            .filter(column -> !READ_ONLY.contains(column))
+            .map(column -> column.name().toLowerCase(Locale.ROOT));
+    CsvTable table =
+        new CsvTable().row(Stream.concat(columns, DateNotes.COLUMNS.stream()).toList());
+    for (Student student : students) {
+      Stream<String> cells =
+          Stream.of(
+              student.submission(),
+              student.name(),
+              student.email(),
+              student.id(),
+              student.sisId(),
+              student.login(),
+              student.section(),
+              Objects.toString(student.submitted(), ""),
+              Objects.toString(student.due(), ""),
+              Objects.toString(student.lateDays(), ""),
+              student.replyTo());
+      table.row(
+          Stream.concat(cells, student.dateNotes().cells().stream()).toList(), column -> true);
     }
-    return text.toString().getBytes(StandardCharsets.UTF_8);
+    return table.bytes();
   }
 
   /** Reads what {@link #toCsv} wrote. */

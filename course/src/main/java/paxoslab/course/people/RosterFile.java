@@ -264,13 +264,12 @@ public record RosterFile(
                         location + "no submission and no name; write the submission's name"));
     return Student.undated(
             submission, shownName, email, id, sisId, login, cells.apply(RosterColumn.SECTION))
-        .withDates(
+        .withDetails(
             parseTime(cells.apply(RosterColumn.SUBMITTED), location + "submitted", zone),
             parseTime(cells.apply(RosterColumn.DUE), location + "due", zone),
-            DateNotes.NONE)
-        .withSubmissionDetails(
             parseLateDays(cells.apply(RosterColumn.LATE_DAYS), location),
-            cells.apply(RosterColumn.REPLY_TO));
+            cells.apply(RosterColumn.REPLY_TO),
+            DateNotes.NONE);
   }
 
   /**

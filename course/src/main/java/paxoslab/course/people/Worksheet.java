@@ -415,7 +415,7 @@ public record Worksheet(
             /* sisId= */ "",
             /* login= */ "",
             /* section= */ "")
-        .withSubmissionDetails(lateDays(row), /* replyPrefix= */ "");
+        .withDetails(null, null, lateDays(row), /* replyPrefix= */ "", DateNotes.NONE);
   }
 
   /**
@@ -444,8 +444,7 @@ public record Worksheet(
     Instant due = RosterFile.parseTime(addedCell(row, RosterColumn.DUE), location + "due", zone);
     return new RosterEntry(
         Student.undated(/* submission= */ "", name, /* email= */ "", id(row), sisId, login, section)
-            .withDates(submitted, due, DateNotes.NONE)
-            .withSubmissionDetails(lateDays(row), /* replyPrefix= */ ""),
+            .withDetails(submitted, due, lateDays(row), /* replyPrefix= */ "", DateNotes.NONE),
         /* groups= */ List.of());
   }
 

@@ -1,14 +1,15 @@
 package paxoslab.course.results;
 
-import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.util.Optional;
 import java.util.function.Predicate;
+import paxoslab.course.InstantJson;
 import paxoslab.util.files.WholeFile;
 
 /** A hidden JSON file in a results folder, which the grader can do without if it is damaged. */
@@ -26,8 +27,8 @@ public record JsonRecord<T>(ResultFolder folder, String name, Class<T> type) {
     }
     T content;
     try {
-      content = new Gson().fromJson(Files.readString(file), type);
-    } catch (JsonParseException | CharacterCodingException e) {
+      content = InstantJson.GSON.fromJson(Files.readString(file), type);
+    } catch (JsonParseException | DateTimeException | CharacterCodingException e) {
       content = null;
     }
     if (content == null || !isComplete.test(content)) {
@@ -42,7 +43,7 @@ public record JsonRecord<T>(ResultFolder folder, String name, Class<T> type) {
   }
 
   public byte[] bytes(T content) {
-    return (new Gson().toJson(content) + "\n").getBytes(StandardCharsets.UTF_8);
+    return (InstantJson.GSON.toJson(content) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   public void write(T content) throws IOException {

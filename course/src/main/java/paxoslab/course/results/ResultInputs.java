@@ -24,12 +24,8 @@ public record ResultInputs(
     String submission,
     @Nullable String base) {
 
-  public ResultInputs withRubric(String digest) {
-    return new ResultInputs(lab, digest, secret, lessons, submission, base);
-  }
-
-  public ResultInputs withTests(List<String> ids) {
-    return new ResultInputs(lab, rubric, secret, String.join(" ", ids), submission, base);
+  public ResultInputs withTests(List<String> ids, String digest) {
+    return new ResultInputs(lab, digest, secret, String.join(" ", ids), submission, base);
   }
 
   public List<String> lessonIds() {

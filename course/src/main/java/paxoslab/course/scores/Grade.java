@@ -134,6 +134,11 @@ public record Grade(
     return score().toPlainString();
   }
 
+  /** The score, or this text while the grade is open. */
+  public String scoreOr(String open) {
+    return isFinal() ? scoreText() : open;
+  }
+
   public int partsPassed() {
     return (int) result.parts().stream().filter(PartResult::passed).count();
   }
@@ -170,8 +175,7 @@ public record Grade(
 
   /** Formats a number with one decimal, omitting ".0". */
   private static String formatTenths(double value) {
-    long tenths = Math.round(value * 10);
-    return tenths % 10 == 0 ? String.valueOf(tenths / 10) : tenths / 10 + "." + tenths % 10;
+    return BigDecimal.valueOf(Math.round(value * 10), 1).stripTrailingZeros().toPlainString();
   }
 
   public String comment() {

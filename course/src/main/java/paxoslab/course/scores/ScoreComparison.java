@@ -81,7 +81,7 @@ public record ScoreComparison(
   private static Optional<ScoreComparison> compare(
       @Nullable GradeResult oldResult, Baseline before, Grade grade) {
     if (oldResult == null) {
-      return Optional.of(new ScoreComparison(grade.name(), null, score(grade), List.of()));
+      return Optional.of(new ScoreComparison(grade.name(), null, grade.scoreOr(OPEN), List.of()));
     }
     List<String> changedParts = describeChangedParts(oldResult, grade.result());
     WrittenScore written = before.scoreFor(grade).orElse(null);
@@ -92,7 +92,7 @@ public record ScoreComparison(
       newScore = String.valueOf(grade.result().earned());
     } else {
       oldScore = written.score().isEmpty() ? OPEN : written.score();
-      newScore = score(grade);
+      newScore = grade.scoreOr(OPEN);
     }
     if (changedParts.isEmpty() && oldScore.equals(newScore)) {
       return Optional.empty();
@@ -102,10 +102,6 @@ public record ScoreComparison(
             ? List.of(WrittenScore.of(grade).explainChange(written))
             : changedParts;
     return Optional.of(new ScoreComparison(grade.name(), oldScore, newScore, why));
-  }
-
-  private static String score(Grade grade) {
-    return grade.isFinal() ? grade.scoreText() : OPEN;
   }
 
   private static List<String> describeChangedParts(GradeResult before, GradeResult after) {

@@ -44,7 +44,6 @@ import paxoslab.util.files.WholeFile;
  */
 public record ScoreHistory(ResultFolder results, List<WrittenScore> previousScores) {
   private static final String HISTORY_FILE = "history.csv";
-
   private static final List<String> COLUMNS =
       List.of("time", "by", "submission", "student", "before", "score", "why");
 

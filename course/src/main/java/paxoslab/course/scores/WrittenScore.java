@@ -50,7 +50,7 @@ record WrittenScore(
     return new WrittenScore(
         grade.name(),
         List.of(student.name(), student.email(), student.id(), student.sisId(), student.login()),
-        grade.isFinal() ? grade.scoreText() : "",
+        grade.scoreOr(""),
         grade.result().earned(),
         grade.result().points(),
         grade.safety().cost(),
@@ -131,20 +131,23 @@ record WrittenScore(
       return Cause.OPEN;
     } else if (inputs == null || oldInputs == null) {
       return Cause.REGRADED;
-    } else if (maximumsSince(before) != null
-        || (earned != before.earned && !inputs.rubric().equals(oldInputs.rubric()))) {
-      return inputs.submission().equals(oldInputs.submission()) ? Cause.RUBRIC : Cause.VERSION;
-    } else if (unsafeCost != before.unsafeCost && earned == before.earned) {
-      if (inputs.equals(oldInputs)) {
-        return Cause.RUBRIC;
-      }
-      return inputs.submission().equals(oldInputs.submission()) ? Cause.REGRADED : Cause.VERSION;
-    } else if (earned == before.earned && daysLate == before.daysLate) {
+    }
+    boolean hasNewMaximum = maximumsSince(before) != null;
+    boolean hasSameTestPoints =
+        !hasNewMaximum && earned == before.earned && unsafeCost == before.unsafeCost;
+    if (hasSameTestPoints && daysLate == before.daysLate) {
       return byHand.equals(before.byHand) ? Cause.DATES : Cause.BY_HAND;
     } else if (!inputs.submission().equals(oldInputs.submission())) {
       return Cause.VERSION;
+    } else if (hasSameTestPoints) {
+      return Cause.DATES;
     }
-    return earned == before.earned ? Cause.DATES : Cause.REGRADED;
+    // With the same result, only the limit for unsafe solutions can have changed.
+    boolean hasNewRubric =
+        earned == before.earned
+            ? inputs.equals(oldInputs)
+            : !inputs.rubric().equals(oldInputs.rubric());
+    return hasNewMaximum || hasNewRubric ? Cause.RUBRIC : Cause.REGRADED;
   }
 
   static boolean isComplete(@Nullable WrittenScore saved) {

@@ -46,16 +46,14 @@ final class LabDates {
             due.map(StatedDate::unreadable).orElse(""),
             /* platformTime= */ "",
             /* lacksZone= */ false);
-    return student
-        .withDates(
-            time.map(stated -> stated.in(zone)).orElse(null),
-            due.map(stated -> stated.in(zone)).orElse(null),
-            notes)
-        .withSubmissionDetails(
-            Statement.effective(freeDays.getOrDefault(student.person(), List.of()))
-                .map(Statement::value)
-                .orElse(null),
-            version == null ? "" : version.replyTo);
+    return student.withDetails(
+        time.map(stated -> stated.in(zone)).orElse(null),
+        due.map(stated -> stated.in(zone)).orElse(null),
+        Statement.effective(freeDays.getOrDefault(student.person(), List.of()))
+            .map(Statement::value)
+            .orElse(null),
+        version == null ? "" : version.replyTo,
+        notes);
   }
 
   private Optional<Statement<StatedDate>> deadline(int person) {

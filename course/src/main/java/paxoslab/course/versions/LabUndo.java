@@ -1,12 +1,7 @@
 package paxoslab.course.versions;
 
-import com.google.gson.JsonParseException;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +11,9 @@ import paxoslab.course.InstantJson;
 import paxoslab.course.people.SubmissionIndex;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
 import paxoslab.course.results.EarlierResults;
+import paxoslab.course.results.JsonRecord;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.SubmittedVersion.State;
-import paxoslab.util.files.WholeFile;
 
 /**
  * A lab's facts before and after one command. It is saved with the results that the command
@@ -38,21 +33,16 @@ public record LabUndo(Snapshot before, Snapshot after) {
   }
 
   public static Optional<LabUndo> read(ResultFolder folder) throws IOException {
-    Path file = folder.root().resolve(EarlierResults.UNDO_FILE);
-    if (!Files.isRegularFile(file)) {
-      return Optional.empty();
+    JsonRecord<LabUndo> file = new JsonRecord<>(folder, EarlierResults.UNDO_FILE, LabUndo.class);
+    Optional<LabUndo> saved = file.read();
+    if (saved.isEmpty() && Files.isRegularFile(file.path())) {
+      throw new CourseException(file.path() + " is damaged; take it from a backup, or delete it");
     }
-    try {
-      return Optional.ofNullable(InstantJson.GSON.fromJson(Files.readString(file), LabUndo.class));
-    } catch (JsonParseException | DateTimeException | CharacterCodingException e) {
-      throw new CourseException(file + " is damaged; take it from a backup, or delete it");
-    }
+    return saved;
   }
 
   public void save(ResultFolder folder) throws IOException {
-    WholeFile.writeDurably(
-        folder.root().resolve(EarlierResults.UNDO_FILE),
-        InstantJson.GSON.toJson(this).getBytes(StandardCharsets.UTF_8));
+    new JsonRecord<>(folder, EarlierResults.UNDO_FILE, LabUndo.class).write(this);
   }
 
   /** Takes the command back. What later commands recorded about other files and dates stays. */

@@ -9,6 +9,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import paxoslab.course.DateNotes;
 import paxoslab.course.Student;
 
 class LatePolicyTest {
@@ -99,7 +100,8 @@ class LatePolicyTest {
   }
 
   private static Student withFreeDays(int days) {
-    return Student.undated("ada", "Ada", "", "", "", "", "").withSubmissionDetails(days, "");
+    return Student.undated("ada", "Ada", "", "", "", "", "")
+        .withDetails(null, null, days, "", DateNotes.NONE);
   }
 
   @Test
