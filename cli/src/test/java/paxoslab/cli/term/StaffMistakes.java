@@ -15,7 +15,7 @@ import paxoslab.cli.term.TermDownload.Line;
 
 /** Wrong commands and wrong rosters. */
 record StaffMistakes(ModelledResults results, TermConsole console, Random random) {
-  private static final Pattern UNDO = Pattern.compile("(\\S*earlier\\S\\d+) .*--merge");
+  private static final Pattern UNDO = Pattern.compile("--merge (\\S*earlier\\S\\d+)");
 
   /** Grades a download as another lab, and runs the printed undo. The model sees neither. */
   void gradeUnderWrongLab(TermDownload download, TermDownload ofOtherLab) throws IOException {
