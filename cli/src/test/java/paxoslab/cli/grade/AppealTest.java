@@ -25,10 +25,10 @@ class AppealTest {
     folder = new GradingFolder(root);
   }
 
-  private void runPrintedCommand(String output) {
+  private void runPrintedCommand(int status, String output) {
     Matcher command = Pattern.compile("(?m)\\./lab grade (.*)$").matcher(output);
     assertThat(command.find()).as(output).isTrue();
-    folder.grade(0, command.group(1));
+    folder.grade(status, command.group(1));
   }
 
   @Test
@@ -47,6 +47,7 @@ class AppealTest {
 
   @Test
   void appealNeedsNeitherTheLabNorItsTestsNorTheSecret() throws IOException {
+    folder.removePenalty();
     HandedIn.store(root.resolve("in"), "ada");
     folder.gradeWithSecret("hush", 0, "--in in --lab B --only K01 --out r");
     String before = folder.read("r/grades.csv");
@@ -56,7 +57,7 @@ class AppealTest {
     String output = folder.grade(0, "--out r");
     assertThat(folder.read("r/grades.csv")).isNotEqualTo(before);
     folder.write("r/changes.csv", "student,points,reason\n");
-    runPrintedCommand(output);
+    runPrintedCommand(0, output);
 
     assertThat(folder.read("r/grades.csv")).isEqualTo(before);
   }
@@ -83,13 +84,13 @@ class AppealTest {
     folder.write(
         "roster.csv", "submission,submitted\nada,2020-10-28T10:00Z\nbob,2020-10-28T10:00Z\n");
     folder.grade(0, "--in one --roster roster.csv --out r" + lab);
-    folder.grade(0, "--in two --out r" + lab);
+    folder.give(0, "submission,submitted|bob,2020-10-28T11:00Z", "--in two --lab A");
     String before = folder.read("r/grades.csv");
     folder.write(
         "roster.csv", folder.read("roster.csv").replace("ada,2020-10-28", "ada,2020-10-31"));
 
     runPrintedCommand(
-        folder.grade(0, "--in three --roster roster.csv --regrade ada --out r" + lab));
+        0, folder.grade(0, "--in three --roster roster.csv --regrade ada --lab A --out r"));
 
     assertThat(folder.read("r/grades.csv")).isEqualTo(before);
   }
@@ -97,27 +98,33 @@ class AppealTest {
   @ParameterizedTest
   @ValueSource(strings = {"", " --lab A"})
   void undoRestoresResultsThatWereRepricedAndReplaced(String lab) throws IOException {
+    folder.removePenalty();
     folder.handIn("in", "ada");
     HandedIn.promiseBreaker(root.resolve("in"), "bob");
     folder.grade(0, "--in in --out r" + lab);
     String before = folder.read("r/grades.csv");
     HandedIn.promiseBreaker(root.resolve("new"), "ada");
     String cheaper = "\"A\", \"lessons\": [{\"id\": \"A01\", \"points\": 1}],";
-    folder.write("course.json", folder.read("course.json").replace("\"A\",", cheaper));
+    String course = folder.read("course.json");
+    folder.write("course.json", course.replace("\"A\",", cheaper));
 
-    runPrintedCommand(folder.grade(0, "--in new --regrade ada --out r" + lab));
+    // The restored results have the old points, so they are held until the course has too.
+    runPrintedCommand(1, folder.grade(0, "--in new --regrade ada --lab A --out r"));
+    folder.write("course.json", course);
+    folder.grade(0, "--out r");
 
     assertThat(folder.read("r/grades.csv")).isEqualTo(before);
   }
 
   @Test
   void compareInACourseAcceptsThePrintedBackupFolder() throws IOException {
+    folder.removePenalty();
     folder.handIn("in", "ada");
     folder.grade(0, "--in in --out r");
     HandedIn.promiseBreaker(root.resolve("new"), "ada");
     Matcher option =
         Pattern.compile("--compare \\S+")
-            .matcher(folder.grade(0, "--in new --regrade ada --out r"));
+            .matcher(folder.grade(0, "--in new --regrade ada --lab A --out r"));
     assertThat(option.find()).isTrue();
 
     assertThat(folder.grade(0, "--out r " + option.group()))
