@@ -119,21 +119,17 @@ public final class Digests {
 
   /**
    * A digest of a submitted file, or of the relevant names and contents in a directory. It ignores
-   * version control metadata, which changes without a new submission.
+   * version control metadata, which changes without a new submission, and doesn't follow links.
    */
   public static String ofSubmission(Path path) {
-    return ofTree(
-        path,
-        file -> file.toString().isEmpty() || Intake.isSourceOrSupportedArchive(file.toString()));
-  }
-
-  /** A digest of file names and contents. Skips hidden folders and doesn't follow links. */
-  static String ofTree(Path path, Predicate<Path> isIncluded) {
     try {
       MessageDigest digest = DigestUtils.getSha256Digest();
       List<Path> files =
           Folders.files(path).stream()
-              .filter(file -> isIncluded.test(path.relativize(file)))
+              .filter(
+                  file ->
+                      file.equals(path)
+                          || Intake.isSourceOrSupportedArchive(path.relativize(file).toString()))
               .limit(MAX_FILES)
               .toList();
       for (Path file : files) {

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile.Fields;
-import paxoslab.course.rubric.TestPoints.Source;
 import paxoslab.runner.LessonMethod;
 
 /**
@@ -71,8 +70,8 @@ record PointsCheck(Fields settings, CourseRubric rubric, LabPoints points) {
         return;
       }
     }
-    int fixedPoints = covered.only(test -> test.source() != Source.TOPIC).maximum();
-    boolean isShared = covered.tests().stream().anyMatch(test -> test.source() == Source.TOPIC);
+    int fixedPoints = covered.only(test -> !test.sharesTopicTotal()).maximum();
+    boolean isShared = covered.tests().stream().anyMatch(TestPoints::sharesTopicTotal);
     boolean isReached = isShared ? fixedPoints <= topic.points() : fixedPoints == topic.points();
     if (!isReached && !covered.tests().isEmpty()) {
       entry.reportError(

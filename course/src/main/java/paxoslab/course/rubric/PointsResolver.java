@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import paxoslab.course.rubric.CourseRubric.Stage;
 import paxoslab.course.rubric.CourseRubric.TestSettings;
-import paxoslab.course.rubric.TestPoints.Source;
 import paxoslab.course.rubric.TestPoints.Standing;
 import paxoslab.runner.LessonMethod;
 import paxoslab.scenario.Bounds;
@@ -59,7 +58,6 @@ final class PointsResolver {
   private TestPoints describe(LessonMethod test) {
     TestSettings settings = rubric.settingsOf(test.id());
     int points = orDefault(settings.points(), shares.getOrDefault(test.id(), test.points()));
-    Source unlisted = shares.containsKey(test.id()) ? Source.TOPIC : Source.ANNOTATION;
     int visiblePoints = points * (100 - rubric.secret().share()) / 100;
     LessonMethod configured = configure(test, points, settings);
     return new TestPoints(
@@ -69,7 +67,7 @@ final class PointsResolver {
         standing(test),
         test.isWithheld() || settings.visibility() == Visibility.HIDDEN,
         stagesOf(test).stream().map(Stage::name).toList(),
-        settings.points() == null ? unlisted : Source.LESSONS);
+        shares.containsKey(test.id()));
   }
 
   private LessonMethod configure(LessonMethod test, int points, TestSettings settings) {
