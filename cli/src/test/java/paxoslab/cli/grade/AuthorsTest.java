@@ -63,6 +63,24 @@ class AuthorsTest {
     assertThat(folder.scores("r/labs/B")).isEqualTo("Ann 600, Dee 600");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"--lab B", "--lab B --in two"})
+  void singleAuthorIsNotTakenFromAnotherLab(String remedy) throws IOException {
+    folder.removePenalty();
+    folder.give(0, "login,name|ann,Ann Ash|bob,Bob Birch", "");
+    folder.upload("one/untitled/", 1000);
+    folder.upload("one/bob/", 1000);
+    folder.give(0, "submission,login|untitled,ann|bob,bob", "--lab A --in one");
+    folder.upload("two/untitled/", 400, 600);
+    folder.upload("two/bob/", 400, 800);
+
+    folder.grade(1, "--lab B --in two --out r");
+    assertThat(folder.scores("r/labs/B")).isEqualTo("Ann Ash , Bob Birch 800");
+
+    folder.give(0, "submission,login|untitled,ann", remedy);
+    assertThat(folder.scores("r/labs/B")).isEqualTo("Ann Ash 600, Bob Birch 800");
+  }
+
   @Test
   void misnamedSubmissionHoldsItsGradeAndTheTotalsOfThoseWithoutOne() throws IOException {
     folder.give(0, CANVAS + "|Ada Ash,101,,|Bob Birch,102,,|Cy Cedar,103,,", "");
@@ -100,6 +118,19 @@ class AuthorsTest {
 
     assertThat(folder.moodleUpload("r")).isEqualTo("Ann 1000, Bob 600, Cyd 300");
     assertThat(folder.moodleUpload("r/labs/A")).isEmpty();
+  }
+
+  @Test
+  void downloadWithoutTheNamedLabLeavesNoDeadlineThere() throws IOException {
+    folder.give(0, "name|Ann", "");
+    folder.upload("one/t1/", 1000);
+    folder.write("one/t1/KvServer.java", "package paxoslab.student; class KvServer {}");
+    folder.give(0, "submission,name,submitted,due|t1,Ann,@10-28,@10-31", "--lab B --in one");
+    folder.upload("two/t1/", 1000, 600);
+
+    folder.give(0, "submission,name,submitted|t1,Ann,@11-28", "--lab B --in two");
+
+    assertThat(folder.scores("r/labs/B")).isEqualTo("Ann 600");
   }
 
   @Test

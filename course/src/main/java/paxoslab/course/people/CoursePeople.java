@@ -243,6 +243,14 @@ public final class CoursePeople {
     return known.mentions.get(mention).identifiesPerson();
   }
 
+  /** True if a submission's author is known only from a row that was given for another lab. */
+  public boolean isTakenFromLab(int author, String otherLab) {
+    String submission = known.mentions.get(author).submission();
+    return submissions.authorMentions(otherLab, submission).stream()
+            .anyMatch(known::isNamedInRoster)
+        && known.isLinkedOnlyByTable(author);
+  }
+
   public Set<Integer> unidentifiedMentions() {
     return known.unidentifiedMentions();
   }

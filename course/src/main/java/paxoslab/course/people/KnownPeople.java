@@ -135,6 +135,17 @@ final class KnownPeople {
     return isRow(mention) && mentions.get(mention).identifiesPerson();
   }
 
+  /** True for a submission's name that is somebody's only because a table lists it beside them. */
+  boolean isLinkedOnlyByTable(int mention) {
+    int person = grouping().personOf(mention);
+    SubmissionNameMatcher matcher = new SubmissionNameMatcher();
+    mentionsByPerson
+        .getOrDefault(person, List.of())
+        .forEach(own -> matcher.addWithoutSubmission(person, mentions.get(own)));
+    PersonMention name = mentions.get(mention);
+    return !name.identifiesPerson() && matcher.find(List.of(name.submission())).people().isEmpty();
+  }
+
   /** The mentions of people whom neither a roster nor a download's list of members has named. */
   Set<Integer> unidentifiedMentions() {
     regroupIfStale();

@@ -52,6 +52,10 @@ final class SubmissionNameMatcher {
     if (!mention.submission().isEmpty()) {
       put(LISTED_SUBMISSION, PersonMention.normalizeId(mention.submission()), person);
     }
+    addWithoutSubmission(person, mention);
+  }
+
+  void addWithoutSubmission(int person, PersonMention mention) {
     String email = RosterColumn.foldCase(mention.email());
     Stream.of(mention.login(), email.replaceFirst("@.*", ""), mention.sisId(), mention.id())
         .forEach(

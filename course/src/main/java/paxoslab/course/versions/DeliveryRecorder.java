@@ -77,10 +77,14 @@ public final class DeliveryRecorder {
       rosters.add(names.add(roster, /* lab= */ null, /* replacesClassList= */ rosters.isEmpty()));
     }
 
+    // If no files have the named lab, it is the wrong one, and the rosters aren't about it either.
     List<String> labs =
-        namedLab == null
-            ? facts.labs().stream().filter(lab -> !delivery.submissionsWith(lab).isEmpty()).toList()
-            : List.of(namedLab);
+        facts.labs().stream()
+            .filter(
+                lab ->
+                    (namedLab == null || namedLab.equals(lab))
+                        && !delivery.submissionsWith(lab).isEmpty())
+            .toList();
     if (labs.size() > 1 && !facts.holdsOnlyForResults) {
       rosters.forEach(roster -> requireNoDates(roster, Student::hasLabDates));
     }

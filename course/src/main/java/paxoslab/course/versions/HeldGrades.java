@@ -90,6 +90,9 @@ final class HeldGrades {
       return Optional.empty();
     } else if (canvasGroups.lacksMembers(student)) {
       return Optional.of(new Hold(Reason.UNKNOWN_GROUP));
+    } else if (!unidentified.contains(student.person())
+        && facts.labs().stream().anyMatch(lab -> people.isTakenFromLab(version.author, lab))) {
+      return Optional.of(new Hold(Reason.UNKNOWN_AUTHORS, "only another lab's roster does"));
     }
     // Without a class list, a login in the download is as good as a row.
     boolean isNamedByPlatform = !people.hasClassList() && !student.login().isEmpty();
