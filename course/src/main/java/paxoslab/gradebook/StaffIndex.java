@@ -61,7 +61,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
         grades.stream()
             .filter(grade -> grade.partsPassed() == grade.result().parts().size())
             .count();
-    String median = Grade.median(grades).map(points -> " · median " + points).orElse("");
+    String median = Grade.median(studentGrades).map(points -> " · median " + points).orElse("");
     long unsafe = grades.stream().filter(grade -> grade.safety().isUnsafe()).count();
     return "<p>%s%s · %d passed everything%s</p>\n"
         .formatted(
@@ -112,7 +112,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
 
   private String distribution() {
     int[] counts = new int[HISTOGRAM_BARS];
-    for (Grade grade : grades.stream().filter(Grade::isFinal).toList()) {
+    for (Grade grade : Grade.distinctFinal(studentGrades)) {
       int points = Math.max(1, grade.result().points());
       int bar = (int) (grade.score().doubleValue() * HISTOGRAM_BARS / points);
       counts[Math.max(0, Math.min(HISTOGRAM_BARS - 1, bar))]++;

@@ -28,6 +28,7 @@ import paxoslab.course.Student;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.scores.Grade;
+import paxoslab.course.scores.PointChange;
 import paxoslab.diagnose.Hints;
 import paxoslab.graded.GradedSuite;
 
@@ -354,6 +355,21 @@ class PagesOfGradesTest {
     assertThat(root.resolve("html/index.html")).exists();
     assertThat(root.resolve("html/a")).doesNotExist();
     assertThat(root.resolve(".written")).isDirectoryNotContaining("glob:**.partial");
+  }
+
+  @Test
+  void medianHasEachFinalScoreOfATeamOnce() throws IOException {
+    CourseRubric rubric = Graded.rubric(Hints.FULL);
+    Grade plain = Graded.grade(Graded.result(NAME), rubric, null);
+    Grade open = plain.withHolds(List.of(new Hold(Hold.Reason.NO_TIME)));
+    Grade raised =
+        Grade.of(
+            plain.result(),
+            plain.student(),
+            rubric,
+            List.of(new PointChange(BigDecimal.TEN, "appeal", "")));
+
+    assertThat(Grade.median(List.of(open, plain, plain, raised))).contains("10 of 20 points");
   }
 
   /** The maximums are 15, 4 and 2, so the points aren't comparable. */

@@ -2,10 +2,12 @@ package paxoslab.course.scores;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -143,15 +145,23 @@ public record Grade(
     return (int) result.parts().stream().filter(PartResult::passed).count();
   }
 
+  /** The final grades for statistics. A team counts once for each score that its members have. */
+  public static List<Grade> distinctFinal(List<Grade> all) {
+    Set<List<String>> seen = new HashSet<>();
+    return all.stream()
+        .filter(grade -> grade.isFinal() && seen.add(List.of(grade.name(), grade.scoreText())))
+        .toList();
+  }
+
   /**
    * The median score, such as {@code 520 of 760 points}. It is a percentage if the submissions have
    * different maximums, because their points aren't comparable then.
    *
-   * @param all the grades; those on hold are ignored
+   * @param all the grade of each student, of which the {@link #distinctFinal} count
    * @return empty if all are on hold
    */
   public static Optional<String> median(List<Grade> all) {
-    List<Grade> grades = all.stream().filter(Grade::isFinal).toList();
+    List<Grade> grades = distinctFinal(all);
     if (grades.isEmpty()) {
       return Optional.empty();
     }

@@ -119,7 +119,14 @@ public record ScoreHistory(ResultFolder results, List<WrittenScore> previousScor
       List<Grade> grades, List<Student> wholeClass, OffsetDateTime now, String user)
       throws IOException {
     Path file = results.root().resolve(HISTORY_FILE);
-    NewRows rows = new NewRows(now, user, sharedNames(wholeClass));
+    String time =
+        now.truncatedTo(ChronoUnit.SECONDS).format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
+    Set<String> logged =
+        readScores(file, "student").stream()
+            .map(WrittenScore::studentName)
+            .collect(Collectors.toSet());
+    NewRows rows =
+        new NewRows(new CsvTable(), new ArrayList<>(), time, user, sharedNames(wholeClass), logged);
     boolean hasHistory = isHistory(file);
     if (!hasHistory) {
       if (Files.exists(file)) {
@@ -163,22 +170,19 @@ public record ScoreHistory(ResultFolder results, List<WrittenScore> previousScor
     return peopleByName.keySet();
   }
 
-  /** The rows that one export appends. */
-  private static final class NewRows {
-    final CsvTable table = new CsvTable();
-
-    /** The rows that change a previously exported score. */
-    final List<ScoreChange> changes = new ArrayList<>();
-
-    final Set<String> sharedNames;
-    private final String time;
-    private final String user;
-
-    NewRows(OffsetDateTime now, String user, Set<String> sharedNames) {
-      this.sharedNames = sharedNames;
-      time = now.truncatedTo(ChronoUnit.SECONDS).format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
-      this.user = user;
-    }
+  /**
+   * The rows that one export appends.
+   *
+   * @param changes those that change a previously exported score
+   * @param loggedNames the students who have an earlier row
+   */
+  private record NewRows(
+      CsvTable table,
+      List<ScoreChange> changes,
+      String time,
+      String user,
+      Set<String> sharedNames,
+      Set<String> loggedNames) {
 
     void addNew(WrittenScore score, String why) {
       add(score.submission(), score.shownName(sharedNames), /* before= */ "", score.score(), why);
@@ -198,7 +202,9 @@ public record ScoreHistory(ResultFolder results, List<WrittenScore> previousScor
       WrittenScore current, @Nullable WrittenScore previous, NewRows rows) {
     if (previous == null || previous.isOnHold()) {
       if (!current.isOnHold()) {
-        rows.addNew(current, "first grade");
+        boolean wasGraded =
+            previous != null && rows.loggedNames.contains(previous.shownName(rows.sharedNames));
+        rows.addNew(current, wasGraded ? "no longer open" : "first grade");
       }
     } else if (!current.score().equals(previous.score())
         || current.maximumsSince(previous) != null) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.course.Hold;
 import paxoslab.course.Student;
 import paxoslab.course.Submission;
 import paxoslab.course.grading.HandedIn;
@@ -75,6 +76,21 @@ class ScoresKeptTest {
 
     assertThat(history(grade(student("Ada King", ""), "2", talked, bonus)))
         .containsExactly("Ada Lovelase,,15,first grade", "Ada King,15,20,changed by hand: bonus");
+  }
+
+  @Test
+  void gradeThatWasOpenInBetweenIsNoFirstGrade() throws IOException {
+    Grade settled = grade(student("Ada", "1"), "1");
+    Grade open = settled.withHolds(List.of(new Hold(Hold.Reason.NO_TIME)));
+    history(open);
+    history(settled);
+    history(open);
+
+    assertThat(history(settled))
+        .containsExactly(
+            "Ada,,0,first grade",
+            "Ada,0,,open until the staff have reviewed it",
+            "Ada,,0,no longer open");
   }
 
   private static WrittenScore written(int earned, String version, String... byHand) {
