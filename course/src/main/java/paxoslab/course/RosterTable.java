@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -41,6 +42,16 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
   public String cell(Row row, String column) {
     int index = header.indexOf(column);
     return index < 0 ? "" : row.cells.get(index).strip();
+  }
+
+  /** The file and line of a row, for messages. */
+  public String location(Row row) {
+    return file + ":" + row.line;
+  }
+
+  /** This table with its columns renamed. */
+  public RosterTable withHeader(UnaryOperator<String> rename) {
+    return new RosterTable(file, header.stream().map(rename).toList(), rows);
   }
 
   /**

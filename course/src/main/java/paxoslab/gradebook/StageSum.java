@@ -114,8 +114,7 @@ public record StageSum(
       throw new CourseException(file + ": no such file; grade that stage with the format csv");
     }
     RosterTable table = RosterTable.readHandEdited(file, COLUMNS::contains);
-    Path rosterFile = folder.resolve(".roster.csv");
-    Roster roster = Files.isRegularFile(rosterFile) ? Roster.readSaved(rosterFile) : Roster.EMPTY;
+    Roster roster = Roster.readSaved(folder.resolve(".roster.csv"));
     Map<Student, Optional<BigDecimal>> scores = new LinkedHashMap<>();
     BigDecimal maxPoints = BigDecimal.ZERO;
     for (RosterTable.Row row : table.rows()) {

@@ -61,7 +61,8 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
     for (Map.Entry<String, ResultFolder> lab : labs.entrySet()) {
       migration.addLab(lab.getKey(), lab.getValue(), !lab.getValue().equals(results));
     }
-    List<Student> classList = migration.withoutRepeatedNames(savedRoster(results).students());
+    List<Student> classList =
+        migration.withoutRepeatedNames(Roster.readSaved(results.rosterFile()).students());
     if (!labs.containsValue(results) && !classList.isEmpty()) {
       migration.people.replaceClassList(classList);
     }
@@ -71,11 +72,6 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
                 RosterFile.fromWorksheet(sheet, CourseZone.MACHINE_DEFAULT),
                 /* mayReplace= */ true));
     return migration.people;
-  }
-
-  private static Roster savedRoster(ResultFolder results) throws IOException {
-    Path file = results.rosterFile();
-    return Files.isRegularFile(file) ? Roster.readSaved(file) : Roster.EMPTY;
   }
 
   private static DownloadEntry studentFromResultName(String result) {
@@ -99,7 +95,7 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
    */
   private void addLab(String lab, ResultFolder results, boolean isOneOfSeveralLabs)
       throws IOException {
-    Roster roster = savedRoster(results);
+    Roster roster = Roster.readSaved(results.rosterFile());
     List<DownloadEntry> downloadEntries = new ArrayList<>();
     Set<String> rematched = new HashSet<>();
     for (String result : results.names()) {
@@ -108,7 +104,9 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
       boolean needsRematch =
           rows.size() == 1
               ? fromName.isFromMoodle() && rows.get(0).idNumber().equals(fromName.idNumber())
-              : rows.stream().allMatch(row -> PersonName.areAlike(row.name(), fromName.name()));
+              : !roster.students(result).isEmpty()
+                  && rows.stream()
+                      .allMatch(row -> PersonName.areAlike(row.name(), fromName.name()));
       downloadEntries.add(needsRematch ? fromName : DownloadEntry.of(result));
       if (needsRematch) {
         rematched.add(result);
@@ -126,7 +124,7 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
                             : row)
                 .toList());
     people.updateClassList(table, /* mayReplace= */ true);
-    people.submissions().recordDownload(lab, downloadEntries, table);
+    people.submissions().recordDownload(lab, downloadEntries, List.of(table), List.of());
     results.names().forEach(result -> people.submissions().setResultName(lab, result, result));
   }
 }

@@ -103,7 +103,8 @@ class PeopleMigrationTest {
           .recordDownload(
               "A",
               List.of(DownloadEntry.of(student.submission())),
-              RosterFile.of(List.of(student)));
+              List.of(RosterFile.of(List.of(student))),
+              List.of());
     }
     people.submissions().setResultName("A", "a", "a");
     JsonObject saved =
@@ -116,7 +117,7 @@ class PeopleMigrationTest {
 
     Files.write(file, RecordsMigration.convertPeople(results).get(file));
 
-    assertThat(CoursePeople.load(results).mixedUp("A").values())
+    assertThat(CoursePeople.load(results).mixedUp().holds("A").values())
         .map(Hold::detail)
         .containsExactly("b");
   }

@@ -76,20 +76,19 @@ final class AuthorResolver {
     sorted.sort(
         Comparator.comparing(RosterFile::mayBePartial).thenComparing(RosterFile::isFromPlatform));
     for (RosterFile roster : sorted) {
-      String table = known.addTable(roster);
-      RosterAuthors authors =
-          new RosterAuthors(known, known.rows(table), entriesBySubmission.keySet());
+      List<Integer> rows = known.addTable(roster);
+      RosterAuthors authors = new RosterAuthors(known, rows, entriesBySubmission.keySet());
       rosters.put(roster, authors);
       if (roster.isFromMoodle() && !roster.rows().isEmpty()) {
-        worksheet = table;
+        worksheet = known.addTable(rows);
         hasMoodleGroupFolders |=
             entries.stream()
                 .anyMatch(entry -> entry.isFromMoodle() && authors.hasGroup(entry.name()));
       }
     }
-    teamTables.forEach(
-        rows ->
-            earlierRosters.add(0, new RosterAuthors(known, rows, entriesBySubmission.keySet())));
+    for (List<Integer> rows : teamTables) {
+      earlierRosters.add(0, new RosterAuthors(known, rows, entriesBySubmission.keySet()));
+    }
     groups = known.groups();
     uploaderIds = entries.stream().map(DownloadEntry::id).collect(Collectors.toSet());
   }
@@ -128,31 +127,32 @@ final class AuthorResolver {
    * @param students its entries in the download
    */
   private List<Integer> resolve(LabSubmission old, List<DownloadEntry> students) {
+    DownloadEntry first = students.get(0);
     for (Map.Entry<RosterFile, RosterAuthors> roster : rosters.entrySet()) {
       List<Integer> listed =
-          listedIn(roster.getValue(), old, students.get(0), roster.getKey().isFromMoodle());
+          listedIn(roster.getValue(), old, first, roster.getKey().isFromMoodle());
       if (!listed.isEmpty()) {
         return listed;
       }
     }
-    if (SubmissionIndex.listsMembers(students.get(0))
-        && old.authors().stream().noneMatch(known::isRow)) {
+    boolean wasInRoster = old.authors().stream().anyMatch(known::isRow);
+    if (SubmissionIndex.listsMembers(first) && !wasInRoster) {
       return students.stream()
           .map(student -> known.add(PersonMention.fromDownload(student)))
           .toList();
     }
-    if (!students.get(0).replyTo().isEmpty() && old.authors().stream().noneMatch(known::isRow)) {
-      List<Integer> group = earlierCanvasGroup(students.get(0));
-      if (!group.isEmpty() && !hasOtherUploader(group, students.get(0))) {
+    boolean isFromCanvas = !first.replyTo().isEmpty();
+    if (isFromCanvas && !wasInRoster) {
+      List<Integer> group = earlierCanvasGroup(first);
+      if (!group.isEmpty() && !hasOtherUploader(group, first)) {
         return group;
       }
     }
     if (!old.authors().isEmpty()) {
       return old.authors();
     }
-    for (RosterAuthors roster :
-        students.get(0).replyTo().isEmpty() ? earlierRosters : List.<RosterAuthors>of()) {
-      List<Integer> listed = listedIn(roster, old, students.get(0), /* isWorksheet= */ false);
+    for (RosterAuthors roster : isFromCanvas ? List.<RosterAuthors>of() : earlierRosters) {
+      List<Integer> listed = listedIn(roster, old, first, /* isWorksheet= */ false);
       if (!listed.isEmpty()) {
         return listed;
       }
@@ -235,7 +235,7 @@ final class AuthorResolver {
     Set<Integer> numbered = new LinkedHashSet<>(namedByDownload);
     numbered.removeIf(mention -> known.mentions.get(mention).submissionNumber().isEmpty());
     for (RosterFile roster : rosters.keySet()) {
-      List<Integer> rows = known.rows(known.addTable(roster));
+      List<Integer> rows = known.addTable(roster);
       if (!Collections.disjoint(known.perAssignmentIds(rows), known.perAssignmentIds(numbered))) {
         known.addTable(Stream.concat(numbered.stream(), rows.stream()).distinct().toList());
       }

@@ -1,23 +1,21 @@
 package paxoslab.course.people;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import paxoslab.course.DownloadEntry;
 
 /** Checks a reading of a Canvas file name against the rows of the rosters. */
 public final class CanvasUploaders {
-  private final Map<String, List<PersonMention>> rowsById = new HashMap<>();
+  private final Map<String, List<PersonMention>> rowsById;
   private final GroupIndex<PersonMention> rowsByGroup;
 
   CanvasUploaders(List<PersonMention> rows) {
     rowsByGroup = new GroupIndex<>(rows, PersonMention::groups);
-    for (PersonMention row : rows) {
-      if (!row.id().isEmpty()) {
-        rowsById.computeIfAbsent(row.id(), id -> new ArrayList<>()).add(row);
-      }
-    }
+    rowsById =
+        rows.stream()
+            .filter(row -> !row.id().isEmpty())
+            .collect(Collectors.groupingBy(PersonMention::id));
   }
 
   /** Counts 1 if a student has the id, and 1 if the name is theirs or a group's. */

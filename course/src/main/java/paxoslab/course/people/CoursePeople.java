@@ -3,15 +3,14 @@ package paxoslab.course.people;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,13 +18,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.Hold;
+import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
-import paxoslab.course.StudentDetails;
 import paxoslab.course.people.PersonGrouping.Question;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
+import paxoslab.course.results.JsonRecord;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.util.files.WholeFile;
 
@@ -44,11 +45,11 @@ import paxoslab.util.files.WholeFile;
  * </ul>
  *
  * <p>If it is unclear whether two people are the same, this class writes a <i>question</i> into
- * {@code people.csv}, which the staff answer with yes or no. The work is delegated to {@link
- * KnownPeople} (who is who), {@link SubmissionIndex} (who submitted what) and {@link
+ * {@code people.csv}, which the staff answer with yes or no. To the {@link KnownPeople} (who is
+ * who), it adds the class list, the {@link SubmissionIndex} (who submitted what) and the {@link
  * MixedUpResults}.
  */
-public final class CoursePeople {
+public final class CoursePeople extends KnownPeople {
 
   public static final String FILE = ".people.json";
 
@@ -75,11 +76,10 @@ public final class CoursePeople {
       boolean hasClassList,
       @Nullable JsonElement facts) {}
 
-  private final KnownPeople known = new KnownPeople();
-  private final SubmissionIndex submissions = new SubmissionIndex(known);
+  private final SubmissionIndex submissions = new SubmissionIndex(this);
 
   /** Submissions that need regrading because two students were once treated as one person. */
-  private final MixedUpResults mixedUp = new MixedUpResults(known, submissions);
+  private final MixedUpResults mixedUp = new MixedUpResults(this, submissions);
 
   /**
    * The students' submitted versions and deadlines, as JSON that {@code CourseFacts} interprets.
@@ -100,24 +100,16 @@ public final class CoursePeople {
    */
   public static CoursePeople load(ResultFolder results) throws IOException {
     Path file = results.fileToRead(FILE);
-    CoursePeople people = Files.isRegularFile(file) ? read(file) : new CoursePeople();
-    PeopleFile.read(results.root(), people.known.questions);
-    return people;
-  }
-
-  private static CoursePeople read(Path file) throws IOException {
-    Saved saved;
-    try {
-      saved = new Gson().fromJson(Files.readString(file), Saved.class);
-    } catch (JsonParseException | CharacterCodingException e) {
-      saved = null;
-    }
-    if (saved == null || !FORMAT.equals(saved.format)) {
+    Optional<Saved> saved =
+        new JsonRecord<>(results, FILE, Saved.class).read(list -> FORMAT.equals(list.format));
+    if (saved.isEmpty() && Files.isRegularFile(file)) {
       throw new CourseException(file + " is damaged; take it from a backup, or delete it");
-    } else if (saved.version > VERSION) {
+    } else if (saved.isPresent() && saved.get().version > VERSION) {
       throw new CourseException(file + " was written by a newer version; update Paxos Lab");
     }
-    return of(saved);
+    CoursePeople people = saved.map(CoursePeople::of).orElseGet(CoursePeople::new);
+    PeopleFile.read(results.root(), people.questions);
+    return people;
   }
 
   /** Reads the content of a saved list. */
@@ -127,9 +119,9 @@ public final class CoursePeople {
 
   private static CoursePeople of(Saved saved) {
     CoursePeople people = new CoursePeople();
-    saved.lines.forEach(people.known::add);
-    people.known.tables.putAll(saved.tables);
-    people.known.questions.addAll(saved.answers);
+    saved.lines.forEach(people::add);
+    people.tables.putAll(saved.tables);
+    people.questions.addAll(saved.answers);
     people.classList = saved.listed;
     people.savedFacts = saved.facts;
     saved.works.forEach(people.submissions::put);
@@ -148,10 +140,8 @@ public final class CoursePeople {
    */
   public void save(ResultFolder results, JsonElement facts) throws IOException {
     List<Question> unanswered = openQuestions();
-    unanswered.stream()
-        .filter(question -> !known.questions.contains(question))
-        .forEach(known.questions::add);
-    PeopleFile.write(results.root(), this, known.questions, unanswered);
+    unanswered.stream().filter(question -> !questions.contains(question)).forEach(questions::add);
+    PeopleFile.write(results.root(), this, unanswered);
     WholeFile.writeDurably(results.root().resolve(FILE), toJson(facts));
   }
 
@@ -164,11 +154,11 @@ public final class CoursePeople {
         new Saved(
             FORMAT,
             VERSION,
-            known.mentions,
-            known.tables,
+            mentions,
+            tables,
             classList,
             sortedSubmissions,
-            known.questions,
+            questions,
             List.copyOf(mixedUp.entries),
             hasClassList,
             facts);
@@ -185,7 +175,7 @@ public final class CoursePeople {
     List<Integer> rows = addTable(file);
     boolean replaces = mayReplace && !file.mayBePartial();
     List<Integer> updated = new ArrayList<>(replaces ? List.of() : classList);
-    Set<Integer> alreadyListed = known.people(updated);
+    Set<Integer> alreadyListed = peopleOf(updated);
     rows.stream().filter(row -> !alreadyListed.contains(personOf(row))).forEach(updated::add);
     classList = updated;
     hasClassList |= replaces && rows.stream().anyMatch(this::identifiesPerson);
@@ -195,91 +185,49 @@ public final class CoursePeople {
     return hasClassList;
   }
 
-  /** Reads a name in a table of dates as the id, login or email that it is. */
-  public RosterFile withNamesAsIdentifiers(RosterFile table) {
-    return table.withRows(known::withNameAsIdentifier);
-  }
-
+  /** All possible group names in the rosters, as a set that ignores letter case. */
   public Set<String> groupNames() {
-    return PersonMention.groupNames(known.mentions);
-  }
-
-  /** The groups in all rosters. */
-  public GroupIndex<String> groups() {
-    return known.groups();
+    Set<String> names = new TreeSet<>(Comparator.comparing(RosterColumn::foldCase));
+    mentions.forEach(mention -> names.addAll(mention.groups()));
+    return names;
   }
 
   /** What the earlier rosters and some new ones know of the uploaders in a Canvas download. */
   public CanvasUploaders canvasUploaders(List<RosterFile> rosters) {
-    List<PersonMention> rows = new ArrayList<>(known.mentions);
+    List<PersonMention> rows = new ArrayList<>(mentions);
     rows.removeIf(mention -> !mention.isRow());
     for (RosterFile roster : rosters) {
-      roster.rows().forEach(row -> rows.add(PersonMention.fromRow(row, roster.source())));
+      roster.rows().forEach(row -> rows.add(PersonMention.fromRow(row, roster)));
     }
     return new CanvasUploaders(rows);
   }
 
   /** The groups among a lab's submissions from Canvas. */
   public CanvasGroups canvasGroups(String lab) {
-    return new CanvasGroups(known, submissions, lab);
-  }
-
-  /** Adds a table unless it is known; returns the mention in each row that is about a student. */
-  public List<Integer> addTable(RosterFile file) {
-    return known.rows(known.addTable(file));
-  }
-
-  public int mentionCount() {
-    return known.mentions.size();
-  }
-
-  /** The person to whom a mention refers. */
-  public int personOf(int mention) {
-    return known.grouping().personOf(mention);
-  }
-
-  /** False for a mention that has only the name of a submission. */
-  public boolean identifiesPerson(int mention) {
-    return known.mentions.get(mention).identifiesPerson();
+    return new CanvasGroups(this, lab);
   }
 
   /** True if a submission's author is known only from a row that was given for another lab. */
   public boolean isTakenFromLab(int author, String otherLab) {
-    String submission = known.mentions.get(author).submission();
-    return submissions.authorMentions(otherLab, submission).stream()
-            .anyMatch(known::isNamedInRoster)
-        && known.isLinkedOnlyByTable(author);
-  }
-
-  public Set<Integer> unidentifiedMentions() {
-    return known.unidentifiedMentions();
+    String submission = mentions.get(author).submission();
+    return submissions.authorMentions(otherLab, submission).stream().anyMatch(this::isNamedInRoster)
+        && isLinkedOnlyByTable(author);
   }
 
   /** Replaces the class list with rows of which several may be the same person. */
   public void replaceClassList(List<Student> rows) {
-    classList =
-        rows.stream()
-            .map(
-                row ->
-                    known.add(
-                        PersonMention.fromRow(
-                            new RosterEntry(row, List.of()), RosterFile.Source.STAFF)))
-            .toList();
+    RosterFile table = RosterFile.of(rows);
+    classList = table.rows().stream().map(row -> add(PersonMention.fromRow(row, table))).toList();
   }
 
   /** Adds rows from a table other than the roster; returns their person numbers. */
   public List<Integer> addPeople(List<Student> rows) {
-    return addPeople(RosterFile.of(rows));
-  }
-
-  /** Adds a table; returns the person number of each row. */
-  List<Integer> addPeople(RosterFile file) {
-    return addTable(file).stream().map(known.grouping()::personOf).toList();
+    return addTable(RosterFile.of(rows)).stream().map(this::personOf).toList();
   }
 
   /** The people on the class list. */
   public Set<Integer> peopleOnClassList() {
-    return known.people(classList);
+    return peopleOf(classList);
   }
 
   /**
@@ -288,21 +236,13 @@ public final class CoursePeople {
    * @return for each of the other list's mentions, its index in this list
    */
   public List<Integer> merge(CoursePeople other, SubmissionIndex.MergeMode mode) {
-    KnownPeople.Renumbering added = known.merge(other.known);
+    Renumbering added = merge(other);
     if (classList.isEmpty()) {
       classList = other.classList.stream().map(added.mentions()::get).toList();
     }
     submissions.merge(other.submissions, added, mode);
     hasClassList |= other.hasClassList;
     return added.mentions();
-  }
-
-  /**
-   * Finds the results that are assigned to several unrelated people, who were once treated as one
-   * person. Unassigns them, marks the submissions for regrading, and returns the results' names.
-   */
-  public Set<String> separateMixedUp(String lab) {
-    return mixedUp.separate(lab);
   }
 
   /**
@@ -317,31 +257,8 @@ public final class CoursePeople {
     mixedUp.forgetGraded(lab);
   }
 
-  /** The people who share an id, login or email with one of these mentions. */
-  public Set<Integer> peopleSharingIdentifier(Collection<Integer> mentions) {
-    return known.peopleSharingIdentifier(mentions);
-  }
-
-  /** The people who have ever had this name, email, login or id. */
-  public Set<Integer> findByNameOrId(String text) {
-    return known.findByNameOrId(text);
-  }
-
   public SubmissionIndex submissions() {
     return submissions;
-  }
-
-  /**
-   * The person number for a row of any table, or {@link Student#NOBODY}. The number is the same in
-   * all tables and labs.
-   */
-  public int findPerson(StudentDetails row) {
-    return known.findPerson(row);
-  }
-
-  /** A person's details according to the newest tables. */
-  public Student student(int person) {
-    return known.student(person);
   }
 
   /**
@@ -353,7 +270,9 @@ public final class CoursePeople {
     List<String> names = new ArrayList<>();
     for (int mention : List.of(question.first(), question.second())) {
       Student student =
-          areMerged ? known.mentions.get(mention).toStudent() : student(personOf(mention));
+          areMerged
+              ? mentions.get(mention).mergeInto(Student.of(""), /* replacesName= */ true)
+              : student(personOf(mention));
       names.add(student.name().isEmpty() ? student.submission() : student.distinguishingName());
     }
     return names;
@@ -362,24 +281,15 @@ public final class CoursePeople {
   /** The pairs who may be the same person, where at least one of the two has a submission. */
   List<Question> openQuestions() {
     Set<Integer> authors = new HashSet<>();
-    submissions.all().forEach(submission -> authors.addAll(known.people(submission.authors())));
-    return known.grouping().questions().stream()
+    submissions.all().forEach(submission -> authors.addAll(peopleOf(submission.authors())));
+    return grouping().questions().stream()
         .filter(
             question -> authors.contains(question.first()) || authors.contains(question.second()))
         .toList();
   }
 
-  /**
-   * By person, the holds of those whose submissions must be graded again, because they were once
-   * taken for one person.
-   */
-  public Map<Integer, Hold> mixedUp(String lab) {
-    return mixedUp.holds(lab);
-  }
-
-  /** True if the name refers to a mixed-up submission or one of its students. */
-  public boolean isMixedUp(String lab, String name) {
-    return mixedUp.includes(lab, name);
+  public MixedUpResults mixedUp() {
+    return mixedUp;
   }
 
   /** The file with the questions for the staff. */
@@ -389,26 +299,24 @@ public final class CoursePeople {
 
   /** The hold of each person in an unanswered question. */
   public Map<Integer, List<Hold>> doubts() {
-    Map<Integer, Set<String>> possibleMatches = new TreeMap<>();
+    Map<Integer, Set<Integer>> matches = new HashMap<>();
     for (Question question : openQuestions()) {
-      addMatch(possibleMatches, question.first(), question.second());
-      addMatch(possibleMatches, question.second(), question.first());
+      matches
+          .computeIfAbsent(question.first(), key -> new LinkedHashSet<>())
+          .add(question.second());
+      matches
+          .computeIfAbsent(question.second(), key -> new LinkedHashSet<>())
+          .add(question.first());
     }
     Map<Integer, List<Hold>> doubts = new TreeMap<>();
-    possibleMatches.forEach(
-        (person, names) ->
-            doubts.put(
-                person,
-                List.of(
-                    new Hold(
-                        Hold.Reason.MAYBE_SAME_PERSON, "may be " + String.join(" or ", names)))));
+    matches.forEach((person, others) -> doubts.put(person, List.of(mayBeOneOf(others))));
     return doubts;
   }
 
-  private void addMatch(Map<Integer, Set<String>> possibleMatches, int person, int match) {
-    possibleMatches
-        .computeIfAbsent(person, key -> new LinkedHashSet<>())
-        .add(student(match).distinguishingName());
+  private Hold mayBeOneOf(Set<Integer> people) {
+    List<String> names =
+        people.stream().map(person -> student(person).distinguishingName()).distinct().toList();
+    return new Hold(Hold.Reason.MAYBE_SAME_PERSON, "may be " + String.join(" or ", names));
   }
 
   /** The people on the class list, in its order, followed by these others. */
@@ -417,11 +325,7 @@ public final class CoursePeople {
     people.addAll(others);
     Map<Integer, List<Hold>> doubts = doubts();
     return people.stream()
-        .map(
-            person ->
-                student(person)
-                    .withPerson(person)
-                    .withHolds(doubts.getOrDefault(person, List.of())))
+        .map(person -> student(person).withHolds(doubts.getOrDefault(person, List.of())))
         .toList();
   }
 }

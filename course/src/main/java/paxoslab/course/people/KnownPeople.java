@@ -31,7 +31,7 @@ import paxoslab.course.people.PersonMention.Kind;
  * PersonGrouping} groups them into people. That grouping is recomputed after each change, so that
  * later information applies to all labs.
  */
-final class KnownPeople {
+public sealed class KnownPeople permits CoursePeople {
   /** The name of the table without rows, which is not stored. */
   static final String EMPTY_TABLE = "";
 
@@ -50,7 +50,6 @@ final class KnownPeople {
   final List<Question> questions = new ArrayList<>();
 
   private final Map<PersonMention, Integer> mentionIndexes = new HashMap<>();
-  private final Set<String> canvasSubmissions = new HashSet<>();
 
   /** Null if it is stale, in which case the three maps below are stale too. */
   private @Nullable PersonGrouping grouping;
@@ -61,6 +60,8 @@ final class KnownPeople {
   /** Keyed by each of a name's {@link PersonName#normalizedForms normalized forms}. */
   private final Map<String, Set<Integer>> peopleByName = new HashMap<>();
 
+  KnownPeople() {}
+
   /** Adds a mention unless it is known; returns its index. */
   int add(PersonMention mention) {
     Integer existing = mentionIndexes.putIfAbsent(mention, mentions.size());
@@ -68,22 +69,20 @@ final class KnownPeople {
       return existing;
     }
     mentions.add(mention);
-    if (mention.isCanvasUploader()) {
-      canvasSubmissions.add(mention.submission());
-    }
+
     grouping = null;
     return mentions.size() - 1;
   }
 
-  /** Adds a table and its students' rows unless they are known; returns the table's name. */
-  String addTable(RosterFile file) {
-    boolean hasIdsFromStaff = file.givenColumns().contains(RosterColumn.ID);
-    return addTable(
+  /** Adds a table unless it is known; returns the mention in each row that is about a student. */
+  public List<Integer> addTable(RosterFile file) {
+    List<Integer> rows =
         file.rows().stream()
             .filter(row -> !file.isAboutTeam(row))
-            .map(row -> PersonMention.fromRow(row, file.source()))
-            .map(mention -> add(hasIdsFromStaff ? mention.withIdFromStaff() : mention))
-            .toList());
+            .map(row -> add(PersonMention.fromRow(row, file)))
+            .toList();
+    addTable(rows);
+    return rows;
   }
 
   /** Records that these mentions form one table or download; returns its name. */
@@ -125,6 +124,26 @@ final class KnownPeople {
   /** Maps the mention indexes and table names of a merged folder to those that they have here. */
   record Renumbering(List<Integer> mentions, Map<String, String> tables) {}
 
+  public int mentionCount() {
+    return mentions.size();
+  }
+
+  /** The person to whom a mention refers. */
+  public int personOf(int mention) {
+    return grouping().personOf(mention);
+  }
+
+  /** All mentions of a person, oldest first. */
+  List<PersonMention> mentionsOf(int person) {
+    regroupIfStale();
+    return mentionsByPerson.getOrDefault(person, List.of()).stream().map(mentions::get).toList();
+  }
+
+  /** False for a mention that has only the name of a submission. */
+  public boolean identifiesPerson(int mention) {
+    return mentions.get(mention).identifiesPerson();
+  }
+
   /** True if the mention is a table row rather than a name in a download. */
   boolean isRow(int mention) {
     return mentions.get(mention).isRow();
@@ -132,22 +151,20 @@ final class KnownPeople {
 
   /** True if the mention is a table row with a name or an identifier. */
   boolean isNamedInRoster(int mention) {
-    return isRow(mention) && mentions.get(mention).identifiesPerson();
+    return isRow(mention) && identifiesPerson(mention);
   }
 
   /** True for a submission's name that is somebody's only because a table lists it beside them. */
   boolean isLinkedOnlyByTable(int mention) {
-    int person = grouping().personOf(mention);
+    int person = personOf(mention);
     SubmissionNameMatcher matcher = new SubmissionNameMatcher();
-    mentionsByPerson
-        .getOrDefault(person, List.of())
-        .forEach(own -> matcher.addWithoutSubmission(person, mentions.get(own)));
+    mentionsOf(person).forEach(own -> matcher.addWithoutSubmission(person, own));
     PersonMention name = mentions.get(mention);
     return !name.identifiesPerson() && matcher.find(List.of(name.submission())).people().isEmpty();
   }
 
   /** The mentions of people whom neither a roster nor a download's list of members has named. */
-  Set<Integer> unidentifiedMentions() {
+  public Set<Integer> unidentifiedMentions() {
     regroupIfStale();
     Set<Integer> unidentified = new HashSet<>();
     for (List<Integer> ofPerson : mentionsByPerson.values()) {
@@ -161,10 +178,6 @@ final class KnownPeople {
       }
     }
     return unidentified;
-  }
-
-  List<Integer> rows(String table) {
-    return tables.getOrDefault(table, List.of());
   }
 
   /** The ids in these mentions that may be valid for only one assignment, as Moodle's are. */
@@ -229,7 +242,7 @@ final class KnownPeople {
   }
 
   /** The groups in all rosters. */
-  GroupIndex<String> groups() {
+  public GroupIndex<String> groups() {
     return new GroupIndex<>(
         mentions.stream().flatMap(mention -> mention.groups().stream()).distinct().toList(),
         List::of);
@@ -237,18 +250,19 @@ final class KnownPeople {
 
   /** True if a Canvas download had a submission of this name, and no roster named its authors. */
   boolean isCanvasSubmission(String submission) {
-    return canvasSubmissions.contains(submission);
+    return mentions.stream()
+        .anyMatch(mention -> mention.submission().equals(submission) && mention.isCanvasUploader());
   }
 
   /** The people to whom these mentions refer, in order. */
-  Set<Integer> people(Collection<Integer> indexes) {
-    Set<Integer> people = new LinkedHashSet<>();
-    indexes.forEach(mention -> people.add(grouping().personOf(mention)));
-    return people;
+  public Set<Integer> peopleOf(Collection<Integer> indexes) {
+    return indexes.stream()
+        .map(this::personOf)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   /** The people who share an identifier with one of these mentions. */
-  Set<Integer> peopleSharingIdentifier(Collection<Integer> indexes) {
+  public Set<Integer> peopleSharingIdentifier(Collection<Integer> indexes) {
     Set<Integer> people = new TreeSet<>();
     for (int mention : indexes) {
       mentions
@@ -263,7 +277,7 @@ final class KnownPeople {
    * Finds the person in a row of any table, or returns {@link Student#NOBODY}. An identifier that
    * only one person has decides. Otherwise the name must single out one person.
    */
-  int findPerson(StudentDetails row) {
+  public int findPerson(StudentDetails row) {
     PersonMention mention = PersonMention.forLookup(row);
     Set<Integer> sharingIdentifier = new TreeSet<>();
     for (Identifier identifier : mention.identifiers()) {
@@ -277,13 +291,11 @@ final class KnownPeople {
     if (!sharingIdentifier.isEmpty()) {
       candidates.retainAll(sharingIdentifier);
     }
-    return candidates.size() == 1
-        ? grouping().personOf(candidates.iterator().next())
-        : Student.NOBODY;
+    return candidates.size() == 1 ? personOf(candidates.iterator().next()) : Student.NOBODY;
   }
 
   /** The people who have ever had this name, email, login or id. */
-  Set<Integer> findByNameOrId(String text) {
+  public Set<Integer> findByNameOrId(String text) {
     Set<Integer> people = peopleWithName(text);
     for (Kind kind : Kind.values()) {
       people.addAll(peopleWithIdentifier(new Identifier(kind, RosterColumn.foldCase(text))));
@@ -293,7 +305,7 @@ final class KnownPeople {
   }
 
   /** Files a row's only name under its kind, if it is in fact one person's id, login or email. */
-  Student withNameAsIdentifier(Student row) {
+  public Student withNameAsIdentifier(Student row) {
     if (!row.hasOnlyName() || findByNameOrId(row.name()).size() != 1) {
       return row;
     }
@@ -338,14 +350,12 @@ final class KnownPeople {
    * replaces the name from a table, and an identifier that stands in for a name never replaces a
    * real name.
    */
-  Student student(int person) {
-    regroupIfStale();
+  public Student student(int person) {
     Student student = Student.of("");
     Set<List<String>> seenNamesAndEmails = new HashSet<>();
     boolean hasTableRow = false;
     boolean hasRealName = false;
-    for (int index : mentionsByPerson.getOrDefault(person, List.of())) {
-      PersonMention mention = mentions.get(index);
+    for (PersonMention mention : mentionsOf(person)) {
       // An old roster that is given again must not bring back an old name.
       boolean isNew =
           seenNamesAndEmails.add(List.of(mention.name(), mention.email()))
@@ -360,8 +370,7 @@ final class KnownPeople {
       hasRealName |= isRealName;
       student = mention.mergeInto(student, replacesName);
     }
-    return student.name().isEmpty()
-        ? student.withSubmissionAndName(student.submission(), student.submission())
-        : student;
+    String name = student.name().isEmpty() ? student.submission() : student.name();
+    return student.withSubmissionAndName(student.submission(), name).withPerson(person);
   }
 }

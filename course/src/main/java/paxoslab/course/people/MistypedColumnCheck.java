@@ -51,13 +51,8 @@ public final class MistypedColumnCheck {
 
   private static boolean hasDates(Path file, List<String> columns) throws IOException {
     RosterTable table = Roster.readTable(file);
-    for (RosterTable.Row row : table.rows()) {
-      for (String column : columns) {
-        if (DateColumn.parseTime(table.cell(row, column), CourseZone.MACHINE_DEFAULT).isPresent()) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return table.rows().stream()
+        .flatMap(row -> columns.stream().map(column -> table.cell(row, column)))
+        .anyMatch(cell -> DateColumn.parseTime(cell, CourseZone.MACHINE_DEFAULT).isPresent());
   }
 }

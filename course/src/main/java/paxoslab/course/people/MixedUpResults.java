@@ -19,7 +19,7 @@ import paxoslab.course.people.SubmissionIndex.LabSubmission;
  * replaced or blocked the other's. These must be regraded, because a result doesn't record whose it
  * is.
  */
-final class MixedUpResults {
+public final class MixedUpResults {
   /** A submission, by its name in the download. */
   record Entry(String lab, String folder) {}
 
@@ -37,10 +37,10 @@ final class MixedUpResults {
    * Finds the results that are assigned to several unrelated people. Unassigns them, marks the
    * submissions for regrading, and returns the results' names.
    */
-  Set<String> separate(String lab) {
+  public Set<String> separate(String lab) {
     Map<String, List<LabSubmission>> byResultName =
-        index.all().stream()
-            .filter(submission -> submission.lab().equals(lab) && submission.hasResult())
+        index.inLab(lab).stream()
+            .filter(LabSubmission::hasResult)
             .collect(
                 Collectors.groupingBy(
                     LabSubmission::resultName, TreeMap::new, Collectors.toList()));
@@ -58,7 +58,7 @@ final class MixedUpResults {
       return true;
     }
     List<Set<Integer>> links = new ArrayList<>();
-    submissions.forEach(submission -> links.add(known.people(submission.authors())));
+    submissions.forEach(submission -> links.add(known.peopleOf(submission.authors())));
     for (Question question : known.grouping().questions()) {
       links.add(Set.of(question.first(), question.second()));
     }
@@ -69,7 +69,7 @@ final class MixedUpResults {
       links.stream().filter(link -> !Collections.disjoint(team, link)).forEach(team::addAll);
     } while (team.size() > sizeBefore);
     return submissions.stream()
-        .allMatch(submission -> team.containsAll(known.people(submission.authors())));
+        .allMatch(submission -> team.containsAll(known.peopleOf(submission.authors())));
   }
 
   /** Forgets the submissions of a lab whose students have results again. */
@@ -78,7 +78,7 @@ final class MixedUpResults {
   }
 
   /** By person, the hold of each student who is waiting for a regrade. */
-  Map<Integer, Hold> holds(String lab) {
+  public Map<Integer, Hold> holds(String lab) {
     Map<Integer, Hold> holds = new TreeMap<>();
     for (Entry entry : entries) {
       if (entry.lab.equals(lab)) {
@@ -93,7 +93,7 @@ final class MixedUpResults {
    * True if the name refers to one of these submissions, or to a student who is waiting for its
    * regrade.
    */
-  boolean includes(String lab, String name) {
+  public boolean includes(String lab, String name) {
     return entries.stream()
         .filter(entry -> entry.lab.equals(lab))
         .anyMatch(

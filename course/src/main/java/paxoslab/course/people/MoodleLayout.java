@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.course.RosterColumn;
@@ -49,21 +49,22 @@ final class MoodleLayout {
   private MoodleLayout() {}
 
   /** The index of the grade column; empty if the table is not a Moodle worksheet. */
-  static OptionalInt findGradeColumn(RosterTable table) {
+  static Optional<Integer> findGradeColumn(RosterTable table) {
     boolean hasParticipantNumbers =
         !table.rows().isEmpty()
             && RosterColumn.SUBMISSION.indexIn(table.header()) < 0
             && table.rows().stream().allMatch(row -> row.cells().get(0).matches(IDENTIFIER));
     if (!hasParticipantNumbers) {
-      return OptionalInt.empty();
+      return Optional.empty();
     }
     List<String> names = table.header().stream().map(RosterColumn::normalize).toList();
     int namedColumn = Collections.indexOfSubList(names, List.of("grade", "maximumgrade"));
     return IntStream.range(2, names.size() - 2)
         .filter(
             grade -> namedColumn < 0 ? isGradeBesideMaximum(table, grade) : grade == namedColumn)
+        .boxed()
         // Other numeric columns can only come earlier.
-        .max();
+        .max(Comparator.naturalOrder());
   }
 
   private static boolean isGradeBesideMaximum(RosterTable table, int grade) {

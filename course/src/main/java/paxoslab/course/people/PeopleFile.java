@@ -3,7 +3,6 @@ package paxoslab.course.people;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,16 +36,16 @@ final class PeopleFile {
     if (!Files.isRegularFile(file)) {
       return;
     }
-    RosterTable table = RosterTable.readHandEdited(file, name -> COLUMNS.contains(normalize(name)));
-    List<String> header = table.header().stream().map(PeopleFile::normalize).toList();
-    if (!header.containsAll(List.of(ANSWER_COLUMN, NUMBER_COLUMN))) {
+    RosterTable table =
+        RosterTable.readHandEdited(file, name -> COLUMNS.contains(normalize(name)))
+            .withHeader(PeopleFile::normalize);
+    if (!table.header().containsAll(List.of(ANSWER_COLUMN, NUMBER_COLUMN))) {
       throw new CourseException(file + ": the columns must be " + String.join(", ", COLUMNS));
     }
     for (RosterTable.Row row : table.rows()) {
-      String location = file + ":" + row.line() + ": ";
-      String answer = normalize(row.cells().get(header.indexOf(ANSWER_COLUMN)));
-      String number =
-          row.cells().get(header.indexOf(NUMBER_COLUMN)).strip().replaceFirst("[.,]0+$", "");
+      String location = table.location(row) + ": ";
+      String answer = normalize(table.cell(row, ANSWER_COLUMN));
+      String number = table.cell(row, NUMBER_COLUMN).replaceFirst("[.,]0+$", "");
       if (!answer.isEmpty() && !ANSWERS.containsKey(answer)) {
         throw new CourseException(location + "'" + answer + "' is not an answer; write yes or no");
       } else if (!number.matches("\\d{1,6}")
@@ -70,20 +69,20 @@ final class PeopleFile {
    *
    * @param open the unanswered questions that still matter
    */
-  static void write(Path folder, CoursePeople people, List<Question> questions, List<Question> open)
-      throws IOException {
+  static void write(Path folder, CoursePeople people, List<Question> open) throws IOException {
     CsvTable table = new CsvTable().row(COLUMNS);
-    List<String> writtenNumbers = new ArrayList<>();
-    for (int i = 0; i < questions.size(); i++) {
-      Question question = questions.get(i);
+    boolean hasRows = false;
+    for (int i = 0; i < people.questions.size(); i++) {
+      Question question = people.questions.get(i);
       if (question.isSame() != null || open.contains(question)) {
-        String number = String.valueOf(i + 1);
-        writtenNumbers.add(number);
+        hasRows = true;
         List<String> names = people.describe(question);
-        table.row(List.of(names.get(0), names.get(1), answerText(question.isSame()), number));
+        table.row(
+            List.of(
+                names.get(0), names.get(1), answerText(question.isSame()), String.valueOf(i + 1)));
       }
     }
-    if (!writtenNumbers.isEmpty() || Files.exists(folder.resolve(NAME))) {
+    if (hasRows || Files.exists(folder.resolve(NAME))) {
       WholeFile.writeDurably(folder.resolve(NAME), table.bytesForExcel());
     }
   }

@@ -101,12 +101,6 @@ final class PersonGrouping {
    */
   private record ScopedIdentifier(boolean isFromRoster, Identifier identifier) {}
 
-  /**
-   * A person known only by a submission's name, and how reliably that name points to a named
-   * person. The lowest rank is the most reliable.
-   */
-  private record Submitter(int person, int rank) {}
-
   private final List<PersonMention> mentions;
   private final int[] parent;
 
@@ -305,7 +299,8 @@ final class PersonGrouping {
         matcher.add(personOf(i), mentions.get(i));
       }
     }
-    Map<Integer, List<Submitter>> submittersByNamedPerson = new LinkedHashMap<>();
+    // For each named person, the submitters by rank, so that the most reliable are joined first.
+    Map<Integer, SortedMap<Integer, List<Integer>>> submittersByNamedPerson = new LinkedHashMap<>();
     for (int submitter : nameless) {
       SubmissionNameMatcher.Match match = matcher.find(details(submitter).submissions);
       List<Integer> candidates =
@@ -315,23 +310,15 @@ final class PersonGrouping {
               .toList();
       if (candidates.size() == 1 && !match.isGuess()) {
         submittersByNamedPerson
-            .computeIfAbsent(candidates.get(0), key -> new ArrayList<>())
-            .add(new Submitter(submitter, match.rank()));
+            .computeIfAbsent(candidates.get(0), key -> new TreeMap<>())
+            .computeIfAbsent(match.rank(), rank -> new ArrayList<>())
+            .add(submitter);
       } else if (!match.isTeam()) {
         candidates.forEach(candidate -> addPossibleMatch(submitter, candidate));
       }
     }
-    submittersByNamedPerson.forEach(this::joinMostReliableFirst);
-  }
-
-  private void joinMostReliableFirst(int person, List<Submitter> submitters) {
-    SortedMap<Integer, List<Integer>> submittersByRank = new TreeMap<>();
-    for (Submitter submitter : submitters) {
-      submittersByRank
-          .computeIfAbsent(submitter.rank, key -> new ArrayList<>())
-          .add(submitter.person);
-    }
-    submittersByRank.values().forEach(sameRank -> joinSubmitters(person, sameRank));
+    submittersByNamedPerson.forEach(
+        (person, byRank) -> byRank.values().forEach(sameRank -> joinSubmitters(person, sameRank)));
   }
 
   /**

@@ -3,10 +3,7 @@ package paxoslab.course.people;
 import static org.apache.commons.lang3.StringUtils.defaultIfEmpty;
 
 import com.google.gson.annotations.SerializedName;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -65,16 +62,16 @@ record PersonMention(
 
   /** Creates a mention with the name and identifiers by which to find a person. */
   static PersonMention forLookup(StudentDetails student) {
-    return asRow(student, /* section= */ "", List.of(), RosterFile.Source.STAFF);
+    return asRow(student, /* section= */ "", List.of(), RosterFile.of(List.of()));
   }
 
   /** Creates a mention from a table row. */
-  static PersonMention fromRow(RosterEntry row, RosterFile.Source source) {
-    return asRow(row.student(), row.student().section(), row.groups(), source);
+  static PersonMention fromRow(RosterEntry row, RosterFile table) {
+    return asRow(row.student(), row.student().section(), row.groups(), table);
   }
 
   private static PersonMention asRow(
-      StudentDetails student, String section, List<String> groups, RosterFile.Source source) {
+      StudentDetails student, String section, List<String> groups, RosterFile table) {
     Matcher numbered = NAME_AND_NUMBER.matcher(student.submission());
     boolean isNumbered =
         numbered.matches() && PersonName.areAlike(numbered.group(1), student.name());
@@ -84,30 +81,13 @@ record PersonMention(
         student.email(),
         student.id(),
         isNumbered ? numbered.group(2) : "",
-        source == RosterFile.Source.PLATFORM_WITH_STABLE_IDS,
+        table.source() == RosterFile.Source.PLATFORM_WITH_STABLE_IDS,
         student.sisId(),
         student.login(),
         section,
         student.submission(),
         groups.stream().filter(group -> !group.isBlank()).toList(),
-        /* isIdFromStaff= */ false);
-  }
-
-  /** This mention with its id, if that is a plain number, marked as written by the staff. */
-  PersonMention withIdFromStaff() {
-    return new PersonMention(
-        isRow,
-        name,
-        email,
-        id,
-        submissionNumber,
-        hasStableIds,
-        sisId,
-        login,
-        section,
-        submission,
-        groups,
-        id.matches("\\d+"));
+        table.givenColumns().contains(RosterColumn.ID) && student.id().matches("\\d+"));
   }
 
   /** Creates a mention from a student named in a download. */
@@ -155,18 +135,6 @@ record PersonMention(
         submission,
         groups,
         isIdFromStaff);
-  }
-
-  /** All possible group names in these mentions, as a set that ignores letter case. */
-  static Set<String> groupNames(List<PersonMention> mentions) {
-    Set<String> names = new TreeSet<>(Comparator.comparing(RosterColumn::foldCase));
-    mentions.forEach(mention -> names.addAll(mention.groups));
-    return names;
-  }
-
-  /** The student as this mention alone describes them. */
-  Student toStudent() {
-    return mergeInto(Student.of(""), /* replacesName= */ true);
   }
 
   /**

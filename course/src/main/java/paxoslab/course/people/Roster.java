@@ -1,6 +1,7 @@
 package paxoslab.course.people;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -11,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
@@ -25,49 +25,14 @@ import paxoslab.course.Student;
  * The students of one lab, each with the name of their result and their dates for that lab. Several
  * students may share a submission.
  */
-public final class Roster {
-  public static final Roster EMPTY = partial(List.of());
-
+public record Roster(List<Student> students) {
   /** Columns that are accepted in a roster but not written to the saved one. */
   private static final Set<RosterColumn> READ_ONLY =
       EnumSet.of(RosterColumn.FIRST_NAME, RosterColumn.LAST_NAME, RosterColumn.GROUP);
 
-  private final List<Student> students;
-  private final Map<String, List<Student>> bySubmission;
-  private final boolean isComplete;
-
-  /**
-   * A roster in which a submission that is not listed belongs to nobody, because its students have
-   * since made another.
-   */
-  public static Roster complete(List<Student> students) {
-    return new Roster(students, /* isComplete= */ true);
-  }
-
-  /** A roster in which a submission that is not listed belongs to a student of the same name. */
-  private static Roster partial(List<Student> students) {
-    return new Roster(students, /* isComplete= */ false);
-  }
-
-  private Roster(List<Student> students, boolean isComplete) {
-    this.students = students;
-    this.isComplete = isComplete;
-    bySubmission = students.stream().collect(Collectors.groupingBy(Student::submission));
-  }
-
-  public List<Student> students() {
-    return students;
-  }
-
   /** The students who share a submission. */
   public List<Student> students(String submission) {
-    List<Student> fallback = isComplete ? List.of() : List.of(Student.of(submission));
-    return bySubmission.getOrDefault(submission, fallback);
-  }
-
-  /** Concatenates two rosters, such as those from different machines. */
-  public Roster concat(Roster other) {
-    return partial(Stream.concat(students.stream(), other.students.stream()).toList());
+    return students.stream().filter(student -> student.submission().equals(submission)).toList();
   }
 
   /** Returns this roster with each student's id replaced by the one in a worksheet. */
@@ -81,7 +46,7 @@ public final class Roster {
       String fallbackId = taken.contains(student.idNumber()) ? "" : student.id();
       numbered.add(student.withId(idsByPerson.getOrDefault(student.person(), fallbackId)));
     }
-    return new Roster(numbered, isComplete);
+    return new Roster(numbered);
   }
 
   public byte[] toCsv() {
@@ -111,8 +76,11 @@ public final class Roster {
     return table.bytes();
   }
 
-  /** Reads what {@link #toCsv} wrote. */
+  /** Reads what {@link #toCsv} wrote; empty if there is no such file. */
   public static Roster readSaved(Path file) throws IOException {
+    if (!Files.isRegularFile(file)) {
+      return new Roster(List.of());
+    }
     RosterTable table = readTable(file);
     List<RosterEntry> rows = RosterFile.fromStaffTable(table, CourseZone.MACHINE_DEFAULT).rows();
     List<Student> students = new ArrayList<>();
@@ -121,7 +89,7 @@ public final class Roster {
       DateNotes notes = DateNotes.read(column -> table.cell(row, column));
       students.add(student.withDates(student.submitted(), student.due(), notes));
     }
-    return partial(students);
+    return new Roster(students);
   }
 
   static RosterTable readTable(Path file) throws IOException {

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -157,14 +157,12 @@ public record RosterFile(
 
   /** Parses a table whose headers are those of {@link RosterColumn}. */
   static RosterFile fromStaffTable(RosterTable table, CourseZone zone) {
-    Map<RosterColumn, Integer> columns = new EnumMap<>(RosterColumn.class);
+    Set<RosterColumn> columns = EnumSet.noneOf(RosterColumn.class);
     List<String> unused = new ArrayList<>();
-    for (int i = 0; i < table.header().size(); i++) {
-      String name = table.header().get(i);
-      Optional<RosterColumn> column = RosterColumn.forHeader(name);
-      if (column.isPresent() && !columns.containsKey(column.get())) {
-        columns.put(column.get(), i);
-      } else if (!name.isBlank()) {
+    for (String name : table.header()) {
+      // Of two columns with the same meaning, the first is used.
+      boolean isUsed = RosterColumn.forHeader(name).filter(columns::add).isPresent();
+      if (!isUsed && !name.isBlank()) {
         unused.add(name);
       }
     }
@@ -174,13 +172,15 @@ public record RosterFile(
                   + " platform's own export")
               .formatted(table.file()));
     }
+    RosterTable byMeaning =
+        table.withHeader(name -> RosterColumn.forHeader(name).map(Enum::name).orElse(""));
     List<RosterEntry> students = new ArrayList<>();
     for (Row row : table.rows()) {
-      String location = table.file() + ":" + row.line() + ": ";
-      String group = cell(row, columns, RosterColumn.GROUP);
-      Student student = parseStudent(row, columns, location, zone);
+      Function<RosterColumn, String> cells = column -> byMeaning.cell(row, column.name());
+      String group = cells.apply(RosterColumn.GROUP);
+      Student student = parseStudent(cells, columns, table.location(row) + ": ", zone);
       boolean namesOnlyGroup =
-          student.namesOnlySubmission() && cell(row, columns, RosterColumn.SUBMISSION).isEmpty();
+          student.namesOnlySubmission() && cells.apply(RosterColumn.SUBMISSION).isEmpty();
       students.add(
           new RosterEntry(student, group.isEmpty() || namesOnlyGroup ? List.of() : List.of(group)));
     }
@@ -188,9 +188,9 @@ public record RosterFile(
         Path.of(table.file()),
         students,
         unused,
-        columns.keySet(),
+        columns,
         Source.STAFF,
-        columns.containsKey(RosterColumn.SUBMITTED));
+        columns.contains(RosterColumn.SUBMITTED));
   }
 
   /** True for a row of totals that someone added in a spreadsheet. */
@@ -213,24 +213,20 @@ public record RosterFile(
           firstRows.putIfAbsent(new PersonAndSubmission(people.get(i), student.submission()), i);
       if (earlierRow != null && !student.submission().isEmpty()) {
         throw new CourseException(
-            "%s:%d: %s appears twice, also in line %d; leave one row out"
+            "%s: %s appears twice, also in line %d; leave one row out"
                 .formatted(
-                    table.file(),
-                    table.rows().get(i).line(),
+                    table.location(table.rows().get(i)),
                     student.name(),
                     table.rows().get(earlierRow).line()));
       }
     }
   }
 
-  private static String cell(Row row, Map<RosterColumn, Integer> columns, RosterColumn column) {
-    Integer index = columns.get(column);
-    return index == null ? "" : row.cells().get(index).strip();
-  }
-
   private static Student parseStudent(
-      Row row, Map<RosterColumn, Integer> columns, String location, CourseZone zone) {
-    Function<RosterColumn, String> cells = column -> cell(row, columns, column);
+      Function<RosterColumn, String> cells,
+      Set<RosterColumn> columns,
+      String location,
+      CourseZone zone) {
     // Brightspace prefixes "#" to values that a spreadsheet must not treat as numbers.
     Function<RosterColumn, String> identifiers =
         column -> Roster.requireUnrounded(cells.apply(column).replaceFirst("^#", ""), location);
@@ -251,7 +247,7 @@ public record RosterFile(
     String sisId = identifiers.apply(RosterColumn.SIS_ID);
     String login = identifiers.apply(RosterColumn.LOGIN);
     if ((submission + name + email + login + id + sisId).isEmpty()
-        && DATE_COLUMNS.stream().anyMatch(columns::containsKey)) {
+        && DATE_COLUMNS.stream().anyMatch(columns::contains)) {
       submission = cells.apply(RosterColumn.GROUP);
     }
     String shownName =

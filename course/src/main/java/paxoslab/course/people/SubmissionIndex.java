@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
@@ -46,7 +45,7 @@ public final class SubmissionIndex {
    * @param downloadNumber the sequence number of the lab's download in which it last came
    * @param authors the mentions of its authors
    * @param worksheet the table name of the Moodle worksheet that came with it, or null
-   * @param isChosen true if the staff prefer it to another submission in the same download
+   * @param isChosen true if, in a folder without facts, the staff preferred it to its rival
    */
   public record LabSubmission(
       String lab,
@@ -140,19 +139,7 @@ public final class SubmissionIndex {
    * Records a download's submissions for a lab, with their authors.
    *
    * @param entries the students as the download names them, at least one per submission
-   * @param roster the roster given with them, or null
-   */
-  public void recordDownload(String lab, List<DownloadEntry> entries, @Nullable RosterFile roster) {
-    recordDownload(
-        lab,
-        entries,
-        Stream.ofNullable(roster).filter(table -> rosterAppliesTo(lab, entries, table)).toList(),
-        List.of());
-  }
-
-  /**
-   * Likewise with several rosters, which are known to apply.
-   *
+   * @param rosters those that came with them, and are known to apply
    * @param teamTables the rows of the tables that have listed this lab's teams, oldest first
    */
   public void recordDownload(
@@ -180,10 +167,11 @@ public final class SubmissionIndex {
     if (!rosterAppliesTo(lab, entries, roster)) {
       return Map.of();
     }
-    String table = known.addTable(roster);
-    RosterAuthors rows = new RosterAuthors(known, known.rows(table), Set.of());
+    List<Integer> mentions = known.addTable(roster);
+    String table = known.addTable(mentions);
+    RosterAuthors rows = new RosterAuthors(known, mentions, Set.of());
     Map<String, List<Integer>> authors = authorsBySubmissionColumn(lab, roster);
-    Set<String> sameAssignment = tablesWithIds(known.perAssignmentIds(known.rows(table)));
+    Set<String> sameAssignment = tablesWithIds(known.perAssignmentIds(mentions));
     for (DownloadEntry entry : entries) {
       boolean isFromOtherAssignment =
           roster.isFromMoodle()
@@ -207,14 +195,12 @@ public final class SubmissionIndex {
     RosterAuthors rows =
         new RosterAuthors(
             known,
-            known.rows(known.addTable(roster)),
+            known.addTable(roster),
             inLab(lab).stream().map(LabSubmission::name).collect(Collectors.toSet()));
     Map<String, List<Integer>> authors = new LinkedHashMap<>();
-    inLab(lab)
-        .forEach(
-            submission ->
-                authors.put(
-                    submission.name, rows.bySubmissionName(submission.name, submission.authors)));
+    for (LabSubmission submission : inLab(lab)) {
+      authors.put(submission.name, rows.bySubmissionName(submission.name, submission.authors));
+    }
     authors.values().removeIf(List::isEmpty);
     return authors;
   }
@@ -282,7 +268,7 @@ public final class SubmissionIndex {
         clearResult(lab, submission.name);
       }
     }
-    recordDownload(lab, unknown.stream().map(DownloadEntry::of).toList(), /* roster= */ null);
+    recordDownload(lab, unknown.stream().map(DownloadEntry::of).toList(), List.of(), List.of());
     unknown.forEach(name -> setResultName(lab, name, name));
   }
 
@@ -295,7 +281,7 @@ public final class SubmissionIndex {
     if (!roster.isFromMoodle()) {
       return true;
     }
-    Set<String> rosterIds = known.perAssignmentIds(known.rows(known.addTable(roster)));
+    Set<String> rosterIds = known.perAssignmentIds(known.addTable(roster));
     List<LabSubmission> rosterSubmissions = inMoodleAssignment(rosterIds);
     Set<String> names = entries.stream().map(DownloadEntry::submission).collect(Collectors.toSet());
     if (entries.stream().anyMatch(entry -> rosterIds.contains(entry.idNumber()))
@@ -341,9 +327,9 @@ public final class SubmissionIndex {
   }
 
   private Set<String> tablesWithIds(Set<String> ids) {
-    Set<String> tables = new HashSet<>(known.tables.keySet());
-    tables.removeIf(table -> Collections.disjoint(ids, known.perAssignmentIds(known.rows(table))));
-    return tables;
+    Map<String, List<Integer>> tables = new HashMap<>(known.tables);
+    tables.values().removeIf(rows -> Collections.disjoint(ids, known.perAssignmentIds(rows)));
+    return tables.keySet();
   }
 
   public List<LabSubmission> all() {
@@ -380,7 +366,7 @@ public final class SubmissionIndex {
     List<LabSubmission> bestFirst =
         inLab(lab).stream().filter(LabSubmission::hasResult).sorted(priority.reversed()).toList();
     for (LabSubmission submission : bestFirst) {
-      for (int person : known.people(submission.authors)) {
+      for (int person : known.peopleOf(submission.authors)) {
         LabSubmission best = bestByPerson.computeIfAbsent(person, key -> submission);
         if (priority.compare(submission, best) == 0) {
           counting
@@ -398,7 +384,7 @@ public final class SubmissionIndex {
 
   /** The authors of a submission, as people. */
   public Set<Integer> authorPeople(String lab, String name) {
-    return known.people(authorMentions(lab, name));
+    return known.peopleOf(authorMentions(lab, name));
   }
 
   /** The authors of a submission, as mentions. */

@@ -92,6 +92,10 @@ public record Worksheet(
     }
   }
 
+  private Worksheet(Platform platform, RosterTable table, int gradeColumn) {
+    this(platform, table, gradeColumn, /* isScaled= */ true, /* isChecked= */ true);
+  }
+
   /** Reads a file; empty if it is not a grade table from one of the platforms. */
   public static Optional<Worksheet> read(Path file) throws IOException {
     return RosterFile.isGradescopeMetadata(file)
@@ -101,30 +105,18 @@ public record Worksheet(
 
   static Optional<Worksheet> recognize(RosterTable table) {
     // Restore the letter case of Canvas's headers, because its import requires the exact spelling.
-    List<String> header =
-        table.header().stream()
-            .map(
-                name ->
-                    CANVAS_COLUMNS.stream().filter(name::equalsIgnoreCase).findFirst().orElse(name))
-            .toList();
+    RosterTable exact =
+        table.withHeader(
+            name ->
+                CANVAS_COLUMNS.stream().filter(name::equalsIgnoreCase).findFirst().orElse(name));
+    List<String> header = exact.header();
     if (header.containsAll(List.of("ID", "Section"))
         && (header.contains("Student") || header.contains("LastName"))) {
-      RosterTable exact = new RosterTable(table.file(), header, table.rows());
-      return Optional.of(
-          new Worksheet(
-              Platform.CANVAS,
-              exact,
-              /* gradeColumn= */ 0,
-              /* isScaled= */ true,
-              /* isChecked= */ true));
+      return Optional.of(new Worksheet(Platform.CANVAS, exact, /* gradeColumn= */ 0));
     }
     RosterTable reordered = MoodleLayout.asExported(table);
-    return MoodleLayout.findGradeColumn(reordered).stream()
-        .mapToObj(
-            grade ->
-                new Worksheet(
-                    Platform.MOODLE, reordered, grade, /* isScaled= */ true, /* isChecked= */ true))
-        .findFirst();
+    return MoodleLayout.findGradeColumn(reordered)
+        .map(grade -> new Worksheet(Platform.MOODLE, reordered, grade));
   }
 
   public boolean isFromMoodle() {
@@ -357,13 +349,15 @@ public record Worksheet(
    * @param zone the zone of times that are written without one
    */
   public List<RosterEntry> rosterEntries(CourseZone zone) {
-    return isFromMoodle() ? moodleStudents(zone) : canvasStudents(zone);
+    return isFromMoodle()
+        ? withGroups(new MoodleTimes(table, gradeColumn).addDates(people(), zone))
+        : canvasStudents(zone);
   }
 
   private List<RosterEntry> canvasStudents(CourseZone zone) {
     List<RosterEntry> students = new ArrayList<>();
     for (Row row : table.rows()) {
-      String location = location(row);
+      String location = table.location(row) + ": ";
       if (!Roster.requireUnrounded(table.cell(row, "ID"), location).isEmpty()
           && !id(row).isEmpty()
           && !table.cell(row, "Student").equals(CANVAS_TEST_STUDENT)) {
@@ -371,10 +365,6 @@ public record Worksheet(
       }
     }
     return students;
-  }
-
-  private List<RosterEntry> moodleStudents(CourseZone zone) {
-    return withGroups(new MoodleTimes(table, gradeColumn).addDates(people(), zone));
   }
 
   private List<RosterEntry> withGroups(List<Student> students) {
@@ -449,16 +439,13 @@ public record Worksheet(
   }
 
   private @Nullable Integer lateDays(Row row) {
-    return RosterFile.parseLateDays(addedCell(row, RosterColumn.LATE_DAYS), location(row));
+    return RosterFile.parseLateDays(
+        addedCell(row, RosterColumn.LATE_DAYS), table.location(row) + ": ");
   }
 
   /** The cell in a roster column that the staff may have added to the platform's table. */
   private String addedCell(Row row, RosterColumn column) {
     int index = column.indexIn(table.header());
     return index < 0 ? "" : row.cells().get(index).strip();
-  }
-
-  private String location(Row row) {
-    return table.file() + ":" + row.line() + ": ";
   }
 }

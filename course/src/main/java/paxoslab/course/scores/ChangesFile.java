@@ -36,21 +36,14 @@ public final class ChangesFile {
         Files.isRegularFile(file)
             ? RosterTable.readHandEdited(file, name -> COLUMNS.contains(normalizeColumn(name)))
             : new RosterTable(file.toString(), COLUMNS, List.of());
-    RosterTable normalized =
-        new RosterTable(
-            table.file(),
-            table.header().stream().map(ChangesFile::normalizeColumn).toList(),
-            table.rows());
+    RosterTable normalized = table.withHeader(ChangesFile::normalizeColumn);
     if (!normalized.header().containsAll(COLUMNS.subList(0, 3))) {
       throw new CourseException(file + ": the columns must be " + String.join(", ", COLUMNS));
     }
     for (RosterTable.Row row : table.rows()) {
-      String location = file + ":" + row.line();
+      String location = table.location(row);
       PointChange change = parseChange(normalized, row, location + ": ");
-      rows.add(
-          corrected.withSavedReading(
-              new PointChange.Row(
-                  normalized.cell(row, "student"), change, location, /* mayBeAmbiguous= */ false)));
+      rows.add(corrected.row(normalized.cell(row, "student"), change, location));
     }
   }
 

@@ -14,7 +14,6 @@ import java.util.TreeSet;
 import paxoslab.course.Hold;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
-import paxoslab.course.people.Roster;
 import paxoslab.course.results.JsonRecord;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.PointChange.Row;
@@ -53,9 +52,10 @@ public final class CorrectedResults {
         : Map.of(record.file.path(), record.file.bytes(record.saved));
   }
 
-  Row withSavedReading(Row row) {
-    return new Row(
-        row.student(), row.change(), row.location(), saved.mayBeAmbiguous.contains(row.key()));
+  /** A row of the file, with the reading that is saved for it. */
+  Row row(String student, PointChange change, String location) {
+    String key = new Row(student, change, location, /* mayBeAmbiguous= */ false).key();
+    return new Row(student, change, location, saved.mayBeAmbiguous.contains(key));
   }
 
   boolean has(Row row) {
@@ -80,11 +80,11 @@ public final class CorrectedResults {
 
   /** Gives each new row its students' results, and holds the grades whose result has changed. */
   Checked check(List<Row> rows, List<Grade> grades, CoursePeople people, String lab) {
-    Roster roster = Roster.complete(grades.stream().map(Grade::student).toList());
+    List<Student> graded = grades.stream().map(Grade::student).toList();
     Map<Student, List<Hold>> holds = new HashMap<>();
     Set<Integer> confirmed = new HashSet<>();
     for (Row row : rows) {
-      List<Student> students = row.students(roster, people, lab);
+      List<Student> students = row.students(graded, people, lab);
       boolean isUnassigned = !has(row);
       if (isUnassigned) {
         newRows.add(row.key());

@@ -17,7 +17,6 @@ import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.GroupSpellings;
 import paxoslab.course.people.PersonName;
-import paxoslab.course.people.Roster;
 import paxoslab.course.people.SubmissionIndex;
 
 /**
@@ -50,7 +49,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
     }
 
     /** The students whom the row most likely names, without any check. */
-    List<Student> students(Roster roster, CoursePeople people, String lab) {
+    List<Student> students(List<Student> roster, CoursePeople people, String lab) {
       return Readings.of(student, roster, people, lab).likeliest();
     }
   }
@@ -69,7 +68,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
    * @return the changes of each student in the roster who has any
    */
   public static Map<Student, List<PointChange>> byStudent(
-      List<Row> rows, Roster roster, CoursePeople people, String lab) {
+      List<Row> rows, List<Student> roster, CoursePeople people, String lab) {
     Map<Student, List<PointChange>> changes = new HashMap<>();
     for (Row row : rows) {
       for (Student student : findStudents(row, roster, people, lab)) {
@@ -81,14 +80,14 @@ public record PointChange(BigDecimal points, String reason, String by) {
 
   /** The students that a row refers to: all authors of a submission, or one person. */
   private static List<Student> findStudents(
-      Row row, Roster roster, CoursePeople people, String lab) {
+      Row row, List<Student> roster, CoursePeople people, String lab) {
     String reference = row.student;
     String location = row.location + ": ";
     Set<Integer> team = people.submissions().authorPeople(lab, reference);
     Set<Integer> namedPeople = people.findByNameOrId(reference);
     Readings readings = Readings.of(reference, roster, people, lab);
     List<Student> found = readings.likeliest();
-    if (found.isEmpty() && people.isMixedUp(lab, reference)) {
+    if (found.isEmpty() && people.mixedUp().includes(lab, reference)) {
       return found;
     } else if (found.isEmpty()) {
       throw new CourseException(
@@ -116,9 +115,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
     }
     // A student without a result is a reading too.
     List<Student> named =
-        roster.students().stream()
-            .filter(student -> namedPeople.contains(student.person()))
-            .toList();
+        roster.stream().filter(student -> namedPeople.contains(student.person())).toList();
     boolean hasTwoReadings =
         !named.isEmpty()
             && !readings.authors().isEmpty()
@@ -151,7 +148,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
    * @param ofGroup the members of the group with this name
    */
   private record Readings(List<Student> ofSubmission, List<Student> named, List<Student> ofGroup) {
-    static Readings of(String reference, Roster roster, CoursePeople people, String lab) {
+    static Readings of(String reference, List<Student> roster, CoursePeople people, String lab) {
       Set<Integer> team = people.submissions().authorPeople(lab, reference);
       Set<Integer> namedPeople = people.findByNameOrId(reference);
       String normalized = RosterColumn.normalize(reference);
@@ -166,7 +163,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
           student -> RosterColumn.normalize(student.submission()).equals(normalized);
       Function<Predicate<Student>, List<Student>> select =
           reading ->
-              roster.students().stream()
+              roster.stream()
                   .filter(student -> !student.submission().isEmpty())
                   .filter(reading)
                   .toList();

@@ -1,17 +1,15 @@
 package paxoslab.course.versions;
 
+import static paxoslab.course.versions.SubmittedVersion.authorsOf;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
@@ -37,8 +35,6 @@ final class AuthorRecorder {
   /** The mentions in the rosters and the download. */
   private final Set<Integer> listed = new HashSet<>();
 
-  private final Map<String, List<SubmittedVersion>> versionsByName;
-
   AuthorRecorder(LabDelivery context, Set<Integer> unidentified) {
     this.context = context;
     this.unidentified = unidentified;
@@ -55,14 +51,11 @@ final class AuthorRecorder {
     listed.addAll(rosterMentions);
 
     // A version that was imported from an unreadable result gets its real digest now.
-    Map<SubmissionId, List<SubmittedVersion>> byFiles = facts.versionsBy(version -> version.files);
     for (InspectedSubmission submission : context.delivery().submissionsWith(context.lab())) {
-      byFiles
-          .getOrDefault(
-              new SubmissionId(submission.name(), ResultImporter.UNKNOWN_DIGEST), List.of())
+      versions(submission.name()).stream()
+          .filter(version -> version.files.digest().equals(ResultImporter.UNKNOWN_DIGEST))
           .forEach(version -> version.files = submission.id());
     }
-    versionsByName = facts.versionsBy(version -> version.files.name());
   }
 
   /** The command's submissions, with the authors that their download and rosters name. */
@@ -70,12 +63,7 @@ final class AuthorRecorder {
     String lab = context.lab();
     Delivery delivery = context.delivery();
     SubmissionIndex index = people.submissions();
-    Map<String, List<DownloadEntry>> entries = delivery.entriesWith(lab);
-    index.recordDownload(
-        lab,
-        entries.values().stream().flatMap(List::stream).toList(),
-        context.rosters(),
-        facts.teamTables());
+    index.recordDownload(lab, delivery.entriesWith(lab), context.rosters(), facts.teamTables());
 
     List<Arrival> arrivals = new ArrayList<>();
     for (InspectedSubmission submission : delivery.submissionsWith(lab)) {
@@ -83,10 +71,7 @@ final class AuthorRecorder {
       listed.addAll(authors);
       arrivals.add(
           new Arrival(
-              submission,
-              Objects.requireNonNull(entries.get(submission.name())),
-              delivery.originOf(submission),
-              authors));
+              submission, delivery.entriesOf(submission), delivery.originOf(submission), authors));
     }
     context
         .rosters()
@@ -104,8 +89,7 @@ final class AuthorRecorder {
       identify(name, stated);
     }
 
-    String upload =
-        Objects.requireNonNullElse(arrival.origin().repairOf(), arrival.submission().digest());
+    SubmissionId upload = context.delivery().uploadOf(arrival.submission());
     Predicate<SubmittedVersion> isThisUpload =
         version ->
             version.upload().equals(upload) || version.files.equals(arrival.submission().id());
@@ -116,7 +100,7 @@ final class AuthorRecorder {
     if (isStated && !known.get(0).hasCorrectedAuthors && !hasComeWith(known.get(0), stated)) {
       known.forEach(version -> version.statedTeams.add(stated));
       replaceTeam(known, stated);
-    } else if (isStated && peopleOf(stated).equals(peopleOf(authorsOf(known)))) {
+    } else if (isStated && people.peopleOf(stated).equals(people.peopleOf(authorsOf(known)))) {
       // This roster may be the first to name their group.
       replaceTeam(known, stated);
     } else if (isStated) {
@@ -140,14 +124,16 @@ final class AuthorRecorder {
   }
 
   private boolean hasComeWith(SubmittedVersion version, List<Integer> team) {
-    return version.statedTeams.stream().map(this::peopleOf).anyMatch(peopleOf(team)::equals);
+    return version.statedTeams.stream()
+        .map(people::peopleOf)
+        .anyMatch(people.peopleOf(team)::equals);
   }
 
   /** Gives authors to the versions that came without any, as after a forgotten roster. */
   private void identify(String name, List<Integer> authors) {
     for (List<SubmittedVersion> sameFiles : byFiles(name)) {
       if (unidentified.containsAll(authorsOf(sameFiles))) {
-        replace(sameFiles, authors);
+        facts.replaceAuthors(sameFiles, authors, people);
         setIndexed(name, authors);
       }
     }
@@ -176,12 +162,7 @@ final class AuthorRecorder {
 
   /** The versions of the newest upload with this name. */
   private List<SubmittedVersion> newestUpload(String name) {
-    List<SubmittedVersion> active =
-        versions(name).stream().filter(SubmittedVersion::isActive).toList();
-    List<SubmittedVersion> sorted = SubmittedVersion.oldestFirst(active, context.zone());
-    return sorted.isEmpty()
-        ? sorted
-        : versions(name).stream().filter(sorted.get(sorted.size() - 1)::isSameUpload).toList();
+    return SubmittedVersion.newestUpload(versions(name), context.zone());
   }
 
   /**
@@ -198,13 +179,13 @@ final class AuthorRecorder {
     List<SubmittedVersion> corrected = new ArrayList<>();
     for (List<SubmittedVersion> sameFiles : byFiles(name)) {
       if (upload.containsAll(sameFiles)
-          || peopleOf(authorsOf(sameFiles)).equals(peopleOf(former))) {
-        corrected.addAll(replace(sameFiles, authors));
+          || people.peopleOf(authorsOf(sameFiles)).equals(people.peopleOf(former))) {
+        corrected.addAll(facts.replaceAuthors(sameFiles, authors, people));
       }
     }
     setIndexed(name, authors);
 
-    if (peopleOf(authors).equals(peopleOf(former))) {
+    if (people.peopleOf(authors).equals(people.peopleOf(former))) {
       return List.of();
     }
     context.notice(
@@ -219,7 +200,7 @@ final class AuthorRecorder {
    * a table of dates for their partner.
    */
   private List<Integer> withAbsentMembers(List<Integer> stated, List<Integer> former) {
-    boolean hasNewMember = !peopleOf(former).containsAll(peopleOf(stated));
+    boolean hasNewMember = !people.peopleOf(former).containsAll(people.peopleOf(stated));
     boolean listsWholeTeam =
         context.rosters().stream()
             .anyMatch(
@@ -228,9 +209,8 @@ final class AuthorRecorder {
                         && (hasNewMember || !roster.mayBePartial()));
     List<Integer> authors = new ArrayList<>(stated);
     for (int author : former) {
-      int person = people.personOf(author);
-      if (!listsWholeTeam
-          && listed.stream().noneMatch(mention -> people.personOf(mention) == person)) {
+
+      if (!listsWholeTeam && !people.peopleOf(listed).contains(people.personOf(author))) {
         authors.add(author);
       }
     }
@@ -240,29 +220,20 @@ final class AuthorRecorder {
   private void noticeIfKept(List<SubmittedVersion> known, List<Integer> stated) {
     List<Integer> authors = authorsOf(known);
     if (stated.stream().anyMatch(people::identifiesPerson)
-        && !peopleOf(withAbsentMembers(stated, authors)).equals(peopleOf(authors))) {
+        && !people.peopleOf(withAbsentMembers(stated, authors)).equals(people.peopleOf(authors))) {
       context.notice(
           RecordingNotice.Kind.AUTHORS_KEPT, known.get(0).files.name(), names(authors, List.of()));
     }
   }
 
   private String names(List<Integer> authors, List<Integer> except) {
-    Set<Integer> named = peopleOf(authors);
-    named.removeAll(peopleOf(except));
+    Set<Integer> named = people.peopleOf(authors);
+    named.removeAll(people.peopleOf(except));
     return named.isEmpty()
         ? "nobody"
         : named.stream()
             .map(person -> people.student(person).nameWithIdentifier())
             .collect(Collectors.joining(" and "));
-  }
-
-  private List<SubmittedVersion> replace(List<SubmittedVersion> sameFiles, List<Integer> authors) {
-    List<SubmittedVersion> versions = versions(sameFiles.get(0).files.name());
-    int position = versions.indexOf(sameFiles.get(0));
-    List<SubmittedVersion> replaced = facts.replaceAuthors(sameFiles, authors, people);
-    versions.removeAll(sameFiles);
-    versions.addAll(position, replaced);
-    return replaced;
   }
 
   /**
@@ -274,7 +245,7 @@ final class AuthorRecorder {
   }
 
   private List<SubmittedVersion> versions(String name) {
-    return versionsByName.getOrDefault(name, List.of());
+    return facts.versions().stream().filter(version -> version.files.name().equals(name)).toList();
   }
 
   private Collection<List<SubmittedVersion>> byFiles(String name) {
@@ -283,15 +254,5 @@ final class AuthorRecorder {
             Collectors.groupingBy(
                 version -> version.files, LinkedHashMap::new, Collectors.toList()))
         .values();
-  }
-
-  private static List<Integer> authorsOf(List<SubmittedVersion> versions) {
-    return versions.stream().map(version -> version.author).distinct().toList();
-  }
-
-  private Set<Integer> peopleOf(Collection<Integer> mentions) {
-    return mentions.stream()
-        .map(people::personOf)
-        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 }

@@ -5,8 +5,6 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +12,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.InstantJson;
 import paxoslab.course.people.CoursePeople;
@@ -85,19 +85,10 @@ public final class CourseFacts {
 
   /** True if any lab has a submission that a delivery lacks. */
   public boolean hasOtherSubmissionsThan(Delivery delivery) {
-    Set<SubmissionId> uploads = new HashSet<>();
-    for (InspectedSubmission submission : delivery.submissions()) {
-      uploads.add(
-          new SubmissionId(
-              submission.name(),
-              Objects.requireNonNullElse(
-                  delivery.originOf(submission).repairOf(), submission.digest())));
-    }
+    Set<SubmissionId> uploads =
+        delivery.submissions().stream().map(delivery::uploadOf).collect(Collectors.toSet());
     return allVersions()
-        .anyMatch(
-            version ->
-                version.isActive()
-                    && !uploads.contains(new SubmissionId(version.files.name(), version.upload())));
+        .anyMatch(version -> version.isActive() && !uploads.contains(version.upload()));
   }
 
   /** True if any lab has a version with these files. */
@@ -213,60 +204,53 @@ public final class CourseFacts {
 
   /** Adds another folder's facts to a folder without results. The results keep their names. */
   public void addToNewFolder(CourseFacts other) {
-    addMissingFacts(other, labs(), people.merge(other.people, MergeMode.WITH_RESULTS));
+    addMissingFacts(other, labs(), MergeMode.WITH_RESULTS);
   }
 
   /** Adds another folder's facts of some labs. This folder's teams and names for results stay. */
   public void addToUsedFolder(CourseFacts other, List<String> mergedLabs) {
-    addMissingFacts(other, mergedLabs, people.merge(other.people, MergeMode.AUTHORS_ONLY))
-        .forEach(this::adoptVersions);
+    addMissingFacts(other, mergedLabs, MergeMode.AUTHORS_ONLY);
   }
 
   /**
    * Drops the result names of merged versions, and gives them the authors that this folder knows.
    */
-  private void adoptVersions(String lab, LabFacts added) {
-    added.versions().forEach(version -> version.resultName = null);
-    Map<SubmissionId, List<SubmittedVersion>> byFiles = added.versionsBy(version -> version.files);
-    byFiles.forEach(
-        (files, versions) -> {
-          List<Integer> authors = people.submissions().authorMentions(lab, files.name());
-          if (!authors.isEmpty()) {
-            lab(lab).replaceAuthors(versions, authors, people);
-          }
-        });
+  private void adoptVersions(String lab, List<SubmittedVersion> sameFiles) {
+    sameFiles.forEach(version -> version.resultName = null);
+    List<Integer> authors = people.submissions().authorMentions(lab, sameFiles.get(0).files.name());
+    if (!authors.isEmpty()) {
+      lab(lab).replaceAuthors(sameFiles, authors, people);
+    }
   }
 
-  /**
-   * Copies the versions and deadlines that only the other folder has; returns the added versions by
-   * lab.
-   *
-   * @param newIndexes for each mention in the other folder's list of people, its index here
-   */
-  private Map<String, LabFacts> addMissingFacts(
-      CourseFacts other, List<String> mergedLabs, List<Integer> newIndexes) {
-    Map<String, LabFacts> addedByLab = new HashMap<>();
+  /** Copies the people, versions and deadlines that only the other folder has. */
+  private void addMissingFacts(CourseFacts other, List<String> mergedLabs, MergeMode mode) {
+    List<Integer> newIndexes = people.merge(other.people, mode);
+    UnaryOperator<List<Integer>> renumber =
+        mentions -> mentions.stream().map(newIndexes::get).toList();
     for (String lab : mergedLabs) {
+      LabFacts own = lab(lab);
+      LabFacts theirs = other.lab(lab);
       Set<SubmissionId> knownFiles = submissions(lab).keySet();
-
-      LabFacts added = new LabFacts();
-      for (SubmittedVersion version : other.lab(lab).versions()) {
+      for (SubmittedVersion version : theirs.versions()) {
         if (!knownFiles.contains(version.files)) {
           SubmittedVersion copy = version.copyFor(newIndexes.get(version.author));
-          copy.statedTeams.replaceAll(team -> team.stream().map(newIndexes::get).toList());
+          copy.statedTeams.replaceAll(renumber);
           copy.lastVerdict = null;
-          added.versions().add(copy);
+          own.versions().add(copy);
         }
       }
-      lab(lab).versions().addAll(added.versions());
-      lab(lab).deadlines().addMissing(other.lab(lab).deadlines(), newIndexes);
-      lab(lab).freeDays().addMissing(other.lab(lab).freeDays(), newIndexes);
-      other.lab(lab).teamTables().stream()
-          .map(rows -> rows.stream().map(newIndexes::get).toList())
-          .filter(rows -> !lab(lab).teamTables().contains(rows))
-          .forEach(lab(lab).teamTables()::add);
-      addedByLab.put(lab, added);
+      own.deadlines().addMissing(theirs.deadlines(), newIndexes);
+      own.freeDays().addMissing(theirs.freeDays(), newIndexes);
+      theirs.teamTables().stream()
+          .map(renumber)
+          .filter(rows -> !own.teamTables().contains(rows))
+          .forEach(own.teamTables()::add);
+      if (mode == MergeMode.AUTHORS_ONLY) {
+        Map<SubmissionId, List<SubmittedVersion>> added = own.versionsBy(version -> version.files);
+        added.keySet().removeAll(knownFiles);
+        added.values().forEach(versions -> adoptVersions(lab, versions));
+      }
     }
-    return addedByLab;
   }
 }

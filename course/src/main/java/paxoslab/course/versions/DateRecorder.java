@@ -1,5 +1,9 @@
 package paxoslab.course.versions;
 
+import static paxoslab.course.versions.SubmittedVersion.authorsOf;
+import static paxoslab.course.versions.SubmittedVersion.newest;
+import static paxoslab.course.versions.SubmittedVersion.newestUpload;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -98,7 +102,7 @@ final class DateRecorder {
       Student row = entry.student();
       List<Integer> students =
           roster.isAboutTeam(entry)
-              ? authorsOfNewest(teams.find(row.submission()))
+              ? authorsOf(newestUpload(teams.find(row.submission()), zone))
               : List.of(mentions.next());
       students.forEach(
           student ->
@@ -107,27 +111,11 @@ final class DateRecorder {
     return rows;
   }
 
-  private List<Integer> authorsOfNewest(List<SubmittedVersion> versions) {
-    return newest(versions.stream()).stream()
-        .flatMap(newest -> versions.stream().filter(newest::isSameUpload))
-        .map(version -> version.author)
-        .distinct()
-        .toList();
-  }
-
   private void addPersonalDates(int person, List<Student> rows, RosterFile roster) {
     deadlineIn(rows)
         .filter(due -> !isOutdatedExtension(person, due))
         .ifPresent(
-            due -> {
-              boolean isFromPlatform = due.isExtension() || due.unreadable() != null;
-              facts
-                  .deadlines()
-                  .addIfNew(
-                      person,
-                      new Statement<>(isFromPlatform ? Source.PLATFORM : Source.ROSTER, due),
-                      people);
-            });
+            due -> facts.deadlines().addIfNew(person, due.asDeadline(Source.ROSTER), people));
     freeDaysIn(rows)
         .ifPresent(
             days ->
@@ -161,7 +149,9 @@ final class DateRecorder {
   private void noticeKeptDeadline(int person, List<Student> rows, RosterFile roster) {
     Optional<Instant> stated = deadlineIn(rows).map(due -> due.in(zone));
     if (roster.givenColumns().contains(RosterColumn.DUE)) {
-      Statement.effective(facts.deadlines().of(person, people))
+      facts
+          .deadlines()
+          .effective(person, people)
           .map(statement -> statement.value().in(zone))
           .filter(kept -> !stated.equals(Optional.of(kept)))
           .ifPresent(
@@ -236,17 +226,15 @@ final class DateRecorder {
   private void correctTime(List<SubmittedVersion> team, List<Student> rows, RosterFile roster) {
     // A platform's table has the time of the latest upload, which the grader may not have seen. So
     // it only fills in a missing time.
-    earliestTime(team, rows, Source.PLATFORM)
-        .ifPresent(
-            time -> {
-              for (SubmittedVersion version : team) {
-                if (version.time(zone).isEmpty()
-                    && !version.hasHadTime(time, zone)
-                    && !isTimeOfOtherUpload(time, version)) {
-                  version.times.add(new Statement<>(Source.PLATFORM, time));
-                }
-              }
-            });
+    StatedDate time = earliestTime(team, rows, Source.PLATFORM).orElse(null);
+    for (SubmittedVersion version : team) {
+      if (time != null
+          && version.time(zone).isEmpty()
+          && !version.hasHadTime(time, zone)
+          && !isTimeOfOtherUpload(time, version)) {
+        version.times.add(new Statement<>(Source.PLATFORM, time));
+      }
+    }
 
     Optional<StatedDate> corrected = earliestTime(team, rows, Source.ROSTER);
     boolean isEmptyCell =
@@ -287,15 +275,12 @@ final class DateRecorder {
 
   private void dateUndatedUploads(StatedDate time) {
     LabDates dates = new LabDates(context.course(), context.lab());
-    for (int person : versionsByPerson.keySet()) {
-      newest(versionsOf(person).stream())
-          .filter(version -> version.time(zone).isEmpty() && !dates.isKnownToBeOnTime(version))
-          .ifPresent(
-              newest ->
-                  versionsOf(person).stream()
-                      .filter(newest::isSameUpload)
-                      .forEach(
-                          version -> version.times.add(new Statement<>(Source.STAR_ROW, time))));
+    for (List<SubmittedVersion> versions : versionsByPerson.values()) {
+      SubmittedVersion newest = newest(versions, zone).orElse(null);
+      if (newest != null && newest.time(zone).isEmpty() && !dates.isKnownToBeOnTime(newest)) {
+        newestUpload(versions, zone)
+            .forEach(version -> version.times.add(new Statement<>(Source.STAR_ROW, time)));
+      }
     }
   }
 
@@ -349,13 +334,10 @@ final class DateRecorder {
   private Optional<SubmittedVersion> describedBy(Student row, int person) {
     List<SubmittedVersion> named = teams.find(row.submission());
     return newest(
-        versionsOf(person).stream().filter(version -> named.isEmpty() || named.contains(version)));
-  }
-
-  private Optional<SubmittedVersion> newest(Stream<SubmittedVersion> versions) {
-    return SubmittedVersion.oldestFirst(versions.filter(SubmittedVersion::isActive).toList(), zone)
-        .stream()
-        .reduce((older, newer) -> newer);
+        versionsOf(person).stream()
+            .filter(version -> named.isEmpty() || named.contains(version))
+            .toList(),
+        zone);
   }
 
   private List<SubmittedVersion> versionsOf(int mention) {
@@ -370,7 +352,7 @@ final class DateRecorder {
   /** Canvas can have a file for each member of a group, with one number. */
   private static Object uploadOf(SubmittedVersion version) {
     return version.uploadNumber != null
-        ? List.of(version.uploadNumber, version.upload())
-        : new SubmissionId(version.files.name(), version.upload());
+        ? List.of(version.uploadNumber, version.upload().digest())
+        : version.upload();
   }
 }

@@ -2,9 +2,9 @@ package paxoslab.course.versions;
 
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -51,20 +51,24 @@ public record Delivery(
     return submissions.stream().filter(submission -> submission.labs().contains(lab)).toList();
   }
 
-  /** By submission name, the entries of the submissions that contain a lab. */
-  Map<String, List<DownloadEntry>> entriesWith(String lab) {
-    Map<String, List<DownloadEntry>> all =
-        students.stream().collect(Collectors.groupingBy(DownloadEntry::submission));
-    Map<String, List<DownloadEntry>> entries = new LinkedHashMap<>();
-    submissionsWith(lab)
-        .forEach(
-            submission ->
-                entries.put(submission.name(), all.getOrDefault(submission.name(), List.of())));
-    return entries;
+  /** The entries of the submissions that contain a lab. */
+  List<DownloadEntry> entriesWith(String lab) {
+    return submissionsWith(lab).stream().map(this::entriesOf).flatMap(List::stream).toList();
+  }
+
+  List<DownloadEntry> entriesOf(InspectedSubmission submission) {
+    return students.stream().filter(entry -> entry.submission().equals(submission.name())).toList();
   }
 
   SubmissionOrigin originOf(InspectedSubmission submission) {
     return origins.getOrDefault(submission.name(), SubmissionOrigin.PLAIN);
+  }
+
+  /** What the student uploaded: these files, or those that they repair. */
+  SubmissionId uploadOf(InspectedSubmission submission) {
+    String digest =
+        Objects.requireNonNullElse(originOf(submission).repairOf(), submission.digest());
+    return new SubmissionId(submission.name(), digest);
   }
 
   /** Identifies the set of submitted files. */

@@ -89,8 +89,7 @@ public final class DeliveryRecorder {
       rosters.forEach(roster -> requireNoDates(roster, Student::hasLabDates));
     }
     for (String lab : labs) {
-      List<DownloadEntry> entries =
-          delivery.entriesWith(lab).values().stream().flatMap(List::stream).toList();
+      List<DownloadEntry> entries = delivery.entriesWith(lab);
       LabDelivery context =
           context(lab, rosters, roster -> describesDownload(roster, lab, entries));
       AuthorRecorder authors = new AuthorRecorder(context, unidentified);

@@ -82,7 +82,7 @@ public final class GradeCalculator {
     Map<Integer, List<SubmittedVersion>> versionsByPerson = facts.lab(lab).versionsByPerson(people);
     Set<Integer> everybody = new LinkedHashSet<>(people.peopleOnClassList());
     everybody.addAll(versionsByPerson.keySet());
-    everybody.addAll(people.mixedUp(lab).keySet());
+    everybody.addAll(people.mixedUp().holds(lab).keySet());
     for (int person : everybody) {
       choices.put(
           person,
@@ -176,8 +176,10 @@ public final class GradeCalculator {
   private LabOutcome outcome(List<PointChange.Row> changeRows) {
     Roster roster = roster();
     List<VersionDecision> decisions = decisions();
+    List<Student> students = new ArrayList<>(roster.students());
+    students.addAll(withoutResult());
     Map<Student, List<PointChange>> changes =
-        PointChange.byStudent(changeRows, roster.concat(withoutResult()), people, lab);
+        PointChange.byStudent(changeRows, students, people, lab);
     Map<String, SubmissionId> filesByResultName = new TreeMap<>();
     resultNames.forEach((files, name) -> filesByResultName.put(name, files));
     List<Grade> grades = new ArrayList<>();
@@ -219,15 +221,11 @@ public final class GradeCalculator {
         });
     unlisted.sort(Comparator.comparing(Student::submission).thenComparing(Student::person));
     listed.addAll(unlisted);
-    return Roster.complete(listed);
+    return new Roster(listed);
   }
 
   private static Student withResultName(Student student, String name) {
     return student.withSubmissionAndName(name, student.name());
-  }
-
-  private Student student(int person) {
-    return people.student(person).withPerson(person);
   }
 
   /** The verdict on every version of every student. */
@@ -235,7 +233,7 @@ public final class GradeCalculator {
     List<VersionDecision> decisions = new ArrayList<>();
     choices.forEach(
         (person, choice) -> {
-          Student student = student(person);
+          Student student = people.student(person);
           String countingName =
               choice.counting.isEmpty() ? null : resultName(choice.counting.get(0));
           choice.verdicts.forEach(
@@ -254,7 +252,7 @@ public final class GradeCalculator {
    * The students who have no result yet, or whose result the staff have deleted. A manual change
    * that names one of them is not an error, and waits for a result.
    */
-  private Roster withoutResult() {
+  private List<Student> withoutResult() {
     Map<Integer, Student> waiting = new LinkedHashMap<>();
     for (SubmittedVersion version : facts.lab(lab).versions()) {
       int person = people.personOf(version.author);
@@ -266,10 +264,10 @@ public final class GradeCalculator {
         waiting.putIfAbsent(
             person,
             withResultName(
-                student(person),
+                people.student(person),
                 Objects.requireNonNullElse(version.resultName, version.files.name())));
       }
     }
-    return Roster.complete(List.copyOf(waiting.values()));
+    return List.copyOf(waiting.values());
   }
 }

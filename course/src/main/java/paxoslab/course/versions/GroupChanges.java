@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.GroupIndex;
@@ -21,8 +20,8 @@ final class GroupChanges {
   private final GroupIndex<RosterEntry> presentMembers;
   private final Set<Student> rowsWithGroup = new HashSet<>();
 
-  GroupChanges(CoursePeople people, @Nullable RosterFile roster) {
-    List<RosterEntry> rows = roster != null && roster.isFromMoodle() ? roster.rows() : List.of();
+  GroupChanges(CoursePeople people, RosterFile roster) {
+    List<RosterEntry> rows = roster.isFromMoodle() ? roster.rows() : List.of();
     knownGroups = people.groups();
     presentMembers = new GroupIndex<>(rows, RosterEntry::groups);
     for (RosterEntry row : rows) {

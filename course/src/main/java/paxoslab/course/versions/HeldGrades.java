@@ -38,7 +38,7 @@ final class HeldGrades {
     dates = new LabDates(facts, lab);
     canvasGroups = people.canvasGroups(lab);
     doubts = people.doubts();
-    mixedUp = people.mixedUp(lab);
+    mixedUp = people.mixedUp().holds(lab);
     unidentified = people.unidentifiedMentions();
     expectsListedAuthors =
         people.hasClassList()
@@ -52,13 +52,14 @@ final class HeldGrades {
             .flatMap(choice -> choice.counting.stream())
             .anyMatch(
                 version ->
-                    unknownAuthors(dated(people.personOf(version.author), version), version)
+                    unknownAuthors(
+                            dates.withDates(people.personOf(version.author), version), version)
                         .isPresent());
   }
 
   /** A person with the dates of their version that counts, if they have one, and their holds. */
   Student student(int person, @Nullable SubmittedVersion version) {
-    Student student = dated(person, version);
+    Student student = dates.withDates(person, version);
     List<Hold> holds = new ArrayList<>(Objects.requireNonNull(choices.get(person)).holds);
     holds.addAll(doubts.getOrDefault(person, List.of()));
     if (version == null && mixedUp.containsKey(person)) {
@@ -79,10 +80,6 @@ final class HeldGrades {
       holds.removeIf(hold -> hold.reason() != Reason.NO_RESULT);
     }
     return student.withHolds(holds);
-  }
-
-  private Student dated(int person, @Nullable SubmittedVersion version) {
-    return dates.withDates(people.student(person).withPerson(person), version);
   }
 
   private Optional<Hold> unknownAuthors(Student student, SubmittedVersion version) {

@@ -3,10 +3,9 @@ package paxoslab.course.versions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import paxoslab.course.Digests;
@@ -57,13 +56,13 @@ public record InspectedSubmission(
     List<InspectedSubmission> inspected = new ArrayList<>();
     Set<String> labsWithSolutions = new HashSet<>();
     for (Submission submission : submissions) {
-      Map<String, Content> contents = new HashMap<>();
+      Set<Content> contents = EnumSet.noneOf(Content.class);
       Set<String> contained = new TreeSet<>();
       String whyUnclear = "";
       for (AttemptDetector lab : labs) {
         Intake intake = lab.intake(submission);
         Content content = lab.content(intake);
-        contents.put(lab.name(), content);
+        contents.add(content);
         if (content == Content.SOLUTION) {
           contained.add(lab.name());
           labsWithSolutions.add(lab.name());
@@ -72,8 +71,8 @@ public record InspectedSubmission(
           whyUnclear = refused.reason();
         }
       }
-      boolean hasSolution = contents.containsValue(Content.SOLUTION);
-      if (!hasSolution && !contents.containsValue(Content.STUBS)) {
+      boolean hasSolution = contents.contains(Content.SOLUTION);
+      if (!hasSolution && !contents.contains(Content.STUBS)) {
         labs.forEach(lab -> contained.add(lab.name()));
       }
       inspected.add(of(submission, contained, hasSolution, whyUnclear));

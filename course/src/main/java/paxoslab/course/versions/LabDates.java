@@ -3,7 +3,6 @@ package paxoslab.course.versions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,23 +21,22 @@ final class LabDates {
   private final CoursePeople people;
   private final CourseRubric rubric;
   private final CourseZone zone;
-  private final Map<Integer, List<Statement<StatedDate>>> deadlines;
-  private final Map<Integer, List<Statement<Integer>>> freeDays;
+  private final LabFacts stated;
 
   LabDates(CourseFacts facts, String lab) {
     people = facts.people;
     rubric = facts.rubric(lab);
     zone = rubric.zone();
-    deadlines = facts.lab(lab).deadlines().byPerson(people);
-    freeDays = facts.lab(lab).freeDays().byPerson(people);
+    stated = facts.lab(lab);
   }
 
   /**
    * The student with their deadline and free days, and with the time of a version if there is one.
    */
-  Student withDates(Student student, @Nullable SubmittedVersion version) {
+  Student withDates(int person, @Nullable SubmittedVersion version) {
+    Student student = people.student(person);
     Optional<StatedDate> time = version == null ? Optional.empty() : version.statedTime();
-    Optional<StatedDate> due = deadline(student.person()).map(Statement::value);
+    Optional<StatedDate> due = deadline(person).map(Statement::value);
     DateNotes notes =
         new DateNotes(
             due.filter(StatedDate::isExtension).isPresent(),
@@ -47,23 +45,20 @@ final class LabDates {
             /* platformTime= */ "",
             /* lacksZone= */ false);
     return student.withDetails(
-        time.map(stated -> stated.in(zone)).orElse(null),
-        due.map(stated -> stated.in(zone)).orElse(null),
-        Statement.effective(freeDays.getOrDefault(student.person(), List.of()))
-            .map(Statement::value)
-            .orElse(null),
+        time.map(date -> date.in(zone)).orElse(null),
+        due.map(date -> date.in(zone)).orElse(null),
+        stated.freeDays().effective(person, people).map(Statement::value).orElse(null),
         version == null ? "" : version.replyTo,
         notes);
   }
 
   private Optional<Statement<StatedDate>> deadline(int person) {
-    return Statement.effective(deadlines.getOrDefault(person, List.of()));
+    return stated.deadlines().effective(person, people);
   }
 
   /** True if Canvas didn't mark the files as late, or the grader saw them by the deadline. */
   boolean isKnownToBeOnTime(SubmittedVersion version) {
-    Student student = Student.of("").withPerson(people.personOf(version.author));
-    Instant due = withDates(student, version).effectiveDue(rubric.due());
+    Instant due = withDates(people.personOf(version.author), version).effectiveDue(rubric.due());
     return version.isPunctual
         || (due != null && rubric.late().daysLate(version.firstSeen, due) == 0);
   }
@@ -117,7 +112,7 @@ final class LabDates {
     if (due == null) {
       return Optional.empty();
     }
-    List<Statement<StatedDate>> statements = deadlines.getOrDefault(person, List.of());
+    List<Statement<StatedDate>> statements = stated.deadlines().of(person, people);
     for (Statement<StatedDate> later :
         statements.subList(statements.lastIndexOf(own) + 1, statements.size())) {
       Instant extended = later.value().in(zone);

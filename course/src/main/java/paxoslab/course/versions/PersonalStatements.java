@@ -2,8 +2,7 @@ package paxoslab.course.versions;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.versions.Statement.Source;
@@ -17,19 +16,15 @@ record PersonalStatements<T>(List<Entry<T>> entries) {
     this(new ArrayList<>());
   }
 
-  Map<Integer, List<Statement<T>>> byPerson(CoursePeople people) {
-    return entries.stream()
-        .collect(
-            Collectors.groupingBy(
-                entry -> people.personOf(entry.student),
-                Collectors.mapping(Entry::statement, Collectors.toList())));
-  }
-
   List<Statement<T>> of(int person, CoursePeople people) {
     return entries.stream()
         .filter(entry -> people.personOf(entry.student) == person)
         .map(Entry::statement)
         .toList();
+  }
+
+  Optional<Statement<T>> effective(int person, CoursePeople people) {
+    return Statement.effective(of(person, people));
   }
 
   /** Adds what a download says, unless it has come before. A repetition must undo nothing. */

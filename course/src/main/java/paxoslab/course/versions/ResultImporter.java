@@ -67,7 +67,7 @@ public final class ResultImporter {
       List<String> names, Map<String, GradeResult> results, Predicate<String> standing) {
     List<SubmittedVersion> labVersions = facts.lab(lab).versions();
     // Forget versions imported from a result that turns out to be shared by unrelated people.
-    Set<String> mixedUp = people.separateMixedUp(lab);
+    Set<String> mixedUp = people.mixedUp().separate(lab);
     labVersions.removeIf(version -> version.isImported && mixedUp.contains(version.resultName));
     Set<String> present = new HashSet<>(names);
     Set<String> accountedFor = new HashSet<>();
@@ -137,23 +137,12 @@ public final class ResultImporter {
   }
 
   private void importPersonalDates(int person, Student row) {
+    LabFacts stated = facts.lab(lab);
     StatedDate.deadlineIn(row, facts.rubric(lab).zone())
         .ifPresent(
-            due -> {
-              boolean isFromPlatform = due.isExtension() || due.unreadable() != null;
-              facts
-                  .lab(lab)
-                  .deadlines()
-                  .addIfNew(
-                      person,
-                      new Statement<>(isFromPlatform ? Source.PLATFORM : Source.CORRECTION, due),
-                      people);
-            });
+            due -> stated.deadlines().addIfNew(person, due.asDeadline(Source.CORRECTION), people));
     if (row.lateDays() != null) {
-      facts
-          .lab(lab)
-          .freeDays()
-          .addIfNew(person, new Statement<>(Source.ROSTER, row.lateDays()), people);
+      stated.freeDays().addIfNew(person, new Statement<>(Source.ROSTER, row.lateDays()), people);
     }
   }
 
@@ -285,7 +274,7 @@ public final class ResultImporter {
     // Namesakes without an id can only be distinguished by their results.
     return lastRowOf(person, rows)
         .or(() -> lastRowOf(Student.NOBODY, rows))
-        .or(() -> lastRowOf(person, savedRoster.students()));
+        .or(() -> lastRowOf(person, rows.isEmpty() ? rows : savedRoster.students()));
   }
 
   private Optional<Student> lastRowOf(int person, List<Student> rows) {

@@ -53,7 +53,7 @@ final class RowNames {
           written.withRows(row -> withTeamAsSubmission(row, written, teams, unidentified, groups));
     }
     if (table.mayBePartial()) {
-      table = people.withNamesAsIdentifiers(table);
+      table = table.withRows(people::withNameAsIdentifier);
     }
     mentionsBefore.put(table, people.mentionCount());
     people.updateClassList(table, replacesClassList);

@@ -9,6 +9,7 @@ import paxoslab.course.CourseZone;
 import paxoslab.course.DateNotes;
 import paxoslab.course.Student;
 import paxoslab.course.StudentDetails;
+import paxoslab.course.versions.Statement.Source;
 
 /**
  * A submission time or a deadline. One of the first three components says when it is.
@@ -53,6 +54,11 @@ record StatedDate(
     }
     String local = readIn.toLocalTime(date).toLocalDateTime().toString();
     return Optional.of(new StatedDate(null, local, null, isExtension));
+  }
+
+  /** This deadline as a statement of the staff, unless only a platform can have written it. */
+  Statement<StatedDate> asDeadline(Source ofStaff) {
+    return new Statement<>(isExtension || unreadable != null ? Source.PLATFORM : ofStaff, this);
   }
 
   /** Null if it is unreadable. */

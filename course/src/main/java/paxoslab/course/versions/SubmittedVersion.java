@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -146,6 +145,23 @@ final class SubmittedVersion {
     return sorted;
   }
 
+  /** The newest of these versions that is active. */
+  static Optional<SubmittedVersion> newest(List<SubmittedVersion> versions, CourseZone zone) {
+    List<SubmittedVersion> active = versions.stream().filter(SubmittedVersion::isActive).toList();
+    return oldestFirst(active, zone).stream().reduce((older, newer) -> newer);
+  }
+
+  /** Those of the versions that have the upload of the {@link #newest}. */
+  static List<SubmittedVersion> newestUpload(List<SubmittedVersion> versions, CourseZone zone) {
+    return newest(versions, zone).stream()
+        .flatMap(newest -> versions.stream().filter(newest::isSameUpload))
+        .toList();
+  }
+
+  static List<Integer> authorsOf(List<SubmittedVersion> versions) {
+    return versions.stream().map(version -> version.author).distinct().toList();
+  }
+
   boolean isActive() {
     return state == State.ACTIVE;
   }
@@ -158,16 +174,12 @@ final class SubmittedVersion {
     return lastVerdict == VersionVerdict.COUNTS;
   }
 
-  /** The digest of what the student uploaded, which a repair shares with its original. */
-  String upload() {
-    return Objects.requireNonNullElse(repairOf, files.digest());
+  /** What the student uploaded, which a repair shares with its original. */
+  SubmissionId upload() {
+    return repairOf == null ? files : new SubmissionId(files.name(), repairOf);
   }
 
   boolean isSameUpload(SubmittedVersion other) {
-    return upload().equals(other.upload()) && files.name().equals(other.files.name());
-  }
-
-  boolean hasSameBytes(SubmittedVersion other) {
-    return files.digest().equals(other.files.digest());
+    return upload().equals(other.upload());
   }
 }

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -66,9 +65,9 @@ public record UploadPlanner(
    */
   public List<Upload> plan(List<Worksheet> sheets) {
     List<Upload> uploads = new ArrayList<>();
-    sheets.forEach(
-        sheet ->
-            uploads.addAll(sheet.isFromMoodle() ? moodleUploads(sheet) : canvasUploads(sheet)));
+    for (Worksheet sheet : sheets) {
+      uploads.addAll(sheet.isFromMoodle() ? moodleUploads(sheet) : canvasUploads(sheet));
+    }
     Set<String> files = new HashSet<>();
     List<String> order = List.copyOf(labs.keySet());
     return uploads.stream()
@@ -161,12 +160,9 @@ public record UploadPlanner(
 
   /** Counts the submissions that have a result, by lab. */
   private Map<String, Integer> countByLab(List<LabSubmission> submissions) {
-    Map<String, Integer> counts = new HashMap<>();
-    submissions.stream()
-        .filter(
-            submission -> !submission.resultName().isEmpty() && labs.containsKey(submission.lab()))
-        .forEach(submission -> counts.merge(submission.lab(), 1, Integer::sum));
-    return counts;
+    return submissions.stream()
+        .filter(submission -> submission.hasResult() && labs.containsKey(submission.lab()))
+        .collect(Collectors.toMap(LabSubmission::lab, submission -> 1, Integer::sum));
   }
 
   /** Matches Canvas columns by name, taking care not to overwrite others, such as a quiz's. */

@@ -37,19 +37,15 @@ final class VersionRecorder {
   Map<Arrival, List<SubmittedVersion>> record(Map<Arrival, List<Integer>> authors) {
     Map<Integer, List<SubmittedVersion>> byPerson = facts.versionsByPerson(people);
     Map<Arrival, List<SubmittedVersion>> arrived = new LinkedHashMap<>();
-    authors.forEach(
-        (arrival, team) -> {
-          List<SubmittedVersion> versions = new ArrayList<>();
-          for (int author : team) {
-            versions.add(
-                record(
-                    arrival,
-                    author,
-                    byPerson.computeIfAbsent(
-                        people.personOf(author), person -> new ArrayList<>())));
-          }
-          arrived.put(arrival, versions);
-        });
+    for (Map.Entry<Arrival, List<Integer>> team : authors.entrySet()) {
+      List<SubmittedVersion> versions = new ArrayList<>();
+      for (int author : team.getValue()) {
+        List<SubmittedVersion> ofStudent =
+            byPerson.computeIfAbsent(people.personOf(author), person -> new ArrayList<>());
+        versions.add(record(team.getKey(), author, ofStudent));
+      }
+      arrived.put(team.getKey(), versions);
+    }
     return arrived;
   }
 
@@ -103,7 +99,7 @@ final class VersionRecorder {
 
     SubmittedVersion original = null;
     for (SubmittedVersion earlier : ofStudent) {
-      if (earlier.hasSameBytes(version) && earlier.resultName != null) {
+      if (earlier.files.digest().equals(version.files.digest()) && earlier.resultName != null) {
         version.resultName = earlier.resultName;
       }
       original = earlier.isSameUpload(version) ? earlier : original;
@@ -115,7 +111,7 @@ final class VersionRecorder {
               earlier ->
                   earlier.uploadNumber != null
                       && earlier.uploadNumber.equals(arrival.uploadNumber()))
-          .filter(earlier -> earlier.upload().equals(version.upload()))
+          .filter(earlier -> earlier.upload().digest().equals(version.upload().digest()))
           .reduce((earlier, later) -> later)
           .ifPresent(
               renamed -> {

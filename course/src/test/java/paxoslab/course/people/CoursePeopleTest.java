@@ -24,6 +24,10 @@ class CoursePeopleTest {
     return people.addPeople(List.of(rows));
   }
 
+  private void download(String lab, List<DownloadEntry> entries) {
+    people.submissions().recordDownload(lab, entries, List.of(), List.of());
+  }
+
   private static Student row(String name, String email, String id) {
     return Student.undated("", name, email, id, "", "", "");
   }
@@ -49,7 +53,7 @@ class CoursePeopleTest {
   @Test
   void sameNameWithANewEmailRaisesAQuestion() {
     table(row("Jane Doe", "jd@u", "1"));
-    people.submissions().recordDownload("A", List.of(moodle("Jane Doe_1")), null);
+    download("A", List.of(moodle("Jane Doe_1")));
     table(row("Jane Doe", "new@u", "2"));
 
     assertThat(people.openQuestions())
@@ -66,8 +70,8 @@ class CoursePeopleTest {
     RosterFile file = RosterFile.fromStaffTable(table, CourseZone.MACHINE_DEFAULT);
     List<DownloadEntry> handedIn =
         file.rows().stream().map(row -> DownloadEntry.of(row.student().submission())).toList();
-    people.submissions().recordDownload("A", handedIn, file);
-    return people.addPeople(file);
+    people.submissions().recordDownload("A", handedIn, List.of(file), List.of());
+    return people.addTable(file).stream().map(people::personOf).toList();
   }
 
   @ParameterizedTest
@@ -120,9 +124,7 @@ class CoursePeopleTest {
   @Test
   void emailInAFileNameMustMatchInFull() {
     table(row("Ann Lee", "ann@u.example", ""));
-    people
-        .submissions()
-        .recordDownload("A", List.of(DownloadEntry.of("from joann@u.example")), null);
+    download("A", List.of(DownloadEntry.of("from joann@u.example")));
 
     assertThat(people.submissions().authorPeople("A", "from joann@u.example")).doesNotContain(0);
   }
@@ -130,7 +132,7 @@ class CoursePeopleTest {
   @Test
   void twoRowsOfOneTableAreTwoPeople() {
     table(row("Jane Doe", "jd@u", "11"), row("Jane Doe", "jane@u", "12"));
-    people.submissions().recordDownload("A", List.of(moodle("Jane Doe_11")), null);
+    download("A", List.of(moodle("Jane Doe_11")));
 
     assertThat(people.openQuestions()).isEmpty();
     assertThat(people.submissions().authorPeople("A", "Jane Doe_11")).containsExactly(0);
@@ -140,13 +142,8 @@ class CoursePeopleTest {
   void largeCourseIsMatchedWithoutQuestions() {
     List<String> names = IntStream.range(0, 300).mapToObj(i -> "Jane Doe" + i).toList();
     table(names.stream().map(name -> row(name, name + "@u", "")).toArray(Student[]::new));
-    people
-        .submissions()
-        .recordDownload(
-            "A",
-            names.stream().map(name -> moodle(name + "_9" + name.substring(8))).toList(),
-            null);
-    people.submissions().recordDownload("B", names.stream().map(DownloadEntry::of).toList(), null);
+    download("A", names.stream().map(name -> moodle(name + "_9" + name.substring(8))).toList());
+    download("B", names.stream().map(DownloadEntry::of).toList());
 
     assertThat(people.openQuestions()).isEmpty();
     assertThat(people.submissions().authorPeople("A", "Jane Doe299_9299")).containsExactly(299);
@@ -155,10 +152,7 @@ class CoursePeopleTest {
 
   @Test
   void submissionIsMatchedToItsStudentWhenTheRosterArrivesLater() {
-    people
-        .submissions()
-        .recordDownload(
-            "A", List.of(DownloadEntry.of("paxos-jdoe"), DownloadEntry.of("Lee, Kim")), null);
+    download("A", List.of(DownloadEntry.of("paxos-jdoe"), DownloadEntry.of("Lee, Kim")));
 
     List<Integer> known = table(row("Jane Doe", "jdoe@x", "7"), row("Kim Lee", "kl@x", "8"));
 

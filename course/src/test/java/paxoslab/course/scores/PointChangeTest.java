@@ -56,7 +56,7 @@ class PointChangeTest {
             RosterFile.read(table, List.of(), CourseZone.MACHINE_DEFAULT),
             Stream.of("Team 7_701", "doe-1", "doe_1").map(DownloadEntry::of).toList());
     return PointChange.byStudent(
-        new ChangesFile(new ResultFolder(root)).rows(), roster, people, "");
+        new ChangesFile(new ResultFolder(root)).rows(), roster.students(), people, "");
   }
 
   @ParameterizedTest
