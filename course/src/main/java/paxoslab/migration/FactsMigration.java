@@ -8,7 +8,6 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.course.people.CoursePeople;
 
 /**
@@ -28,14 +28,30 @@ import paxoslab.course.people.CoursePeople;
  * that had a grade from the holds that came later.
  */
 final class FactsMigration {
+  // These records have the form that version 4 saves.
+
+  private record Date(@Nullable String instant, @Nullable String unreadable, boolean isExtension) {
+    static Date of(String instant, String unreadable, boolean isExtension) {
+      return instant.isEmpty()
+          ? new Date(null, unreadable, isExtension)
+          : new Date(instant, null, isExtension);
+    }
+  }
+
+  private record Statement(String source, Object value) {}
+
+  private record Entry(int student, Statement statement) {}
+
+  private static final Gson GSON = new Gson();
+
   private final JsonObject lab;
   private final CoursePeople people;
 
   /** The people whose grade was open. It must not get a score merely because the rules changed. */
   private final Set<Integer> open;
 
-  private final JsonArray deadlines = new JsonArray();
-  private final JsonArray freeDays = new JsonArray();
+  private final List<Entry> deadlines = new ArrayList<>();
+  private final List<Entry> freeDays = new ArrayList<>();
 
   FactsMigration(JsonObject lab, CoursePeople people, Set<Integer> open) {
     this.lab = lab;
@@ -61,14 +77,14 @@ final class FactsMigration {
     waitingFreeDays.forEach(
         (person, days) -> {
           if (!versions.containsKey(person)) {
-            add(freeDays, person, "ROSTER", new JsonPrimitive(days));
+            add(freeDays, person, "ROSTER", days);
           }
         });
     versions.forEach(this::convertVersions);
 
     lab.asMap().keySet().retainAll(Set.of("versions"));
-    lab.add("deadlines", wrap("entries", deadlines));
-    lab.add("freeDays", wrap("entries", freeDays));
+    lab.add("deadlines", GSON.toJsonTree(Map.of("entries", deadlines)));
+    lab.add("freeDays", GSON.toJsonTree(Map.of("entries", freeDays)));
     lab.add("teamTables", new JsonArray());
   }
 
@@ -82,42 +98,34 @@ final class FactsMigration {
       active.sort(Comparator.comparing(version -> lastTime(version).orElseThrow()));
     }
     String firstUpload = !active.isEmpty() && counts(active.get(0)) ? upload(active.get(0)) : "";
-    List<JsonObject> applying =
+    List<Date> applying =
         stated.stream()
-            .filter(
-                deadline ->
-                    !deadline.has("onlyFor") || textIn(deadline, "onlyFor").equals(firstUpload))
+            .filter(due -> !due.has("onlyFor") || textIn(due, "onlyFor").equals(firstUpload))
+            .map(FactsMigration::deadline)
             .sorted(
                 Comparator.comparing(
-                    deadline ->
-                        deadline.has("due") ? Instant.parse(textIn(deadline, "due")) : Instant.MAX))
+                    due -> due.instant == null ? Instant.MAX : Instant.parse(due.instant)))
             .toList();
     if (applying.isEmpty()) {
       return;
     }
-
     // The platform's dates are listed first, so that they aren't news when they come again.
-    Stream.concat(
-            byPerson(objectsIn(lab.get("overruled")), "student")
-                .getOrDefault(person, List.of())
-                .stream(),
-            applying.stream())
-        .map(FactsMigration::deadline)
-        .filter(due -> due.get("isExtension").getAsBoolean() || due.has("unreadable"))
+    List<JsonObject> overruled =
+        byPerson(objectsIn(lab.get("overruled")), "student").getOrDefault(person, List.of());
+    Stream.concat(overruled.stream().map(FactsMigration::deadline), applying.stream())
+        .filter(due -> due.isExtension || due.unreadable != null)
         .forEach(due -> add(deadlines, person, "PLATFORM", due));
-    JsonObject latest = deadline(applying.get(applying.size() - 1));
-    if (applying.stream()
-        .map(FactsMigration::deadline)
-        .anyMatch(due -> !due.get("isExtension").getAsBoolean() && due.has("instant"))) {
-      add(deadlines, person, "CORRECTION", latest);
+    if (applying.stream().anyMatch(due -> !due.isExtension && due.instant != null)) {
+      add(deadlines, person, "CORRECTION", applying.get(applying.size() - 1));
     }
   }
 
-  private static JsonObject deadline(JsonObject old) {
+  private static Date deadline(JsonObject old) {
     JsonObject notes = old.getAsJsonObject("notes");
-    JsonObject due = date(textIn(old, "due"), textIn(notes, "unreadDue"));
-    due.addProperty("isExtension", textIn(notes, "isExtension").equals("true"));
-    return due;
+    return Date.of(
+        textIn(old, "due"),
+        textIn(notes, "unreadDue"),
+        textIn(notes, "isExtension").equals("true"));
   }
 
   private void convertVersions(int person, List<JsonObject> versions) {
@@ -126,7 +134,7 @@ final class FactsMigration {
     for (JsonObject version : versions) {
       version.add("statedTeams", statedTeams(version));
       version.addProperty("isExempt", !open.contains(person));
-      version.asMap().putIfAbsent("downloads", new Gson().toJsonTree(List.of("")));
+      version.asMap().putIfAbsent("downloads", GSON.toJsonTree(List.of("")));
 
       String verdict = textIn(version, "lastVerdict");
       boolean isAfterCounting =
@@ -168,7 +176,7 @@ final class FactsMigration {
       replaced.stream()
           .flatMap(version -> lastTime(version).stream())
           .reduce((older, newer) -> newer)
-          .ifPresent(time -> times.add(statement("PLATFORM", date(time.toString(), ""))));
+          .ifPresent(time -> times.add(time("PLATFORM", time.toString(), "")));
     }
 
     List<JsonObject> oldestFirst = Stream.concat(replaced.stream(), Stream.of(counting)).toList();
@@ -223,12 +231,11 @@ final class FactsMigration {
       boolean isOriginal = textIn(effective, "time").equals(textIn(stated.get(0), "time"));
       for (JsonObject statement : stated) {
         if (statement.has("time") && !statement.equals(effective)) {
-          times.add(statement("PLATFORM", date(textIn(statement, "time"), "")));
+          times.add(time("PLATFORM", textIn(statement, "time"), ""));
         }
       }
       String source = !isFromStaff(effective) ? "PLATFORM" : isOriginal ? "ROSTER" : "CORRECTION";
-      times.add(
-          statement(source, date(textIn(effective, "time"), textIn(effective, "unreadable"))));
+      times.add(time(source, textIn(effective, "time"), textIn(effective, "unreadable")));
     }
     return times;
   }
@@ -248,7 +255,7 @@ final class FactsMigration {
       statements.add(original);
     }
     if (time.has("corrected")) {
-      statements.add(wrap("time", time.get("corrected")));
+      statements.add(GSON.toJsonTree(Map.of("time", time.get("corrected"))).getAsJsonObject());
     }
     return statements;
   }
@@ -301,27 +308,12 @@ final class FactsMigration {
     return people.personOf(fact.get(field).getAsInt());
   }
 
-  private static JsonObject date(String instant, String unreadable) {
-    return instant.isEmpty()
-        ? wrap("unreadable", new JsonPrimitive(unreadable))
-        : wrap("instant", new JsonPrimitive(instant));
+  private static JsonElement time(String source, String instant, String unreadable) {
+    return GSON.toJsonTree(
+        new Statement(source, Date.of(instant, unreadable, /* isExtension= */ false)));
   }
 
-  private static JsonObject statement(String source, JsonElement value) {
-    JsonObject statement = wrap("value", value);
-    statement.addProperty("source", source);
-    return statement;
-  }
-
-  private static void add(JsonArray entries, int person, String source, JsonElement value) {
-    JsonObject entry = wrap("statement", statement(source, value));
-    entry.addProperty("student", person);
-    entries.add(entry);
-  }
-
-  private static JsonObject wrap(String field, JsonElement value) {
-    JsonObject object = new JsonObject();
-    object.add(field, value);
-    return object;
+  private static void add(List<Entry> entries, int person, String source, Object value) {
+    entries.add(new Entry(person, new Statement(source, value)));
   }
 }

@@ -290,7 +290,8 @@ public final class FolderMigration implements Closeable {
       throws IOException {
     if (version < 1) {
       planRubrics(folder, conversion);
-      conversion.files.putAll(RecordsMigration.convertAll(folder));
+      conversion.files.putAll(RecordsMigration.convertBase(folder));
+      conversion.files.putAll(RecordsMigration.convertScores(folder));
     }
     if (version < 2) {
       List<GradeResult> results = new ArrayList<>(folder.readAll());

@@ -31,21 +31,14 @@ import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.ResultFolder;
 
 /**
- * Adds what the hidden files of a folder of version 0 may lack. It returns the new contents by
- * file, and writes nothing. A damaged file stays as it is, and its reader reports it.
+ * Converts the hidden files of an earlier release. It returns the new contents by file, and writes
+ * nothing. A damaged file stays as it is, and its reader reports it.
  */
 final class RecordsMigration {
   private RecordsMigration() {}
 
-  static Map<Path, byte[]> convertAll(ResultFolder folder) throws IOException {
-    Map<Path, byte[]> files = new HashMap<>(convertBase(folder));
-    files.putAll(convertScores(folder));
-
-    return files;
-  }
-
   /** Only the results recorded {@code --base}. The choice lasted while the course named none. */
-  private static Map<Path, byte[]> convertBase(ResultFolder folder) throws IOException {
+  static Map<Path, byte[]> convertBase(ResultFolder folder) throws IOException {
     Path file = folder.root().resolve(".base");
     for (GradeResult result : Files.exists(file) ? List.<GradeResult>of() : folder.readAll()) {
       GradedPart graded = result.graded();
@@ -57,7 +50,7 @@ final class RecordsMigration {
   }
 
   /** Only the table of grades had the maximum of each score. */
-  private static Map<Path, byte[]> convertScores(ResultFolder folder) throws IOException {
+  static Map<Path, byte[]> convertScores(ResultFolder folder) throws IOException {
     Path file = folder.root().resolve(".scores.json");
     Path grades = folder.root().resolve("grades.csv");
     JsonElement saved = read(file);

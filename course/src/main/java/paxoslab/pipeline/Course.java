@@ -83,8 +83,7 @@ public record Course(
 
   Optional<String> lastLabIn(Path submission) {
     return labs.stream()
-        .filter(
-            lab -> new AttemptDetector(lab.name(), lab.assignment().lab()).isBegunIn(submission))
+        .filter(lab -> lab.detector().isBegunIn(submission))
         .map(CourseLab::name)
         .reduce((earlier, later) -> later);
   }
@@ -97,10 +96,7 @@ public record Course(
           .toList();
     }
     List<AttemptDetector> detectors =
-        labs.stream()
-            .filter(CourseLab::isChosen)
-            .map(lab -> new AttemptDetector(lab.name(), lab.assignment().lab()))
-            .toList();
+        labs.stream().filter(CourseLab::isChosen).map(CourseLab::detector).toList();
     return InspectedSubmission.inspectAll(detectors, submissions);
   }
 

@@ -2,6 +2,7 @@ package paxoslab.pipeline;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import paxoslab.course.CourseException;
@@ -11,6 +12,7 @@ import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.LabPoints;
+import paxoslab.course.versions.AttemptDetector;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.runner.LessonMethod;
@@ -24,6 +26,8 @@ import paxoslab.store.Assignment;
  * @param results the folder with this lab's results
  * @param weight the points that the lab contributes to the course's total
  * @param isChosen false if {@code --lab} restricts the command to another lab
+ * @param tests all of this lab's tests, including those that the rubric or the command omits
+ * @param knownTests the ids of all tests that the course could grade, and doesn't leave out
  */
 public record CourseLab(
     Assignment assignment,
@@ -32,6 +36,8 @@ public record CourseLab(
     CourseRubric rubric,
     int weight,
     boolean isChosen,
+    List<LessonMethod> tests,
+    List<String> knownTests,
     Options options) {
   /** The key of a lab that has a whole results folder to itself. Saved files contain this value. */
   public static final String SINGLE_LAB_KEY = "";
@@ -45,12 +51,6 @@ public record CourseLab(
 
     /** Reads another rubric file for this lab. */
     CourseRubric readRubric(Path file) throws IOException;
-
-    /** All of this lab's tests, including those that the rubric or the command omits. */
-    List<LessonMethod> labTests();
-
-    /** The ids of all tests that the course could grade, except those that it leaves out. */
-    List<String> knownTests();
 
     /** The launcher of the processes that each grade one submission. */
     WorkerLauncher workers() throws IOException;
@@ -79,7 +79,11 @@ public record CourseLab(
 
   /** The points of all its tests, including those that the command omits. */
   LabPoints points() {
-    return LabPoints.resolve(options.labTests(), rubric);
+    return LabPoints.resolve(tests, rubric);
+  }
+
+  AttemptDetector detector() {
+    return new AttemptDetector(name(), assignment.lab());
   }
 
   SavedGradingInputs savedInputs() {
@@ -87,7 +91,7 @@ public record CourseLab(
   }
 
   /** Selects the submissions that contain this lab; none if the command doesn't grade this lab. */
-  List<SubmissionId> selectSubmissions(List<InspectedSubmission> submissions) {
+  List<SubmissionId> selectSubmissions(Collection<InspectedSubmission> submissions) {
     return submissions.stream()
         .filter(submission -> isChosen && submission.labs().contains(key))
         .map(InspectedSubmission::id)
@@ -107,6 +111,6 @@ public record CourseLab(
       // The old rubric names something that no longer exists, so more than points has changed.
       oldRubric = rubric;
     }
-    return new Repricing(options.settings(), oldRubric, options.labTests());
+    return new Repricing(options.settings(), oldRubric, tests);
   }
 }

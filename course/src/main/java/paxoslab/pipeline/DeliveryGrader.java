@@ -2,6 +2,7 @@ package paxoslab.pipeline;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,7 +23,7 @@ import paxoslab.pipeline.ResultStore.Slot;
 
 /**
  * Has worker processes run the tests on those of a command's submissions that lack an up-to-date
- * result. The grading methods return false if the user interrupts them.
+ * result.
  *
  * @param delivery the submissions that were given to the command
  * @param paths the location of each submission, by name
@@ -42,30 +43,20 @@ record DeliveryGrader(
               pipeline.contents.store(lab).currentResults(),
               settings.gradedPart(),
               settings.inputs(""),
-              lab.options().knownTests());
+              lab.knownTests());
       // Rejects unusable options for the workers, such as too little memory.
       var unused = lab.options().workers();
     }
   }
 
-  boolean gradeAll() throws IOException, InterruptedException {
+  /** Returns false if the user interrupts it. */
+  boolean grade(boolean includesOverruled) throws IOException, InterruptedException {
     for (CourseLab lab : pipeline.activeLabs()) {
-      if (!grade(lab, lab.selectSubmissions(delivery.submissions()))) {
-        return false;
+      List<SubmissionId> versions = new ArrayList<>(lab.selectSubmissions(delivery.submissions()));
+      if (!includesOverruled) {
+        versions.retainAll(pipeline.contents.computeOutcome(lab).relevantFiles());
       }
-    }
-    return true;
-  }
-
-  /** Skips the versions that the staff have overruled. */
-  boolean gradeNeeded() throws IOException, InterruptedException {
-    for (CourseLab lab : pipeline.activeLabs()) {
-      Set<SubmissionId> needed = pipeline.contents.computeOutcome(lab).relevantFiles();
-      if (!grade(
-          lab,
-          lab.selectSubmissions(delivery.submissions()).stream()
-              .filter(needed::contains)
-              .toList())) {
+      if (!versions.isEmpty() && !grade(lab, versions)) {
         return false;
       }
     }
@@ -74,10 +65,6 @@ record DeliveryGrader(
 
   private boolean grade(CourseLab lab, List<SubmissionId> versions)
       throws IOException, InterruptedException {
-    if (versions.isEmpty()) {
-      return true;
-    }
-    pipeline.listener.testsBegin(lab);
     ResultStore store = pipeline.contents.store(lab);
     Map<SubmissionId, Slot> slots = store.prepareSlots(versions);
     // A slot is the place for a version's result. A round writes to one folder, so each folder with

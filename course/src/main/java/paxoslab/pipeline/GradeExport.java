@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import paxoslab.course.Hold;
@@ -70,7 +71,13 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
             .toList();
     Set<ExportFormat> allFormats = formatsToWrite(course, folder, sheets);
     CoursePeople people = contents.facts.people;
-    Roster roster = withPlatformIds(outcome.roster(), sheets, people);
+    // A lab has at most one worksheet for each platform. With both, the students get Moodle's ids.
+    Optional<Worksheet> moodleSheet = sheets.stream().filter(Worksheet::isFromMoodle).findFirst();
+    Roster roster =
+        moodleSheet
+            .or(() -> sheets.stream().findFirst())
+            .map(sheet -> outcome.roster().withIdsFrom(sheet, people))
+            .orElse(outcome.roster());
     CanvasGroups canvasGroups = people.canvasGroups(lab.key());
     CorrectedResults.Checked changed =
         contents.changes(lab).check(withIdsFromRoster(outcome.grades(), roster), people, lab.key());
@@ -105,7 +112,10 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
             isPublished,
             lab.rubric().closingTime(roster.students()),
             sheets,
-            moodleGroups(lab, sheets, roster, people),
+            moodleSheet
+                .map(sheet -> MoodleGroups.of(sheet, people))
+                .orElseGet(
+                    () -> MoodleGroups.withoutWorksheet(lab.key(), roster.students(), people)),
             student ->
                 canvasGroups.isShared(student)
                     || sharedNumbers.contains(student.canvasAttachment()));
@@ -121,26 +131,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
             lab.rubric().zone().toLocalTime(now),
             System.getProperty("user.name"));
     folder.earlier().closeRecent();
-    return new LabGrades(
-        lab,
-        outcome,
-        contents.store(lab).currentResults(),
-        grades,
-        book,
-        allFormats,
-        files,
-        scoreChanges,
-        backups);
-  }
-
-  private static MoodleGroups moodleGroups(
-      CourseLab lab, List<Worksheet> sheets, Roster roster, CoursePeople people) {
-    for (Worksheet sheet : sheets) {
-      if (sheet.isFromMoodle()) {
-        return MoodleGroups.of(sheet, people);
-      }
-    }
-    return MoodleGroups.withoutWorksheet(lab.key(), roster.students(), people);
+    return new LabGrades(lab, outcome, grades, book, allFormats, files, scoreChanges, backups);
   }
 
   /** The requested formats, plus those exported earlier and those of the worksheets' platforms. */
@@ -156,28 +147,15 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     return allFormats;
   }
 
-  /** Gives the students the ids from the lab's worksheet, or from Moodle's if there are several. */
-  private static Roster withPlatformIds(
-      Roster students, List<Worksheet> sheets, CoursePeople people) {
-    Roster roster = students;
-    for (Worksheet sheet : sheets) {
-      if (sheet.isFromMoodle() || sheets.size() == 1) {
-        roster = students.withIdsFrom(sheet, people);
-      }
-    }
-    return roster;
-  }
-
   private static List<Grade> withIdsFromRoster(List<Grade> grades, Roster roster) {
     Map<Integer, String> idsByPerson = new HashMap<>();
     roster.students().forEach(student -> idsByPerson.put(student.person(), student.id()));
-    List<Grade> updated = new ArrayList<>();
-    for (Grade grade : grades) {
-      Student student = grade.student();
-      updated.add(
-          grade.withStudent(student.withId(idsByPerson.getOrDefault(student.person(), ""))));
-    }
-    return updated;
+    return grades.stream()
+        .map(
+            grade ->
+                grade.withStudent(
+                    grade.student().withId(idsByPerson.getOrDefault(grade.student().person(), ""))))
+        .toList();
   }
 
   /**

@@ -151,10 +151,11 @@ public final class GradingPipeline implements Closeable {
   void add(Delivery delivery) throws IOException {
 
     List<RosterFile> rosters = new ArrayList<>();
+    LostDatesCheck datesCheck = new LostDatesCheck(course, delivery);
     for (Path file : delivery.rosters()) {
       RosterFile roster = RosterFile.read(file, submissionNames(delivery), course.rubric().zone());
       rosters.add(roster);
-      listener.rosterRead(file, roster, delivery.students());
+      datesCheck.reportUnusedColumns(roster, listener);
 
       // The roster may be a platform's worksheet. For a single lab, select its assignment now,
       // because that throws if the worksheet has no suitable one.
@@ -165,7 +166,7 @@ public final class GradingPipeline implements Closeable {
     notices.addAll(
         new DeliveryRecorder(contents.facts, delivery, course.namedLab()).record(rosters));
     if (!contents.facts.holdsOnlyForResults) {
-      new LostDatesCheck(course, delivery).check(rosters);
+      datesCheck.check(rosters);
     }
     delivery.submissions().forEach(submission -> delivered.put(submission.id(), submission));
   }
@@ -218,7 +219,7 @@ public final class GradingPipeline implements Closeable {
     course.migration().saveVersion(course.results());
     handedIn.commit(listener::note);
     for (CourseLab lab : activeLabs()) {
-      if (!lab.selectSubmissions(List.copyOf(delivered.values())).isEmpty()) {
+      if (!lab.selectSubmissions(delivered.values()).isEmpty()) {
         saveUndo(lab);
       }
     }
@@ -236,7 +237,7 @@ public final class GradingPipeline implements Closeable {
       CourseLab lab = entry.getKey();
       Repricing repricing = entry.getValue();
       List<SubmissionId> toGrade =
-          runsTests ? lab.selectSubmissions(List.copyOf(delivered.values())) : List.of();
+          runsTests ? lab.selectSubmissions(delivered.values()) : List.of();
       if (repricing.isNeeded() && contents.store(lab).reprice(repricing, toGrade)) {
         listener.note(
             lab.title()
@@ -274,7 +275,7 @@ public final class GradingPipeline implements Closeable {
    * Decides which of each student's versions counts, puts its result into the folder {@code
    * submissions}, and writes all tables and pages.
    */
-  List<LabGrades> writeGrades() throws IOException {
+  void writeGrades() throws IOException {
     CourseFacts facts = contents.facts;
     Map<String, LabOutcome> outcomes = contents.computeOutcomes();
     // Save where the results will go before moving them, in case the command is interrupted.
@@ -309,8 +310,6 @@ public final class GradingPipeline implements Closeable {
     facts.save(course.results());
 
     listener.finished(facts.people, labs);
-
-    return labs;
   }
 
   /** A download with the wrong {@code --lab} may replace no result, and must still be undone. */

@@ -3,7 +3,6 @@ package paxoslab.pipeline;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.ScoreChange;
@@ -15,7 +14,6 @@ import paxoslab.gradebook.Gradebook;
  * One lab's grades after they were exported, with everything needed to report on them.
  *
  * @param outcome the computed grades, and the decisions on which submitted versions count
- * @param results the lab's current results, including those from earlier commands
  * @param grades the outcome's grades, with each student's id on the learning platform
  * @param files the exported files and folders
  * @param scoreChanges the scores that differ from the previous export
@@ -24,7 +22,6 @@ import paxoslab.gradebook.Gradebook;
 public record LabGrades(
     CourseLab lab,
     LabOutcome outcome,
-    List<GradeResult> results,
     List<Grade> grades,
     Gradebook book,
     Set<ExportFormat> formats,

@@ -26,6 +26,23 @@ record LostDatesCheck(Course course, Delivery delivery) {
     }
   }
 
+  /** Names the columns that the grader doesn't know. */
+  void reportUnusedColumns(RosterFile roster, PipelineListener listener) {
+    String name = listener.named(roster.file());
+    if (!roster.unusedColumns().isEmpty()) {
+      listener.note(name + ": not used: " + String.join(", ", roster.unusedColumns()));
+    }
+    if (roster.unusedColumns().size() >= MIN_PLATFORM_COLUMNS && isFromMoodle()) {
+      listener.warn(
+          name + " isn't filled in; if it is Moodle's worksheet, give it as it was exported");
+    }
+  }
+
+  /** With Moodle's files, a table with many unknown columns may be an edited worksheet. */
+  private boolean isFromMoodle() {
+    return delivery.students().stream().anyMatch(DownloadEntry::isFromMoodle);
+  }
+
   /** Throws if files come while the extensions that an earlier release kept for them are unused. */
   private void requireNoneWaiting() throws IOException {
     Path file = course.results().root().resolve(WaitingDates.FILE);
@@ -39,9 +56,7 @@ record LostDatesCheck(Course course, Delivery delivery) {
   /** Throws if an unknown column has a date after a deadline that has a penalty. */
   private void requireNoneUnused(RosterFile roster) throws IOException {
     List<String> unused = roster.unusedColumns();
-    boolean mayBeEditedWorksheet =
-        delivery.students().stream().anyMatch(DownloadEntry::isFromMoodle);
-    if (unused.isEmpty() || (unused.size() >= MIN_PLATFORM_COLUMNS && !mayBeEditedWorksheet)) {
+    if (unused.isEmpty() || (unused.size() >= MIN_PLATFORM_COLUMNS && !isFromMoodle())) {
       return;
     }
     RosterTable table = RosterTable.read(roster.file(), RosterColumn::isKnownHeader);

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import paxoslab.course.CourseException;
@@ -24,8 +26,8 @@ public final class MergedFolders {
   /** The results folders without such a record; see {@link UnrecordedParts}. */
   final List<ResultFolder> unrecorded = new ArrayList<>();
 
-  /** The target folder's own backups of replaced results ({@code earlier/N}), to be restored. */
-  final List<ResultFolder> backups = new ArrayList<>();
+  /** By lab key, the target's own backups of replaced results ({@code earlier/N}), to restore. */
+  final Map<String, List<ResultFolder>> backups = new HashMap<>();
 
   /** True if a roster comes before any submission, to start the folder of a whole course. */
   final boolean startsCourse;
@@ -51,7 +53,8 @@ public final class MergedFolders {
       if (shards.isEmpty()) {
         throw noResultsError(folder);
       }
-      listener.folderWithoutResults(folder);
+      listener.fail(
+          listener.named(folder.root()) + " has no results; check its name, or run its shard");
     }
     boolean hasResults =
         !shards.isEmpty() || !backups.isEmpty() || course.hasResults(course.results());
@@ -78,7 +81,7 @@ public final class MergedFolders {
                 .formatted(labFolder.resultFile(name), name));
       }
       if (isBackup) {
-        backups.add(folder);
+        backups.computeIfAbsent(lab.key(), key -> new ArrayList<>()).add(folder);
         return;
       }
     }

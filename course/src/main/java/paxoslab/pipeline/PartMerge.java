@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -95,12 +94,9 @@ public final class PartMerge {
     for (PartResults results : incoming) {
       pipeline.contents.store(results.lab).add(results.found);
     }
-    List<LabGrades> labs = pipeline.writeGrades();
+    pipeline.writeGrades();
     for (MergedDownload download : downloads) {
-      download
-          .shards
-          .groupByShard(findMissingResults(download, labs))
-          .forEach(listener::resultsMissing);
+      download.shards.reportMissing(findMissingResults(download), listener);
     }
   }
 
@@ -122,7 +118,7 @@ public final class PartMerge {
             .map(person -> people.student(person).name())
             .toList();
     if (!newNames.isEmpty()) {
-      listener.newStudents(newNames);
+      listener.note("new in the class list: " + listener.firstFew(newNames));
     }
   }
 
@@ -144,7 +140,6 @@ public final class PartMerge {
       ShardedDownload download = newerDownloads.removeFirst();
       Delivery delivery = download.toDelivery(pipeline, rosters);
       pipeline.requireLab(delivery);
-      // A delivery is the pipeline's input: submissions with the roster that dates them.
       // The user's roster has one submission time per name, which must be that of the newest files.
       // So files that were resubmitted later keep the roster that their shards were given.
       Set<String> resubmitted =
@@ -172,7 +167,7 @@ public final class PartMerge {
       boolean isInLastDownload =
           shard.record().submissions().stream()
               .anyMatch(submission -> submission.labs().contains(lab.key()));
-      // A shard also grades drafts of other labs, which the term's folder rightly lacks.
+      // A shard also grades the other labs in its files, which the term's folder rightly lacks.
       boolean mayBeMissed = lab.isChosen() || !course.hasResults(course.results());
       if (mayBeMissed
           && !isInLastDownload
@@ -228,11 +223,10 @@ public final class PartMerge {
       List<GradeResult> existing =
           existingByLab.computeIfAbsent(
               lab.key(), key -> new ArrayList<>(pipeline.contents.store(lab).currentResults()));
-      GradeResult sample = results.sample().orElse(null);
+      GradeResult sample = results.sample;
       if (sample != null) {
         lab.results()
-            .requireReplaceable(
-                existing, sample.graded(), sample.inputs(), lab.options().knownTests());
+            .requireReplaceable(existing, sample.graded(), sample.inputs(), lab.knownTests());
         existing.add(sample);
       }
     }
@@ -245,31 +239,25 @@ public final class PartMerge {
   private void restoreBackups(CourseLab lab) throws IOException {
     Map<String, StoredResult> restored = new TreeMap<>();
     List<ResultImporter> importers = new ArrayList<>();
-    List<ResultFolder> lastFirst = new ArrayList<>(folders.backups);
-    Collections.reverse(lastFirst);
-    for (ResultFolder backup : lastFirst) {
-      if (lab.results().earlier().contains(backup)) {
-        LabUndo.read(backup).ifPresent(undo -> undo.applyTo(pipeline.contents.facts, lab.key()));
-      }
+    List<ResultFolder> backups = folders.backups.getOrDefault(lab.key(), List.of());
+    for (int i = backups.size() - 1; i >= 0; i--) {
+      LabUndo.read(backups.get(i))
+          .ifPresent(undo -> undo.applyTo(pipeline.contents.facts, lab.key()));
     }
-    for (ResultFolder backup : folders.backups) {
-      if (lab.results().earlier().contains(backup)) {
-        Map<String, String> digests = new HashMap<>();
-        StoredResult.readAll(backup)
-            .forEach(
-                (name, stored) -> {
-                  if (restored.putIfAbsent(name, stored) == null) {
-                    digests.put(name, stored.result().inputs().submission());
-                  }
-                });
-        // The roster that was saved with the backup has the submission times of its results.
-        SavedGradingInputs savedInputs =
-            Files.exists(backup.rosterFile()) ? new SavedGradingInputs(backup) : lab.savedInputs();
-        ResultImporter importer =
-            new ResultImporter(pipeline.contents.facts, lab.key(), savedInputs.roster());
-        importer.restore(digests, lab.results().names());
-        importers.add(importer);
+    for (ResultFolder backup : backups) {
+      Map<String, String> digests = new HashMap<>();
+      for (Map.Entry<String, StoredResult> stored : StoredResult.readAll(backup).entrySet()) {
+        if (restored.putIfAbsent(stored.getKey(), stored.getValue()) == null) {
+          digests.put(stored.getKey(), stored.getValue().result().inputs().submission());
+        }
       }
+      // The roster that was saved with the backup has the submission times of its results.
+      SavedGradingInputs savedInputs =
+          Files.exists(backup.rosterFile()) ? new SavedGradingInputs(backup) : lab.savedInputs();
+      ResultImporter importer =
+          new ResultImporter(pipeline.contents.facts, lab.key(), savedInputs.roster());
+      importer.restore(digests, lab.results().names());
+      importers.add(importer);
     }
     pipeline.contents.store(lab).replaceCurrent(restored);
     // If a student's newer version would still count instead of the restored one, set it aside.
@@ -287,21 +275,18 @@ public final class PartMerge {
    * older result in the folder suffices only if it was graded with the same settings as the
    * shards'.
    */
-  private Set<String> findMissingResults(MergedDownload download, List<LabGrades> labs)
-      throws IOException {
-    Map<String, Set<SubmissionId>> relevantByLab = new HashMap<>();
-    labs.forEach(grades -> relevantByLab.put(grades.lab().key(), grades.outcome().relevantFiles()));
+  private Set<String> findMissingResults(MergedDownload download) throws IOException {
     Set<String> names = new HashSet<>();
     for (PartResults results : download.results) {
       Map<SubmissionId, StoredResult> stored =
           pipeline.contents.store(results.lab).resultsByVersion();
+      Set<SubmissionId> relevant = pipeline.contents.computeOutcome(results.lab).relevantFiles();
       for (SubmissionId version : results.lab.selectSubmissions(download.submissions)) {
         boolean hasResult =
             results.found.containsKey(version)
                 || (stored.containsKey(version)
                     && results.hasSameSettings(stored.get(version).result()));
-        if (!hasResult
-            && relevantByLab.getOrDefault(results.lab.key(), Set.of()).contains(version)) {
+        if (!hasResult && relevant.contains(version)) {
           names.add(version.name());
         }
       }

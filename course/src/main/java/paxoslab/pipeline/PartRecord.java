@@ -32,7 +32,6 @@ import paxoslab.util.files.WholeFile;
  *
  * @param version the version of the file format
  * @param lab the lab's name if the folder is for a single lab; empty if it is for a whole course
- * @param isFinished true once the shard has graded its whole share
  * @param isReused true if the folder already had results from another grading
  * @param listed when the shard first saw these submissions, so that a merge can pick the newest
  *     list
@@ -46,7 +45,6 @@ public record PartRecord(
     int version,
     String lab,
     Shard shard,
-    boolean isFinished,
     boolean isReused,
     Instant listed,
     List<InspectedSubmission> submissions,
@@ -91,7 +89,6 @@ public record PartRecord(
         VERSION,
         lab,
         shard,
-        false,
         isReused,
         listed,
         submissions,
@@ -112,7 +109,7 @@ public record PartRecord(
           folder.root().resolve(ROSTER_FOLDER).resolve(rosters.get(i)),
           Files.readAllBytes(rosterFiles.get(i)));
     }
-    write(folder);
+    new JsonRecord<>(folder, FILE, PartRecord.class).write(this);
   }
 
   /** True if at least half of this record's submissions appear unchanged in the other list. */
@@ -129,27 +126,6 @@ public record PartRecord(
       }
     }
     return 2 * unchanged >= submissions.size();
-  }
-
-  /** Rewrites the record to say that the shard has finished. */
-  void finish(ResultFolder folder) throws IOException {
-    new PartRecord(
-            version,
-            lab,
-            shard,
-            true,
-            isReused,
-            listed,
-            submissions,
-            students,
-            share,
-            rosters,
-            origins)
-        .write(folder);
-  }
-
-  private void write(ResultFolder folder) throws IOException {
-    new JsonRecord<>(folder, FILE, PartRecord.class).write(this);
   }
 
   /** Makes a shard's folder an ordinary results folder. */

@@ -28,14 +28,10 @@ final class PartResults {
    * The first result that {@link #addListed} found. All its later ones must have been graded with
    * the same settings.
    */
-  private @Nullable GradeResult sample;
+  @Nullable GradeResult sample;
 
   PartResults(CourseLab lab) {
     this.lab = lab;
-  }
-
-  Optional<GradeResult> sample() {
-    return Optional.ofNullable(sample);
   }
 
   /**

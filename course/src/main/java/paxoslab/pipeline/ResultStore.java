@@ -266,28 +266,24 @@ final class ResultStore {
    *     to be replaced anyway
    */
   boolean reprice(Repricing repricing, Collection<SubmissionId> toGrade) throws IOException {
-    Map<SubmissionId, StoredResult> repriced = resultsByVersion();
-    repriced.replaceAll((version, stored) -> stored.repriced(repricing));
-    repriced.values().removeIf(stored -> !stored.isRepriced());
-    repriced
-        .entrySet()
-        .removeIf(
-            entry ->
-                toGrade.contains(entry.getKey())
-                    && !repricing.isUpToDate(entry.getValue().result()));
     Map<SubmissionId, String> currentNames = currentNames();
     Map<String, StoredResult> repricedCurrent = new TreeMap<>();
-    for (Map.Entry<SubmissionId, StoredResult> entry : repriced.entrySet()) {
-      String name = currentNames.get(entry.getKey());
-      if (name == null) {
-        ResultFolder.write(
-            ResultFolder.resultFileIn(entry.getValue().directory()), entry.getValue().result());
-      } else {
-        repricedCurrent.put(name, entry.getValue());
+    boolean hasRewritten = false;
+    for (Map.Entry<SubmissionId, StoredResult> entry : resultsByVersion().entrySet()) {
+      StoredResult stored = entry.getValue().repriced(repricing);
+      if (stored.isRepriced()
+          && (!toGrade.contains(entry.getKey()) || repricing.isUpToDate(stored.result()))) {
+        hasRewritten = true;
+        String name = currentNames.get(entry.getKey());
+        if (name == null) {
+          ResultFolder.write(ResultFolder.resultFileIn(stored.directory()), stored.result());
+        } else {
+          repricedCurrent.put(name, stored);
+        }
       }
     }
     replaceCurrent(repricedCurrent);
-    return !repriced.isEmpty();
+    return hasRewritten;
   }
 
   /** Applies the limit for unsafe solutions to the totals in the results' files. */

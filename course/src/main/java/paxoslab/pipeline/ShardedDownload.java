@@ -3,7 +3,6 @@ package paxoslab.pipeline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -126,13 +125,12 @@ record ShardedDownload(List<Part> parts) {
     for (Part part : parts) {
       reportSuperseded(part, pipeline.listener);
     }
-    Instant firstSeen = newest.record.listed();
     return new Delivery(
         submissions,
         newest.record.students(),
         rosters.isEmpty() ? rosters() : rosters,
         /* regraded= */ Set.of(),
-        firstSeen,
+        /* firstSeen= */ newest.record.listed(),
         origins);
   }
 
@@ -166,7 +164,11 @@ record ShardedDownload(List<Part> parts) {
       }
     }
     if (!superseded.isEmpty()) {
-      listener.submissionsSuperseded(part.folder, superseded);
+      listener.fail(
+          "Not merged from %s, because a later shard didn't find the same files: %s"
+              .formatted(listener.named(part.folder.root()), listener.firstFew(superseded)));
+      listener.note(
+          "  If they should count, merge that part alone. Otherwise run its shard again.");
     }
   }
 
@@ -193,15 +195,11 @@ record ShardedDownload(List<Part> parts) {
     for (Part part : parts) {
       HandedInFolder archives = new HandedInFolder(part.folder);
       if (archives.repairedCopy(name).isPresent()
-          && haveSameBytes(archives.archive(name).orElse(archiveOrRepair), archiveOrRepair)) {
+          && Files.mismatch(archives.archive(name).orElse(archiveOrRepair), archiveOrRepair) < 0) {
         return archives.repairedCopy(name);
       }
     }
     return Optional.empty();
-  }
-
-  private static boolean haveSameBytes(Path first, Path second) throws IOException {
-    return Files.mismatch(first, second) < 0;
   }
 
   /** The rosters that the shards were given. Throws if they had different ones. */
@@ -224,21 +222,22 @@ record ShardedDownload(List<Part> parts) {
     return rosters.stream().map(Digests::ofSubmission).sorted().toList();
   }
 
-  /** Groups the names of submissions without a result by the shard that would grade them now. */
-  List<MissingResults> groupByShard(Set<String> missing) {
-    PartRecord newest = newest().record;
-    List<MissingResults> byShard = new ArrayList<>();
+  /** Reports the submissions without a result, by the shard that would grade them now. */
+  void reportMissing(Set<String> missing, PipelineListener listener) {
     for (int index = 1; index <= shardCount(); index++) {
       Shard shard = new Shard(index, shardCount());
-      List<String> names = shard.select(newest.names()).stream().filter(missing::contains).toList();
-      Optional<Part> part =
-          parts.stream().filter(candidate -> candidate.record.shard().equals(shard)).findFirst();
+      List<String> names =
+          shard.select(newest().record.names()).stream().filter(missing::contains).toList();
+      int position = shards().indexOf(shard);
       if (!names.isEmpty()) {
-        boolean isFinished = part.isPresent() && part.get().record.isFinished();
-        byShard.add(
-            new MissingResults(shard, part.map(Part::folder).orElse(null), isFinished, names));
+        String state =
+            position < 0
+                ? "is not among the parts"
+                : "(%s) is unfinished or out of date"
+                    .formatted(listener.named(folders().get(position).root()));
+        listener.fail("Incomplete: shard %d/%d %s.".formatted(index, shardCount(), state));
+        listener.note("  Run it, and merge again. The grades lack " + listener.firstFew(names));
       }
     }
-    return byShard;
   }
 }

@@ -12,6 +12,7 @@ import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.results.StageLinks;
 import paxoslab.gradebook.StageSum;
+import paxoslab.report.Shell;
 
 /**
  * Writes every {@code sum.csv} that includes a stage's grades: its own, and those of later stages.
@@ -42,10 +43,12 @@ record StageSums(Course course, List<Path> named) {
     links.saveIncomplete(labs.stream().anyMatch(StageSums::mayLackStudents));
     if (!earlier().isEmpty()) {
       links.saveEarlier(earlier());
-      listener.stageSumWritten(writeSum(course.results(), people));
+      writeSum(course.results(), people, listener);
       for (Path stage : earlier()) {
         if (StageSum.read(stage).hasOpenGrades()) {
-          listener.stageIsOpen(stage);
+          listener.fail(
+              "Some sums are open; ./lab grade --out %s lists the grades that they wait for."
+                  .formatted(Shell.ofProcess().path(listener.named(stage))));
         }
       }
     }
@@ -53,7 +56,7 @@ record StageSums(Course course, List<Path> named) {
       if (Files.exists(later.root().resolve("sum.csv"))) {
         course.migration().migrateOther(later);
         try (Closeable lock = later.lock()) {
-          listener.stageSumWritten(writeSum(later, CoursePeople.load(later)));
+          writeSum(later, CoursePeople.load(later), listener);
         }
       }
     }
@@ -68,9 +71,10 @@ record StageSums(Course course, List<Path> named) {
                     || (student.submission().isEmpty() && student.isHeldFor(Reason.NO_RESULT)));
   }
 
-  private static Path writeSum(ResultFolder stage, CoursePeople people) throws IOException {
+  private static void writeSum(ResultFolder stage, CoursePeople people, PipelineListener listener)
+      throws IOException {
     List<Path> folders = new ArrayList<>(new StageLinks(stage).earlier());
     folders.add(stage.root());
-    return StageSum.write(stage, folders, people);
+    listener.note("  " + listener.named(StageSum.write(stage, folders, people)));
   }
 }

@@ -84,13 +84,10 @@ public record SubmittedFiles(
       shardRecord.begin(course.results(), rosters);
     }
     // Only the later merge can decide which of a student's versions counts, so a shard grades all.
-    boolean isFinished = shardRecord == null ? workers.gradeNeeded() : workers.gradeAll();
+    boolean isFinished = workers.grade(/* includesOverruled= */ shardRecord != null);
     if (isFinished) {
       pipeline.writeGrades();
       reportSkippedParts(pipeline, pathsByName);
-      if (shardRecord != null) {
-        shardRecord.finish(course.results());
-      }
     }
     return isFinished;
   }

@@ -2,6 +2,7 @@ package paxoslab.cli.grade;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 import paxoslab.cli.common.Surroundings;
@@ -12,13 +13,8 @@ import paxoslab.gradebook.CourseTotal;
 record CourseReport(Surroundings surroundings, CourseTotal total) {
   private static final int MAX_ROWS = 40;
 
-  /**
-   * Prints the report.
-   *
-   * @param notes remarks about the whole course
-   * @param written the course-wide files that were exported
-   */
-  void print(List<String> notes, List<Path> written) {
+  /** Prints the report, with the sandboxes that were used and the course-wide files. */
+  void print(Collection<String> sandboxes, List<Path> written) {
     List<CourseTotal.Row> rows = total.rows().stream().filter(row -> !row.isEmpty()).toList();
     surroundings.out().println();
     printTable(rows);
@@ -35,7 +31,7 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
     if (!futureLabs.isEmpty()) {
       surroundings.out().println("  not due yet: " + futureLabs);
     }
-    notes.forEach(note -> surroundings.out().println("  " + note));
+    sandboxes.forEach(sandbox -> surroundings.out().println("  " + sandbox));
     // UploadReport lists the files for learning platforms.
     written.stream()
         .filter(path -> UploadAdvice.menuFor(path).isEmpty())

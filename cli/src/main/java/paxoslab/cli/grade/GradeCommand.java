@@ -203,12 +203,12 @@ public final class GradeCommand extends LabCommand {
         new CourseResolver(
                 rootCommand(), options, sandbox, secret, results, mergeSources, migration)
             .resolve(submissionFolders(), hasSubmissions, !earlierStages.isEmpty());
-    LoweredGrades lowered = new LoweredGrades(surroundings(), results);
+    ScoreChangeReport changes = new ScoreChangeReport(surroundings(), course);
     // A shard's folder stays provisional until other files are graded into it.
     boolean isShard =
         parsedShard != null
             || (!hasSubmissions && mergeSources.isEmpty() && PartRecord.read(results).isPresent());
-    GradeConsole console = new GradeConsole(surroundings(), course, jobs, isShard, lowered);
+    GradeConsole console = new GradeConsole(surroundings(), course, jobs, isShard, changes);
     if (compareFolder != null) {
       console.compareWith(migration.view(new ResultFolder(file(compareFolder))));
     }
@@ -237,9 +237,9 @@ public final class GradeCommand extends LabCommand {
       }
       return isFinished ? console.status() : ExitStatus.INTERRUPTED;
     } finally {
-      // Report lowered grades even after an error or interruption. They are already saved, so the
+      // Report changed grades even after an error or interruption. They are already saved, so the
       // next command wouldn't notice the change.
-      lowered.print();
+      changes.print();
       results.userFiles().warnings(surroundings()::named).forEach(console::warn);
     }
   }

@@ -1,6 +1,5 @@
 package paxoslab.cli.grade;
 
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,9 +28,7 @@ final class GradeProgress implements RoundListener {
   /** How long the grading may take to stop after Ctrl-C. */
   private static final int STOP_TIMEOUT_SECONDS = 5;
 
-  private final PrintWriter out;
-  private final PrintWriter err;
-  private final boolean isTerminal;
+  private final Surroundings surroundings;
   private final Progress statusLine;
   private final int jobs;
   private final CourseRubric rubric;
@@ -55,9 +52,7 @@ final class GradeProgress implements RoundListener {
 
   GradeProgress(Surroundings surroundings, int jobs, CourseRubric rubric) {
     this.rubric = rubric;
-    this.out = surroundings.out();
-    this.isTerminal = surroundings.outTerminal();
-    this.err = surroundings.err();
+    this.surroundings = surroundings;
     this.statusLine = new Progress(surroundings);
     this.jobs = jobs;
   }
@@ -71,7 +66,7 @@ final class GradeProgress implements RoundListener {
   @Override
   public void stopped() {
     statusLine.clear();
-    err.println("lab grade: stopped; the same command continues from here");
+    surroundings.err().println("lab grade: stopped; the same command continues from here");
   }
 
   @Override
@@ -104,8 +99,8 @@ final class GradeProgress implements RoundListener {
       durations.add(time);
     }
     statusLine.clear();
-    out.println(row(result, time));
-    out.flush();
+    surroundings.out().println(row(result, time));
+    surroundings.out().flush();
     updateStatusLine();
   }
 
@@ -127,9 +122,8 @@ final class GradeProgress implements RoundListener {
     }
     String status = result.status().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     String note = row + "  " + status + ": ";
-    int room = Math.max(MIN_REASON_LENGTH, COLUMNS - note.length());
-    return note
-        + PrintableNames.shorten(result.shortReason(), isTerminal ? room : Integer.MAX_VALUE);
+    int room = surroundings.outTerminal() ? COLUMNS - note.length() : Integer.MAX_VALUE;
+    return note + PrintableNames.shorten(result.shortReason(), Math.max(MIN_REASON_LENGTH, room));
   }
 
   private void updateStatusLine() {

@@ -3,7 +3,6 @@ package paxoslab.cli.grade;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,11 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.people.Worksheet;
-import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
-import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreComparison;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
@@ -28,9 +25,9 @@ import paxoslab.pipeline.LabGrades;
 import paxoslab.util.Phrases;
 
 /**
- * Prints the summary of one lab after its grades were exported: changed scores, a line such as
- * {@code 12 submissions: 11 graded, 1 refused; median 520 of 760 points}, warnings, the exported
- * files, and the submissions that the staff must review.
+ * Prints the summary of one lab after its grades were exported: the scores that {@code --compare}
+ * asks for, a line such as {@code 12 submissions: 11 graded, 1 refused; median 520 of 760 points},
+ * warnings, and the exported files.
  *
  * @param inCourse true if the lab is one of several in the results folder; the course's report then
  *     lists the files and sandboxes
@@ -52,74 +49,51 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
       throws IOException {
     if (oldScores == null) {
       printNewMaximum();
-      printRaised(lab.scoreChanges(), submissions);
     } else {
       printComparison(ScoreComparison.between(oldScores, lab.grades()));
     }
     Set<String> newNames = new HashSet<>(submissions);
-    List<Grade> allGrades = Grade.bySubmission(lab.grades());
     List<Grade> newGrades =
-        allGrades.stream().filter(grade -> newNames.contains(grade.name())).toList();
+        Grade.bySubmission(lab.grades()).stream()
+            .filter(grade -> newNames.contains(grade.name()))
+            .toList();
     printCounts(newGrades, newNames);
-
-    Gradebook book = lab.book();
-    GradeWarnings warnings = new GradeWarnings(surroundings, book.rubric(), lab.formats());
+    GradeWarnings warnings = new GradeWarnings(surroundings, lab);
     if (!inCourse) {
       sandboxes(newGrades).forEach(this::note);
       if (!isShard) {
-        warnings.warnAboutMissingSubmissions(lab.outcome(), allGrades);
+        warnings.warnAboutMissingSubmissions();
       }
-      warnings.print(lab.grades(), book.worksheets());
+      warnings.print();
       printExportedFiles();
     } else if (!newGrades.isEmpty()) {
       // Don't repeat this lab's warnings when only other labs were graded.
-      warnings.print(lab.grades(), book.worksheets());
+      warnings.print();
     }
-    warnings.warnAboutWithheldRows(book, lab.grades());
+    warnings.warnAboutWithheldRows();
     for (ResultFolder backup : lab.backups()) {
       String folder = surroundings.named(backup.root());
       if (!backup.names().isEmpty()) {
         note(folder + "  the replaced results; --compare " + folder);
       }
     }
-
-    for (String name : damagedResults()) {
-      note(
-          "%s is damaged; grade it again with --regrade %s"
-              .formatted(
-                  surroundings.named(book.results().resultFile(name)),
-                  PrintableNames.shorten(name)));
-    }
   }
 
   /** Prints how many submissions this command graded, and how many results were already there. */
   private void printCounts(List<Grade> newGrades, Set<String> newNames) {
-    // A result stays in its folder when all its authors get a submission with another name.
-    List<GradeResult> allResults =
-        lab.results().stream()
-            .filter(result -> lab.outcome().counting().containsKey(result.submission()))
-            .toList();
-    List<GradeResult> newResults = newGrades.stream().map(Grade::result).toList();
-    if (newGrades.isEmpty() && (inCourse || !allResults.isEmpty())) {
-      note("nothing new; " + Phrases.count(allResults.size(), "earlier result"));
+    Set<String> allNames = lab.outcome().counting().keySet();
+    if (newGrades.isEmpty() && (inCourse || !allNames.isEmpty())) {
+      note("nothing new; " + Phrases.count(allNames.size(), "earlier result"));
     } else {
       surroundings.out().println("\n" + summary(newGrades));
-      long others =
-          allResults.stream().filter(result -> !newNames.contains(result.submission())).count();
+      long others = allNames.stream().filter(name -> !newNames.contains(name)).count();
       if (others > 0) {
         note("the files below also include " + Phrases.count(others, "earlier result"));
       }
     }
-    if (newResults.size() == 1 && newResults.get(0).status() == Status.NEEDS_A_LOOK) {
+    if (newGrades.size() == 1 && newGrades.get(0).result().status() == Status.NEEDS_A_LOOK) {
       note("Does it hold several submissions? Name it with --in to grade each.");
     }
-  }
-
-  /** The names of the results whose files can't be read. */
-  private List<String> damagedResults() throws IOException {
-    ResultFolder folder = lab.book().results();
-    boolean allWereRead = lab.results().size() == folder.names().size();
-    return allWereRead ? List.of() : folder.damagedSubmissions();
   }
 
   /** Lists the exported files, each with advice on using it. */
@@ -178,13 +152,19 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
   }
 
   private void printComparison(List<ScoreComparison> changes) {
-    surroundings
-        .out()
-        .println(
-            changes.isEmpty()
-                ? "\nno score changed"
-                : "\n" + Phrases.count(changes.size(), "score") + " changed:");
-    printChanges(changes);
+    PrintWriter out = surroundings.out();
+    out.println(
+        changes.isEmpty()
+            ? "\nno score changed"
+            : "\n" + Phrases.count(changes.size(), "score") + " changed:");
+    for (ScoreComparison change : changes) {
+      out.printf(
+          "  %-20s %5s → %-5s  %s%n",
+          PrintableNames.shorten(change.submission(), MAX_NAME_WITH_ID),
+          Objects.requireNonNullElse(change.before(), "none"),
+          Objects.requireNonNullElse(change.after(), "none"),
+          String.join(", ", change.why()));
+    }
   }
 
   private void printNewMaximum() {
@@ -196,46 +176,5 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
                 note(
                     "the maximum is now %d points, not %d; check it on your platform"
                         .formatted(maximums.after(), maximums.before())));
-  }
-
-  /**
-   * Lists the grades that rose without a new result. {@link LoweredGrades} lists those that fell.
-   */
-  private void printRaised(List<ScoreChange> changes, List<String> submissions) {
-    List<ScoreComparison> raised = new ArrayList<>();
-    for (ScoreChange change : changes) {
-      boolean isWithoutNewResult =
-          switch (change.cause()) {
-            case DATES, BY_HAND, RUBRIC -> true;
-            // Without new submissions, a version that was graded earlier now counts.
-            case VERSION -> submissions.isEmpty();
-            default -> false;
-          };
-      if (isWithoutNewResult && change.isGain()) {
-        raised.add(
-            new ScoreComparison(
-                change.student(), change.beforeText(), change.afterText(), List.of(change.why())));
-      }
-    }
-    if (!raised.isEmpty()) {
-      surroundings
-          .out()
-          .printf(
-              "%n%s rose because of new dates, points or changes by hand:%n",
-              Phrases.count(raised.size(), "earlier grade"));
-      printChanges(raised);
-    }
-  }
-
-  private void printChanges(List<ScoreComparison> changes) {
-    PrintWriter out = surroundings.out();
-    for (ScoreComparison change : changes) {
-      out.printf(
-          "  %-20s %5s → %-5s  %s%n",
-          PrintableNames.shorten(change.submission(), MAX_NAME_WITH_ID),
-          Objects.requireNonNullElse(change.before(), "none"),
-          Objects.requireNonNullElse(change.after(), "none"),
-          String.join(", ", change.why()));
-    }
   }
 }

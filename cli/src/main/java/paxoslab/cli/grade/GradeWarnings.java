@@ -10,41 +10,35 @@ import paxoslab.cli.common.Surroundings;
 import paxoslab.course.Student;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
-import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.scores.Grade;
-import paxoslab.course.versions.LabOutcome;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
+import paxoslab.pipeline.LabGrades;
 
 /**
- * Warns the staff about one lab's grades that would be wrong or missing after an upload to Moodle
- * or Canvas, for example because a student has no row there or a submission time is unknown. Each
- * {@code warnAbout} method checks for one kind of problem, and prints nothing if it is absent.
- *
- * @param formats the formats in which the grades were exported
+ * Warns the staff about one lab's grades that an upload to Moodle or Canvas would lack, for example
+ * because a student has no row there. Each {@code warnAbout} method prints nothing if its problem
+ * is absent.
  */
-record GradeWarnings(Surroundings surroundings, CourseRubric rubric, Set<ExportFormat> formats) {
-  /**
-   * Prints the warnings about the exported grades.
-   *
-   * @param grades one per student
-   * @param worksheets the tables exported from the platforms
-   */
-  void print(List<Grade> grades, List<Worksheet> worksheets) {
-    warnAboutAnonymous(grades);
-    // Skip students whose identity the staff must confirm first.
-    List<Grade> confirmed =
-        grades.stream().filter(grade -> isIdentityClear(grade.student())).toList();
-    warnAboutMissingIds(confirmed.stream().filter(Grade::isFinal).toList(), worksheets);
-
-    for (Worksheet sheet : worksheets) {
-      warnAboutMissingRows(sheet, confirmed);
-      warnAboutCappedBonus(sheet, confirmed);
+record GradeWarnings(Surroundings surroundings, LabGrades lab) {
+  void print() {
+    warnAboutAnonymous();
+    // The list of open grades has the others.
+    List<Grade> grades = lab.grades().stream().filter(Grade::isFinal).toList();
+    warnAboutMissingIds(
+        Platform.CANVAS,
+        "id, sis_id or login",
+        grades,
+        student -> student.id() + student.sisId() + student.login());
+    warnAboutMissingIds(Platform.MOODLE, "id", grades, Student::id);
+    for (Worksheet sheet : lab.book().worksheets()) {
+      warnAboutMissingRows(sheet, grades);
+      warnAboutCappedBonus(sheet, grades);
     }
   }
 
-  private static boolean isIdentityClear(Student student) {
-    return student.holds().isEmpty();
+  private boolean exportsTo(Platform platform) {
+    return lab.formats().contains(ExportFormat.forPlatform(platform));
   }
 
   private void warn(String line, Object... values) {
@@ -52,19 +46,18 @@ record GradeWarnings(Surroundings surroundings, CourseRubric rubric, Set<ExportF
   }
 
   /** Warns about students in the roster who have no submission. */
-  void warnAboutMissingSubmissions(LabOutcome outcome, List<Grade> grades) {
-    // There is one decision for each submitted version. person() is a student's unique number.
+  void warnAboutMissingSubmissions() {
     Set<Integer> haveSubmitted = new HashSet<>();
-    outcome.decisions().forEach(decision -> haveSubmitted.add(decision.student.person()));
+    lab.outcome().decisions().forEach(decision -> haveSubmitted.add(decision.student.person()));
     List<String> missing =
-        outcome.roster().students().stream()
+        lab.outcome().roster().students().stream()
             .filter(
-                student -> !haveSubmitted.contains(student.person()) && isIdentityClear(student))
+                student -> !haveSubmitted.contains(student.person()) && student.holds().isEmpty())
             .map(Student::name)
             .distinct()
             .toList();
     // With anonymous grading there is no way to know who is missing.
-    if (!missing.isEmpty() && grades.stream().noneMatch(grade -> grade.student().isAnonymous())) {
+    if (!missing.isEmpty() && countAnonymous() == 0) {
       warn("in the roster, but not submitted: %s", PrintableNames.firstFew(missing));
     }
   }
@@ -101,23 +94,28 @@ record GradeWarnings(Surroundings surroundings, CourseRubric rubric, Set<ExportF
   }
 
   /** Warns that anonymously graded students can't be matched to rows in Canvas's table. */
-  private void warnAboutAnonymous(List<Grade> grades) {
-    long anonymous = grades.stream().filter(grade -> grade.student().isAnonymous()).count();
-    if (anonymous > 0 && formats.contains(ExportFormat.CANVAS)) {
+  private void warnAboutAnonymous() {
+    if (countAnonymous() > 0 && exportsTo(Platform.CANVAS)) {
       warn(
           "canvas.csv has no grade for %d of %d students, whose names Canvas hides until their"
               + " grades are posted. canvas-feedback.zip still reaches them: re-upload it, and"
               + " enter the scores in SpeedGrader",
-          anonymous, grades.size());
+          countAnonymous(), lab.grades().size());
     }
   }
 
+  private long countAnonymous() {
+    return lab.grades().stream().filter(grade -> grade.student().isAnonymous()).count();
+  }
+
   /** Says when the uploads get the grades that include results which students can't see yet. */
-  void warnAboutWithheldRows(Gradebook book, List<Grade> grades) {
+  void warnAboutWithheldRows() {
+    Gradebook book = lab.book();
+    List<Grade> grades = lab.grades();
     long withheld = grades.stream().filter(Grade::isFinal).filter(book::awaitsPublication).count();
     if (withheld > 0
         && book.areUploadsChecked()
-        && (formats.contains(ExportFormat.CANVAS) || formats.contains(ExportFormat.MOODLE))) {
+        && (exportsTo(Platform.CANVAS) || exportsTo(Platform.MOODLE))) {
       Instant closes = book.closes();
       warn(
           "the uploads lack %d of %d grades and their totals, which include results that students can't see yet; to release them, add --publish%s",
@@ -125,7 +123,7 @@ record GradeWarnings(Surroundings surroundings, CourseRubric rubric, Set<ExportF
           grades.size(),
           closes == null || book.now().isAfter(closes)
               ? ""
-              : ". Submissions close at " + rubric.zone().format(closes));
+              : ". Submissions close at " + book.rubric().zone().format(closes));
     }
   }
 
@@ -133,31 +131,19 @@ record GradeWarnings(Surroundings surroundings, CourseRubric rubric, Set<ExportF
    * Warns about rows that a gradebook's import will skip because it can't identify the student. A
    * platform's own table has no such rows.
    */
-  private void warnAboutMissingIds(List<Grade> grades, List<Worksheet> worksheets) {
-    List<Platform> withOwnTable = worksheets.stream().map(Worksheet::platform).toList();
-    if (formats.contains(ExportFormat.CANVAS) && !withOwnTable.contains(Platform.CANVAS)) {
-      warnAboutMissingIds(
-          "canvas.csv",
-          "id, sis_id or login",
-          grades,
-          student -> student.id() + student.sisId() + student.login());
-    }
-    if (formats.contains(ExportFormat.MOODLE) && !withOwnTable.contains(Platform.MOODLE)) {
-      warnAboutMissingIds("moodle.csv", "id", grades, Student::id);
-    }
-  }
-
   private void warnAboutMissingIds(
-      String file, String columns, List<Grade> grades, Function<Student, String> identifier) {
+      Platform platform, String columns, List<Grade> grades, Function<Student, String> identifier) {
     long withoutId =
         grades.stream()
             .map(Grade::student)
             .filter(student -> identifier.apply(student).isEmpty() && !student.isAnonymous())
             .count();
-    if (withoutId > 0) {
+    boolean hasOwnTable =
+        lab.book().worksheets().stream().anyMatch(sheet -> sheet.platform() == platform);
+    if (withoutId > 0 && exportsTo(platform) && !hasOwnTable) {
       warn(
-          "%s: %d of %d rows lack the number that identifies the student; give a --roster with %s",
-          file, withoutId, grades.size(), columns);
+          "%s.csv: %d of %d rows lack the number that identifies the student; give a --roster with %s",
+          ExportFormat.forPlatform(platform), withoutId, grades.size(), columns);
     }
   }
 }

@@ -3,11 +3,11 @@ package paxoslab.cli.grade;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.Hold;
@@ -29,29 +29,24 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
   boolean print(List<LabGrades> labs, List<CourseTotal.Row> totals) {
     List<String> sections = new ArrayList<>();
     for (LabGrades lab : labs) {
-      openByReason(lab)
+      List<Held> open = new ArrayList<>();
+      lab.grades().forEach(grade -> open.addAll(Held.each(grade.student(), grade.holds())));
+      lab.outcome()
+          .heldWithoutGrade()
+          .forEach(student -> open.addAll(Held.each(student, student.holds())));
+      new TreeMap<>(groupBy(open, held -> held.hold.reason()))
           .forEach(
-              (reason, open) ->
-                  sections.add(
-                      section(lab.lab().title(), reason, open, remedy(reason, lab.lab()))));
+              (reason, held) ->
+                  sections.add(section(lab.lab().title(), held, remedy(reason, lab.lab()))));
     }
-    Map<Subject, List<Student>> changedTotals = new LinkedHashMap<>();
-    for (CourseTotal.Row row : totals) {
-      row.student().holds().stream()
-          .filter(hold -> hold.reason() == Reason.CHANGED_ON_PLATFORM)
-          .forEach(
-              hold ->
-                  changedTotals
-                      .computeIfAbsent(new Subject("", hold.detail()), subject -> new ArrayList<>())
-                      .add(row.student()));
-    }
+    List<Held> changedTotals =
+        totals.stream()
+            .flatMap(row -> Held.each(row.student(), row.student().holds()).stream())
+            .filter(held -> held.hold.reason() == Reason.CHANGED_ON_PLATFORM)
+            .toList();
     if (!changedTotals.isEmpty()) {
-      sections.add(
-          section(
-              "The total",
-              Reason.CHANGED_ON_PLATFORM,
-              changedTotals,
-              "To replace it, clear it there, and give a new export as --roster."));
+      String remedy = "To replace it, clear it there, and give a new export as --roster.";
+      sections.add(section("The total", changedTotals, remedy));
     }
     if (!sections.isEmpty()) {
       surroundings.out().println();
@@ -63,45 +58,39 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
     return !sections.isEmpty();
   }
 
-  /** A submission, which is empty for a student without one, and the detail of its hold. */
-  private record Subject(String submission, String detail) {}
-
-  private static Map<Reason, Map<Subject, List<Student>>> openByReason(LabGrades lab) {
-    Map<Reason, Map<Subject, List<Student>>> open = new EnumMap<>(Reason.class);
-    BiConsumer<Student, Hold> add =
-        (student, hold) ->
-            open.computeIfAbsent(hold.reason(), reason -> new LinkedHashMap<>())
-                .computeIfAbsent(
-                    new Subject(student.submission(), hold.detail()), subject -> new ArrayList<>())
-                .add(student);
-    lab.grades().forEach(grade -> grade.holds().forEach(hold -> add.accept(grade.student(), hold)));
-    lab.outcome()
-        .heldWithoutGrade()
-        .forEach(student -> student.holds().forEach(hold -> add.accept(student, hold)));
-    return open;
+  /** One hold of one student. */
+  private record Held(Student student, Hold hold) {
+    static List<Held> each(Student student, List<Hold> holds) {
+      return holds.stream().map(hold -> new Held(student, hold)).toList();
+    }
   }
 
-  private String section(
-      String title, Reason reason, Map<Subject, List<Student>> open, String remedy) {
-    Map<String, List<String>> namesByDetail = new LinkedHashMap<>();
-    open.forEach(
-        (subject, students) ->
-            namesByDetail
-                .computeIfAbsent(subject.detail, detail -> new ArrayList<>())
-                .add(name(subject.submission, students)));
+  private static <K> Map<K, List<Held>> groupBy(List<Held> open, Function<Held, K> key) {
+    return open.stream()
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+  }
 
-    List<String> lines = new ArrayList<>(List.of("", "%s: %s".formatted(title, problem(reason))));
-    namesByDetail.forEach(
-        (detail, names) ->
-            lines.add(
-                PrintableNames.sanitize(
-                    "    " + String.join("; ", names) + (detail.isEmpty() ? "" : ": " + detail))));
+  /** Lists holds that have the same reason, with a line for each detail. */
+  private static String section(String title, List<Held> open, String remedy) {
+    List<String> lines =
+        new ArrayList<>(List.of("", title + ": " + problem(open.get(0).hold.reason())));
+    for (List<Held> alike : groupBy(open, held -> held.hold.detail()).values()) {
+      String names =
+          groupBy(alike, held -> held.student.submission()).values().stream()
+              .map(HoldReport::name)
+              .collect(Collectors.joining("; "));
+      String detail = alike.get(0).hold.detail();
+      lines.add(PrintableNames.sanitize("    " + names + (detail.isEmpty() ? "" : ": " + detail)));
+    }
     lines.add("  " + remedy);
     return String.join(
         System.lineSeparator(), LineWrap.wrap(String.join("\n", lines), LineWrap.WIDTH));
   }
 
-  private static String name(String submission, List<Student> students) {
+  /** Names a submission with its authors, or the students who have none. */
+  private static String name(List<Held> team) {
+    List<Student> students = team.stream().map(Held::student).toList();
+    String submission = students.get(0).submission();
     if (submission.isEmpty()) {
       return students.stream().map(Student::nameWithIdentifier).collect(Collectors.joining("; "));
     }

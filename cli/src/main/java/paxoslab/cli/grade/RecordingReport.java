@@ -2,9 +2,6 @@ package paxoslab.cli.grade;
 
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import paxoslab.course.versions.RecordingNotice;
 
 /** Reports the authors that a command corrected, and the authors and dates that it kept. */
@@ -12,19 +9,16 @@ final class RecordingReport {
   private RecordingReport() {}
 
   static void print(PrintWriter out, List<RecordingNotice> notices) {
-    Map<RecordingNotice.Kind, List<RecordingNotice>> byKind =
-        notices.stream()
-            .collect(
-                Collectors.groupingBy(RecordingNotice::kind, TreeMap::new, Collectors.toList()));
-    byKind.forEach(
-        (kind, ofKind) -> {
-          out.println(heading(kind));
-          for (RecordingNotice notice : ofKind) {
-            String lab = notice.lab().isEmpty() ? "" : notice.lab() + ", ";
-            out.println(
-                "  " + PrintableNames.sanitize(lab + notice.subject() + ": " + notice.detail()));
-          }
-        });
+    for (RecordingNotice.Kind kind : RecordingNotice.Kind.values()) {
+      List<RecordingNotice> ofKind = notices.stream().filter(each -> each.kind() == kind).toList();
+      if (!ofKind.isEmpty()) {
+        out.println(heading(kind));
+      }
+      for (RecordingNotice notice : ofKind) {
+        String subject = (notice.lab().isEmpty() ? "" : notice.lab() + ", ") + notice.subject();
+        out.println("  " + PrintableNames.sanitize(subject + ": " + notice.detail()));
+      }
+    }
   }
 
   private static String heading(RecordingNotice.Kind kind) {

@@ -346,7 +346,7 @@ class GradeCommandTest {
   }
 
   @Test
-  void damagedResultIsReportedAsDamagedAndNotAsMissing() throws IOException {
+  void damagedResultHoldsItsGradeAndIsNotReportedAsUnsubmitted() throws IOException {
     copy("plain", "r");
     Files.writeString(root.resolve("r/submissions/ada/result.json"), "");
     Files.writeString(root.resolve("roster.csv"), "submission\nada\nzoe\n");
@@ -355,9 +355,7 @@ class GradeCommandTest {
     assertThat(lab.run(concat(bob, "--roster", "roster.csv"))).isEqualTo(1);
 
     assertThat(lab.err()).contains("not submitted: zoe");
-    assertThat(lab.out())
-        .contains("r/submissions/ada/result.json is damaged")
-        .contains("--regrade ada");
+    assertThat(lab.out()).containsPattern("has no result.\\s+ada");
     assertThat(lab.run("grade", "--merge", "r", "--out", "all")).isEqualTo(2);
     assertThat(lab.err()).contains(Path.of("ada", "result.json") + " is damaged; ");
   }
