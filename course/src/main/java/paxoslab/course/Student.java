@@ -107,11 +107,6 @@ public record Student(
     return due != null || lateDays != null;
   }
 
-  /** This row's dates, for all authors of a submission. */
-  public Student forSubmission(String newSubmission) {
-    return undated(newSubmission, newSubmission, "", "", "", "", section).withDatesOf(this);
-  }
-
   public Student withSubmission(String newSubmission) {
     return withSubmissionAndName(newSubmission, isNameless() ? newSubmission : name);
   }

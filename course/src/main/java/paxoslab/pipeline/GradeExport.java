@@ -78,7 +78,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
             .or(() -> sheets.stream().findFirst())
             .map(sheet -> outcome.roster().withIdsFrom(sheet, people))
             .orElse(outcome.roster());
-    CanvasGroups canvasGroups = people.canvasGroups(lab.key());
+    CanvasGroups canvasGroups = new CanvasGroups(people, lab.key());
     CorrectedResults.Checked changed =
         contents.changes(lab).check(withIdsFromRoster(outcome.grades(), roster), people, lab.key());
     List<Grade> grades = changed.grades();

@@ -319,11 +319,12 @@ public final class GradingPipeline implements Closeable {
         decisions.stream()
             .anyMatch(
                 version ->
-                    version.previousVerdict != version.verdict
+                    version.previousVerdict() != version.verdict()
                         && delivered.containsKey(version.files()));
     if (hasNewVersions && course.hasTotal() && course.isLabNamed()) {
       boolean isFirst =
-          decisions.stream().noneMatch(version -> version.previousVerdict == VersionVerdict.COUNTS);
+          decisions.stream()
+              .noneMatch(version -> version.previousVerdict() == VersionVerdict.COUNTS);
       lab.results().earlier().openIfNone(isFirst);
     }
   }

@@ -30,7 +30,7 @@ public record UngradedList(ResultFolder results) {
           ungraded.stream()
               .map(
                   version ->
-                      version.student.distinguishingName() + ": " + version.files().name() + "\n")
+                      version.student().distinguishingName() + ": " + version.files().name() + "\n")
               .collect(Collectors.joining());
       written.replace(results.root(), Map.of(FILE, lines.getBytes(StandardCharsets.UTF_8)));
     } else if (written.hasManifest()) {

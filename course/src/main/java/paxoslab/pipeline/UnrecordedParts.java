@@ -84,7 +84,7 @@ record UnrecordedParts(List<FolderContents> parts) {
           folder.computeOutcomes().values().stream()
               .flatMap(outcome -> outcome.decisions().stream())
               .filter(version -> names.contains(version.files().name()))
-              .map(version -> version.student.person())
+              .map(version -> version.student().person())
               .collect(Collectors.toSet());
       hasFiles = hasFiles.or(row -> authors.contains(folder.facts.people.findPerson(row)));
     }

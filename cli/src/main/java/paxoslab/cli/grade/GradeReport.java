@@ -131,7 +131,7 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     surroundings.out().println("  " + line);
   }
 
-  private static String summary(List<Grade> grades) {
+  private String summary(List<Grade> grades) {
     if (grades.isEmpty()) {
       return "no submissions";
     }
@@ -141,7 +141,9 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
         counts.entrySet().stream()
             .map(entry -> entry.getValue() + " " + statusLabel(entry.getKey(), entry.getValue()))
             .collect(Collectors.joining(", "));
-    String median = Grade.median(grades).map(points -> "; median " + points).orElse("");
+    List<Grade> members =
+        grades.stream().flatMap(team -> team.teamIn(lab.grades()).stream()).toList();
+    String median = Grade.median(members).map(points -> "; median " + points).orElse("");
     return "%s: %s%s".formatted(Phrases.count(grades.size(), "submission"), countsText, median);
   }
 

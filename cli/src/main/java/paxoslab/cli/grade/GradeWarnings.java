@@ -48,7 +48,7 @@ record GradeWarnings(Surroundings surroundings, LabGrades lab) {
   /** Warns about students in the roster who have no submission. */
   void warnAboutMissingSubmissions() {
     Set<Integer> haveSubmitted = new HashSet<>();
-    lab.outcome().decisions().forEach(decision -> haveSubmitted.add(decision.student.person()));
+    lab.outcome().decisions().forEach(decision -> haveSubmitted.add(decision.student().person()));
     List<String> missing =
         lab.outcome().roster().students().stream()
             .filter(

@@ -31,7 +31,7 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
   /** The names of the results that count and belong to this command's submissions. */
   List<String> deliveredResults() {
     return deliveredWith(VersionVerdict.COUNTS).stream()
-        .map(version -> version.resultName)
+        .map(version -> version.resultName())
         .toList();
   }
 
@@ -45,14 +45,14 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
   private List<VersionDecision> newlyCounting() {
     Set<Integer> hadGrade =
         grades.outcome().decisions().stream()
-            .filter(version -> version.previousVerdict == VersionVerdict.COUNTS)
-            .map(version -> version.student.person())
+            .filter(version -> version.previousVerdict() == VersionVerdict.COUNTS)
+            .map(version -> version.student().person())
             .collect(Collectors.toSet());
     return grades.outcome().decisions(VersionVerdict.COUNTS).stream()
         .filter(
             version ->
-                version.previousVerdict != VersionVerdict.COUNTS
-                    && hadGrade.contains(version.student.person()))
+                version.previousVerdict() != VersionVerdict.COUNTS
+                    && hadGrade.contains(version.student().person()))
         .toList();
   }
 

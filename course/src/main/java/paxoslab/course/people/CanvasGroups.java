@@ -11,7 +11,7 @@ public final class CanvasGroups {
   private final CoursePeople people;
   private final String lab;
 
-  CanvasGroups(CoursePeople people, String lab) {
+  public CanvasGroups(CoursePeople people, String lab) {
     this.people = people;
     this.lab = lab;
   }

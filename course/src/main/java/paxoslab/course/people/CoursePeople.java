@@ -202,11 +202,6 @@ public final class CoursePeople extends KnownPeople {
     return new CanvasUploaders(rows);
   }
 
-  /** The groups among a lab's submissions from Canvas. */
-  public CanvasGroups canvasGroups(String lab) {
-    return new CanvasGroups(this, lab);
-  }
-
   /** True if a submission's author is known only from a row that was given for another lab. */
   public boolean isTakenFromLab(int author, String otherLab) {
     String submission = mentions.get(author).submission();

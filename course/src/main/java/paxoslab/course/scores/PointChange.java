@@ -87,9 +87,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
     Set<Integer> namedPeople = people.findByNameOrId(reference);
     Readings readings = Readings.of(reference, roster, people, lab);
     List<Student> found = readings.likeliest();
-    if (found.isEmpty() && people.mixedUp().includes(lab, reference)) {
-      return found;
-    } else if (found.isEmpty()) {
+    if (found.isEmpty() && !people.mixedUp().includes(lab, reference)) {
       throw new CourseException(
           location
               + (namedPeople.isEmpty()
@@ -97,18 +95,15 @@ public record PointChange(BigDecimal points, String reason, String by) {
                       : "%s has handed in nothing that counts; delete the row, or to give points anyway, grade an empty folder with their name")
                   .formatted(reference));
     }
-    boolean isOneSubmission = found.stream().map(Student::submission).distinct().count() == 1;
     // Students with an unclear identity have no grade yet, so they must not cause an error that
     // blocks everyone else.
-    boolean areAllInDoubt =
-        found.stream()
-            .allMatch(
-                student ->
-                    student.isHeldFor(Hold.Reason.MAYBE_SAME_PERSON)
-                        || student.isHeldFor(Hold.Reason.SEVERAL_VERSIONS));
+    if (found.stream().allMatch(PointChange::isInDoubt)) {
+      return found;
+    }
+    boolean isOneSubmission = found.stream().map(Student::submission).distinct().count() == 1;
     boolean hasNamesakes =
         found.stream().filter(student -> namedPeople.contains(student.person())).count() > 1;
-    if (team.isEmpty() && !areAllInDoubt && (!isOneSubmission || hasNamesakes)) {
+    if (team.isEmpty() && (!isOneSubmission || hasNamesakes)) {
       throw new CourseException(
           "%s%s may be %s; write an id or address that is unique"
               .formatted(location, reference, names(found, " or ")));
@@ -116,17 +111,20 @@ public record PointChange(BigDecimal points, String reason, String by) {
     // A student without a result is a reading too.
     List<Student> named =
         roster.stream().filter(student -> namedPeople.contains(student.person())).toList();
+    List<Student> authors = readings.authors();
     boolean hasTwoReadings =
-        !named.isEmpty()
-            && !readings.authors().isEmpty()
-            && !people(named).equals(people(readings.authors()));
-    if (hasTwoReadings && !areAllInDoubt && !row.mayBeAmbiguous) {
+        !named.isEmpty() && !authors.isEmpty() && !people(named).equals(people(authors));
+    if (hasTwoReadings && !row.mayBeAmbiguous) {
       throw new CourseException(
           "%s%s may be %s, or the submission of %s; write a row for each student whom you mean, with a full name, id or address that is only theirs"
-              .formatted(
-                  location, reference, names(named, " or "), names(readings.authors(), " and ")));
+              .formatted(location, reference, names(named, " or "), names(authors, " and ")));
     }
     return found;
+  }
+
+  private static boolean isInDoubt(Student student) {
+    return student.isHeldFor(Hold.Reason.MAYBE_SAME_PERSON)
+        || student.isHeldFor(Hold.Reason.SEVERAL_VERSIONS);
   }
 
   private static Set<Integer> people(List<Student> students) {

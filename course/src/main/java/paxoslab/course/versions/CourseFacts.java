@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.InstantJson;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.SubmissionIndex;
 import paxoslab.course.people.SubmissionIndex.MergeMode;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseRubric;
@@ -159,15 +160,14 @@ public final class CourseFacts {
    * there.
    */
   public void recordResultNames(String lab, LabOutcome outcome) {
-    outcome
-        .decisions()
-        .forEach(decision -> people.submissions().clearResult(lab, decision.files().name()));
+    SubmissionIndex index = people.submissions();
+    outcome.decisions().forEach(decision -> index.clearResult(lab, decision.files().name()));
     boolean isComplete = outcome.decisions(VersionVerdict.UNGRADED).isEmpty();
     for (VersionDecision decision : outcome.decisions()) {
       String name = decision.files().name();
-      if (decision.verdict == VersionVerdict.COUNTS) {
-        SubmittedVersion version = decision.version;
-        String resultName = Objects.requireNonNull(decision.resultName);
+      if (decision.verdict() == VersionVerdict.COUNTS) {
+        SubmittedVersion version = decision.version();
+        String resultName = Objects.requireNonNull(decision.resultName());
         if (!isComplete
             && !resultName.equals(version.resultName)
             && version.files.isNumberedAs(resultName)) {
@@ -177,9 +177,9 @@ public final class CourseFacts {
         }
         version.resultName = resultName;
       }
-      if (decision.resultName != null
-          && people.submissions().authorPeople(lab, name).contains(decision.student.person())) {
-        people.submissions().setResultName(lab, name, decision.resultName);
+      if (decision.resultName() != null
+          && index.authorPeople(lab, name).contains(decision.student().person())) {
+        index.setResultName(lab, name, decision.resultName());
       }
     }
   }
@@ -189,7 +189,7 @@ public final class CourseFacts {
    * file.
    */
   public void recordVerdicts(LabOutcome outcome) {
-    outcome.decisions().forEach(decision -> decision.version.lastVerdict = decision.verdict);
+    outcome.decisions().forEach(decision -> decision.version().lastVerdict = decision.verdict());
   }
 
   /** Forgets the versions that were reported as ungraded, unless they have a result by now. */

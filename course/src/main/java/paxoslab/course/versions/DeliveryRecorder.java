@@ -12,7 +12,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
-import paxoslab.course.DownloadEntry;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterEntry;
@@ -89,9 +88,8 @@ public final class DeliveryRecorder {
       rosters.forEach(roster -> requireNoDates(roster, Student::hasLabDates));
     }
     for (String lab : labs) {
-      List<DownloadEntry> entries = delivery.entriesWith(lab);
-      LabDelivery context =
-          context(lab, rosters, roster -> describesDownload(roster, lab, entries));
+
+      LabDelivery context = context(lab, rosters, roster -> describesDownload(roster, lab));
       AuthorRecorder authors = new AuthorRecorder(context, unidentified);
       VersionRecorder versions = new VersionRecorder(context, /* isOnlyLab= */ labs.size() == 1);
       Map<Arrival, List<Integer>> teams = new LinkedHashMap<>();
@@ -104,10 +102,10 @@ public final class DeliveryRecorder {
   }
 
   /** The submissions that show a worksheet to be the download's own may lack this lab. */
-  private boolean describesDownload(RosterFile roster, String lab, List<DownloadEntry> entries) {
+  private boolean describesDownload(RosterFile roster, String lab) {
     SubmissionIndex index = people.submissions();
-    return index.rosterAppliesTo(lab, entries, roster)
-        || (!entries.isEmpty() && index.rosterAppliesTo(lab, delivery.students(), roster));
+    return index.rosterAppliesTo(lab, delivery.entriesWith(lab), roster)
+        || index.rosterAppliesTo(lab, delivery.students(), roster);
   }
 
   private void recordWithoutFiles(RosterFile written, boolean isFirst) throws IOException {

@@ -242,7 +242,8 @@ public final class GradeCalculator {
                     verdict == VersionVerdict.COUNTS || verdict == VersionVerdict.REPLACED;
                 String name =
                     hasResult ? resultNames.getOrDefault(version.files, countingName) : null;
-                decisions.add(new VersionDecision(version, student, verdict, name));
+                decisions.add(
+                    new VersionDecision(version, student, verdict, version.lastVerdict, name));
               });
         });
     return decisions;

@@ -36,7 +36,7 @@ final class HeldGrades {
     this.choices = choices;
     people = facts.people;
     dates = new LabDates(facts, lab);
-    canvasGroups = people.canvasGroups(lab);
+    canvasGroups = new CanvasGroups(people, lab);
     doubts = people.doubts();
     mixedUp = people.mixedUp().holds(lab);
     unidentified = people.unidentifiedMentions();

@@ -22,14 +22,15 @@ public record LabOutcome(
     List<VersionDecision> decisions) {
 
   public List<VersionDecision> decisions(VersionVerdict verdict) {
-    return decisions.stream().filter(decision -> decision.verdict == verdict).toList();
+    return decisions.stream().filter(decision -> decision.verdict() == verdict).toList();
   }
 
   /** The people whose files from Canvas count, and aren't known to be punctual there. */
   public Set<Integer> peopleMarkedLate() {
     return decisions(VersionVerdict.COUNTS).stream()
-        .filter(decision -> decision.version.uploadNumber != null && !decision.version.isPunctual)
-        .map(decision -> decision.student.person())
+        .filter(
+            decision -> decision.version().uploadNumber != null && !decision.version().isPunctual)
+        .map(decision -> decision.student().person())
         .collect(Collectors.toSet());
   }
 
@@ -37,11 +38,12 @@ public record LabOutcome(
   public Set<String> sharedUploadNumbers() {
     Map<String, Set<Integer>> owners =
         decisions.stream()
-            .filter(decision -> decision.version.uploadNumber != null)
+            .filter(decision -> decision.version().uploadNumber != null)
             .collect(
                 Collectors.groupingBy(
-                    decision -> String.valueOf(decision.version.uploadNumber),
-                    Collectors.mapping(decision -> decision.student.person(), Collectors.toSet())));
+                    decision -> String.valueOf(decision.version().uploadNumber),
+                    Collectors.mapping(
+                        decision -> decision.student().person(), Collectors.toSet())));
     owners.values().removeIf(people -> people.size() == 1);
     return owners.keySet();
   }
@@ -49,7 +51,7 @@ public record LabOutcome(
   /** The files that count, or that a corrected time could make count. */
   public Set<SubmissionId> relevantFiles() {
     return decisions.stream()
-        .filter(decision -> decision.verdict != VersionVerdict.SET_ASIDE)
+        .filter(decision -> decision.verdict() != VersionVerdict.SET_ASIDE)
         .map(VersionDecision::files)
         .collect(Collectors.toSet());
   }

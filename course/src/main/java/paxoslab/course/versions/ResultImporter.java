@@ -174,7 +174,7 @@ public final class ResultImporter {
   public void enforceRestored(LabOutcome outcome) {
     // Leave a student alone if their restored version already counts.
     for (VersionDecision counting : outcome.decisions(VersionVerdict.COUNTS)) {
-      wantedDigests.remove(counting.student.person(), Set.of(counting.files().digest()));
+      wantedDigests.remove(counting.student().person(), Set.of(counting.files().digest()));
     }
     setAsideOthers();
   }

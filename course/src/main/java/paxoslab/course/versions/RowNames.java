@@ -77,7 +77,7 @@ final class RowNames {
     List<SubmittedVersion> team = teams.find(row.name());
     if (students.isEmpty()) {
       boolean isTeam = !team.isEmpty() && !unidentified.contains(team.get(0).author);
-      return isTeam || row.name().equals(DateRecorder.STAR) ? row.forSubmission(row.name()) : row;
+      return isTeam || row.name().equals(DateRecorder.STAR) ? row.withSubmission(row.name()) : row;
     }
     if (teams.findExactly(row.name()).stream()
         .anyMatch(version -> !students.contains(people.personOf(version.author)))) {
