@@ -39,6 +39,8 @@ class PackageExamplesTest {
       Finding finding;
       Shrinker.Experiment experiment;
       RunResult failing;
+      EventBudget budget;
+      GradingListener listener;
       GradingSettings settings;
       ResultFolder results;
       CourseRubric rubric;

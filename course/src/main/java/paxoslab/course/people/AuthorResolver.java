@@ -173,7 +173,9 @@ final class AuthorResolver {
   private List<Integer> earlierCanvasGroup(DownloadEntry uploader) {
     String name = SubmissionIndex.withoutNumber(uploader.submission());
     List<Integer> group = List.of();
-    for (LabSubmission earlier : index.inLab(lab)) {
+    List<LabSubmission> oldestFirst = new ArrayList<>(index.inLab(lab));
+    oldestFirst.sort(Comparator.comparingInt(LabSubmission::downloadNumber));
+    for (LabSubmission earlier : oldestFirst) {
       if (earlier.authors().size() > 1
           && earlier.name().startsWith(name)
           && SubmissionIndex.withoutNumber(earlier.name()).equals(name)
