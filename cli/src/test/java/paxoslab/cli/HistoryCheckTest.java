@@ -123,11 +123,11 @@ class HistoryCheckTest {
     assertThat(lab.out())
         .isEqualTo(
             """
-            unknown  key "x"
-                    more than 64 of its operations are concurrent, first at 0 s
-
             unknown, neither a pass nor a failure: 1 of 1 key not decided; 66 operations of
             66 clients
+
+            unknown  key "x"
+                    more than 64 of its operations are concurrent, first at 0 s
             """);
   }
 

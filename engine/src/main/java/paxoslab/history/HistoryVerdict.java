@@ -20,11 +20,18 @@ public record HistoryVerdict(List<KeyVerdict> keys) {
     UNKNOWN
   }
 
-  public Outcome outcome() {
-    if (!failures().isEmpty()) {
-      return Outcome.NOT_LINEARIZABLE;
+  /** How many keys there are, and how many of them aren't linearizable or weren't decided. */
+  public record Tally(int keys, int failed, int unknown) {
+    public Outcome outcome() {
+      if (failed > 0) {
+        return Outcome.NOT_LINEARIZABLE;
+      }
+      return unknown == 0 ? Outcome.LINEARIZABLE : Outcome.UNKNOWN;
     }
-    return unknowns().isEmpty() ? Outcome.LINEARIZABLE : Outcome.UNKNOWN;
+  }
+
+  public Outcome outcome() {
+    return new Tally(keys.size(), failures().size(), unknowns().size()).outcome();
   }
 
   /** The keys whose operations can't be put in order. */

@@ -2,13 +2,16 @@ package paxoslab.history;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import paxoslab.history.HistoryVerdict.Outcome;
+import paxoslab.history.HistoryVerdict.Tally;
 import paxoslab.trace.VirtualTime;
 import paxoslab.util.BinarySearch;
 
@@ -21,7 +24,21 @@ public final class Linearizability {
   /** In a longer history, the proof is sought only among the correct result's dependencies. */
   private static final int MAX_CANDIDATES = 10;
 
-  private Linearizability() {}
+  private final SearchLimits limits;
+  private final Map<String, List<Call>> callsByKey = new LinkedHashMap<>();
+  private final MultiKeySearch joint;
+  private final Map<String, KeyVerdict> verdicts = new HashMap<>();
+
+  /** For each failure that has no verdict yet: the operations that have no valid order. */
+  private final List<List<Call>> failures = new ArrayList<>();
+
+  private Linearizability(History history, SearchLimits limits) {
+    this.limits = limits;
+    this.joint = new MultiKeySearch(limits);
+    for (Call call : Call.all(history)) {
+      callsByKey.computeIfAbsent(call.key(), key -> new ArrayList<>()).add(call);
+    }
+  }
 
   /** Checks a history within the usual limits. */
   public static HistoryVerdict check(History history) {
@@ -35,22 +52,23 @@ public final class Linearizability {
    */
   public static HistoryVerdict check(
       History history, SearchLimits limits, BiConsumer<Integer, Integer> progress) {
-    Map<String, List<Call>> byKey = new LinkedHashMap<>();
-    for (Call call : Call.all(history)) {
-      byKey.computeIfAbsent(call.key(), key -> new ArrayList<>()).add(call);
-    }
-    Map<String, KeyVerdict> verdicts = new LinkedHashMap<>();
-    MultiKeySearch joint = new MultiKeySearch(limits);
-    byKey.forEach(
-        (key, calls) -> {
-          progress.accept(verdicts.size(), byKey.size());
-          verdicts.put(key, checkKey(key, calls, limits, joint));
-        });
-    if (verdicts.values().stream().noneMatch(KeyVerdict.NotLinearizable.class::isInstance)) {
-      checkKeysJointly(joint, byKey, limits)
-          .forEach(verdict -> verdicts.put(verdict.key(), verdict));
-    }
-    return new HistoryVerdict(List.copyOf(verdicts.values()));
+    return check(history, limits, progress, tally -> {});
+  }
+
+  /** The same with a listener, which gets the outcome before any search for a proof. */
+  public static HistoryVerdict check(
+      History history,
+      SearchLimits limits,
+      BiConsumer<Integer, Integer> progress,
+      Consumer<Tally> decided) {
+    Linearizability check = new Linearizability(history, limits);
+    check.decide(progress);
+    long unknown =
+        check.verdicts.values().stream().filter(KeyVerdict.Unknown.class::isInstance).count();
+    decided.accept(new Tally(check.callsByKey.size(), check.failures.size(), (int) unknown));
+    SearchLimits proofLimits = limits.forProofs(history.operations().size());
+    check.failures.forEach(calls -> check.record(check.explainFailure(calls, proofLimits)));
+    return new HistoryVerdict(check.callsByKey.keySet().stream().map(check.verdicts::get).toList());
   }
 
   /** Only the outcome, which is faster than a full verdict if the history isn't linearizable. */
@@ -59,52 +77,59 @@ public final class Linearizability {
         .run();
   }
 
+  private void decide(BiConsumer<Integer, Integer> progress) {
+    callsByKey.forEach(
+        (key, calls) -> {
+          progress.accept(verdicts.size() + failures.size(), callsByKey.size());
+          checkKey(key, calls);
+        });
+    if (failures.isEmpty()) {
+      checkKeysJointly();
+    }
+  }
+
+  private void record(KeyVerdict verdict) {
+    verdicts.put(verdict.key(), verdict);
+  }
+
   /** Checks a key by itself; an order that is found goes to the joint search. */
-  private static KeyVerdict checkKey(
-      String key, List<Call> calls, SearchLimits limits, MultiKeySearch joint) {
+  private void checkKey(String key, List<Call> calls) {
     LinearizationProblem problem = LinearizationProblem.whole(calls.get(0).model(), calls);
     LinearizationSearch search = new LinearizationSearch(problem, limits);
     switch (search.run()) {
       case LINEARIZABLE -> {
         joint.add(key, problem, search.order);
-        return new KeyVerdict.Linearizable(key, operations(search.order));
+        record(new KeyVerdict.Linearizable(key, operations(search.order)));
       }
-      case UNKNOWN -> {
-        return new KeyVerdict.Unknown(key, describeExceededLimit(search, limits));
-      }
-      default -> {
-        return explainFailure(calls, limits);
-      }
+      case UNKNOWN -> record(new KeyVerdict.Unknown(key, describeExceededLimit(search)));
+      case NOT_LINEARIZABLE -> failures.add(calls);
     }
   }
 
-  /** The verdicts that change because orders of several keys must agree. */
-  private static List<KeyVerdict> checkKeysJointly(
-      MultiKeySearch joint, Map<String, List<Call>> byKey, SearchLimits limits) {
+  /** Changes the verdicts of keys whose orders must agree. */
+  private void checkKeysJointly() {
     Outcome outcome = joint.run();
     List<String> keys = List.copyOf(joint.conflictingKeys);
-    return switch (outcome) {
+    switch (outcome) {
       case LINEARIZABLE ->
-          keys.stream()
-              .<KeyVerdict>map(
-                  key -> new KeyVerdict.Linearizable(key, operations(joint.order(key))))
-              .toList();
+          keys.forEach(
+              key -> record(new KeyVerdict.Linearizable(key, operations(joint.order(key)))));
       case UNKNOWN ->
-          List.of(
+          record(
               new KeyVerdict.Unknown(
                   keys.get(0),
                   "too many operations on it and on other keys begin in the microsecond in which"
                       + " another one ends"));
       case NOT_LINEARIZABLE -> {
         List<Call> calls = new ArrayList<>();
-        keys.forEach(key -> calls.addAll(byKey.getOrDefault(key, List.of())));
+        keys.forEach(key -> calls.addAll(callsByKey.getOrDefault(key, List.of())));
         calls.sort(Comparator.comparingInt(Call::index));
-        yield List.of(explainFailure(calls, limits));
+        failures.add(calls);
       }
-    };
+    }
   }
 
-  private static String describeExceededLimit(LinearizationSearch search, SearchLimits limits) {
+  private String describeExceededLimit(LinearizationSearch search) {
     Long crowdedAt = search.timetable.tooConcurrentAt;
     return crowdedAt == null
         ? String.format(
@@ -118,21 +143,25 @@ public final class Linearizability {
   /**
    * Finds the first result after which there is no valid order, and the operations that prove it.
    */
-  private static KeyVerdict explainFailure(List<Call> calls, SearchLimits limits) {
+  private KeyVerdict explainFailure(List<Call> calls, SearchLimits proofLimits) {
     List<Call> callsWithResults =
         calls.stream().filter(Call::hasResult).sorted(Call.BY_COMPLETION).toList();
+    // Which result is wrong is part of the verdict, so the budget for proofs must not change it.
     int wrongIndex =
         BinarySearch.firstIndex(
             callsWithResults.size() - 1, i -> failsAt(callsWithResults.get(i), calls, limits));
     Call wrongCall = callsWithResults.get(wrongIndex);
-    CorrectResults correctResults = new CorrectResults(wrongCall, calls, limits.forExplaining());
+    List<Operation> prefix =
+        validPrefix(callsWithResults, wrongIndex, calls, proofLimits.forExplaining());
+    CorrectResults correctResults =
+        new CorrectResults(wrongCall, calls, proofLimits.forExplaining());
     Optional<List<Call>> dependencies = correctResults.dependencies();
     // In a model without keys, every operation would be a candidate, which is too many to search.
     List<Call> candidates = calls.size() <= MAX_CANDIDATES ? calls : dependencies.orElse(calls);
-    SubHistory smallest = new SubHistory(wrongCall, candidates, limits);
+    SubHistory smallest = new SubHistory(wrongCall, candidates, proofLimits);
     WrongResultExplainer explainer =
         new WrongResultExplainer(
-            wrongCall, calls, smallest.calls(), correctResults, limits.forExplaining());
+            wrongCall, calls, smallest.calls(), correctResults, proofLimits.forExplaining());
     return new KeyVerdict.NotLinearizable(
         wrongCall.key(),
         wrongCall.operation(),
@@ -141,7 +170,7 @@ public final class Linearizability {
         operations(smallest.calls()),
         operations(wrongCall.invokedBeforeCompletion(dependencies.orElse(List.of()))),
         smallest.minimal,
-        validPrefix(callsWithResults, wrongIndex, calls, limits.forExplaining()));
+        prefix);
   }
 
   /** True if the history up to and including this operation's result is not linearizable. */

@@ -38,6 +38,9 @@ final class LinearizationSearch {
   /** With a lab's model, a configuration costs one more unit of budget per this many events. */
   private static final int EVENTS_PER_WEIGHT = 200;
 
+  /** The cost of storing and branching from a configuration; see {@link ProofBudget}. */
+  private static final int STEPS_PER_CONFIGURATION = 20;
+
   /**
    * A point of the search; everything that follows depends on it alone.
    *
@@ -67,6 +70,7 @@ final class LinearizationSearch {
 
   final Timetable timetable;
 
+  /** The free writes that some read may observe. */
   private final List<Entry> freeWrites;
 
   private final boolean hasFreePut;
@@ -104,21 +108,24 @@ final class LinearizationSearch {
   private final @Nullable State unobservedState;
 
   LinearizationSearch(LinearizationProblem problem, SearchLimits limits) {
-    timetable = new Timetable(problem, limits.concurrent());
+    timetable = new Timetable(problem, limits);
     state = problem.model().initial();
     unobservedState = problem.model().unobservedState();
-    freeWrites =
-        problem.free().stream()
-            .map(Entry::new)
-            .filter(write -> write.isPut || changesState(write))
-            .toList();
-    hasFreePut = freeWrites.stream().anyMatch(write -> write.isPut);
     this.limits = limits;
-    if (!freeWrites.isEmpty()) {
+    if (!problem.free().isEmpty()) {
       for (int i = timetable.nextRead[0]; i < timetable.size(); i = timetable.nextRead[i + 1]) {
         reads.add(timetable.events[i]);
       }
     }
+    freeWrites =
+        problem.free().stream()
+            .takeWhile(write -> !limits.isOutOfSteps())
+            .filter(
+                write -> reads.stream().anyMatch(read -> timetable.mayObserve(read.call, write)))
+            .map(Entry::new)
+            .filter(write -> write.isPut || changesState(write))
+            .toList();
+    hasFreePut = freeWrites.stream().anyMatch(write -> write.isPut);
   }
 
   /** False for a write without effect, such as an append of the empty string. */
@@ -132,16 +139,23 @@ final class LinearizationSearch {
       return Outcome.UNKNOWN;
     }
     Outcome outcome = search();
-    // A lab's model copies its whole state at each step, and that state grows with the history.
-    boolean isLabModel = unobservedState == null;
-    long weight = isLabModel ? 1 + timetable.size() / EVENTS_PER_WEIGHT : 1;
-    limits.spend(weight * configurations);
+    limits.spend(weight() * configurations);
     return outcome;
+  }
+
+  /** A lab's model copies its whole state at each step, and that state grows with the history. */
+  private long weight() {
+    boolean isLabModel = unobservedState == null;
+    return isLabModel ? 1 + timetable.size() / EVENTS_PER_WEIGHT : 1;
   }
 
   private Outcome search() {
     advance();
     while (position < timetable.size()) {
+      limits.spendSteps(weight() * STEPS_PER_CONFIGURATION);
+      if (limits.isOutOfSteps()) {
+        return Outcome.UNKNOWN;
+      }
       if (unobservedState != null && !isStateUnobserved() && !mayStateBeObserved()) {
         state = unobservedState;
       }
@@ -156,7 +170,7 @@ final class LinearizationSearch {
         pushBranchIfNew();
       }
       if (!linearizeNextWrite()) {
-        return Outcome.NOT_LINEARIZABLE;
+        return branches.isEmpty() ? Outcome.NOT_LINEARIZABLE : Outcome.UNKNOWN;
       }
       advance();
     }
@@ -193,9 +207,12 @@ final class LinearizationSearch {
     }
   }
 
-  /** Linearizes an untried write, backtracking as needed; returns false if none is left. */
+  /**
+   * Linearizes an untried write, backtracking as needed; returns false if none is left, or no steps
+   * are.
+   */
   private boolean linearizeNextWrite() {
-    while (!branches.isEmpty()) {
+    while (!branches.isEmpty() && !limits.isOutOfSteps()) {
       Branch branch = branches.element();
       backtrackTo(branch);
       Entry write = takeLikeliestWrite(branch);
@@ -266,6 +283,7 @@ final class LinearizationSearch {
   private @Nullable Entry takeFreeWrite(Branch branch) {
     while (branch.nextFreeIndex < freeWrites.size()) {
       Entry write = freeWrites.get(branch.nextFreeIndex++);
+      limits.spendSteps(reads.size());
       for (Entry read : reads) {
         if (!isLinearized(read) && leadsTowards(write, read)) {
           return write;
@@ -327,12 +345,13 @@ final class LinearizationSearch {
       return true;
     }
     for (long bits = openPuts & ~linearized; bits != 0; bits &= bits - 1) {
-      if (firstOf(bits).call.mayBeObservedBy(read.call)) {
+      if (timetable.mayObserve(read.call, firstOf(bits).call)) {
         return true;
       }
     }
     int put = timetable.nextPut[position];
-    while (put < read.completionIndex && !timetable.events[put].call.mayBeObservedBy(read.call)) {
+    while (put < read.completionIndex
+        && !timetable.mayObserve(read.call, timetable.events[put].call)) {
       put = timetable.nextPut[put + 1];
     }
     return put < read.completionIndex;
@@ -347,6 +366,7 @@ final class LinearizationSearch {
     }
     int event = timetable.nextReadOrPut[position];
     while (event < timetable.size()) {
+      limits.spendSteps(1);
       Entry entry = timetable.events[event];
       if (entry.isPut && !isLinearized(entry)) {
         return false;
@@ -381,6 +401,8 @@ final class LinearizationSearch {
 
   private void backtrackTo(Branch branch) {
     Configuration target = branch.configuration;
+    // The walk has made these steps forwards too.
+    limits.spendSteps(2L * (position - target.position));
     while (position > target.position) {
       position--;
       if (timetable.isInvocation[position]) {

@@ -13,9 +13,13 @@ import org.jspecify.annotations.Nullable;
  *     few hundred megabytes
  * @param budget a total that this search shares with others, or null; no search begins once it is
  *     spent
+ * @param proofBudget null for a search that decides the verdict; any other ends when it is spent
  */
 public record SearchLimits(
-    int concurrent, int configurations, @Nullable ConfigurationBudget budget) {
+    int concurrent,
+    int configurations,
+    @Nullable ConfigurationBudget budget,
+    @Nullable ProofBudget proofBudget) {
   /** The number of bits in which a set of operations is stored. */
   static final int MAX_CONCURRENT = Long.SIZE;
 
@@ -27,13 +31,18 @@ public record SearchLimits(
 
   /** Limits for each search by itself. */
   public SearchLimits(int concurrent, int configurations) {
-    this(concurrent, configurations, null);
+    this(concurrent, configurations, /* budget= */ null, /* proofBudget= */ null);
   }
 
   /** The same limits for searches that report their configurations. */
   public SearchLimits withMeter(LongConsumer meter) {
     return new SearchLimits(
-        concurrent, configurations, new ConfigurationBudget(Long.MAX_VALUE, meter));
+        concurrent, configurations, new ConfigurationBudget(Long.MAX_VALUE, meter), proofBudget);
+  }
+
+  /** The same limits with a new budget, for all proofs of a history of so many operations. */
+  SearchLimits forProofs(int operations) {
+    return new SearchLimits(concurrent, configurations, budget, new ProofBudget(operations));
   }
 
   /** The same limits with a new budget, for all searches that explain one wrong result. */
@@ -41,11 +50,13 @@ public record SearchLimits(
     return new SearchLimits(
         concurrent,
         configurations,
-        new ConfigurationBudget(Math.max(configurations, MIN_EXPLANATION_BUDGET), this::spend));
+        new ConfigurationBudget(Math.max(configurations, MIN_EXPLANATION_BUDGET), this::spend),
+        proofBudget);
   }
 
   SearchLimits withMaxConfigurations(int maxConfigurations) {
-    return new SearchLimits(concurrent, Math.min(configurations, maxConfigurations), budget);
+    return new SearchLimits(
+        concurrent, Math.min(configurations, maxConfigurations), budget, proofBudget);
   }
 
   void spend(long examined) {
@@ -54,7 +65,17 @@ public record SearchLimits(
     }
   }
 
+  void spendSteps(long steps) {
+    if (proofBudget != null) {
+      proofBudget.spend(steps);
+    }
+  }
+
+  boolean isOutOfSteps() {
+    return proofBudget != null && proofBudget.isSpent();
+  }
+
   boolean isSpent() {
-    return budget != null && budget.isSpent();
+    return isOutOfSteps() || (budget != null && budget.isSpent());
   }
 }

@@ -66,9 +66,17 @@ final class SubHistory {
     candidates = candidates(wrongCall, calls);
     writeGroups = groupIdenticalWrites(candidates);
     kept = new HashSet<>(candidates);
-    removeChunks();
+    if (candidates.size() > MAX_SINGLES) {
+      // A search compares each free write with each read, so most reads must go before any write
+      // does.
+      removeChunks(candidates.stream().filter(Call::isRead).toList());
+    }
+    removeChunks(candidates.stream().filter(kept::contains).toList());
+    // Before the other attempts, which may use up the budget.
+    boolean wasMinimal = kept.stream().allMatch(this::isNeeded);
+    int sizeBefore = kept.size();
     trySinglesAndPairs();
-    minimal = kept.stream().allMatch(this::isNeeded);
+    minimal = kept.size() == sizeBefore ? wasMinimal : kept.stream().allMatch(this::isNeeded);
   }
 
   /**
@@ -98,11 +106,11 @@ final class SubHistory {
   }
 
   /** Leaves out shorter and shorter runs of operations, down to single ones. */
-  private void removeChunks() {
-    List<Call> rest = candidates;
+  private void removeChunks(List<Call> removable) {
+    List<Call> rest = removable;
     for (int chunk = rest.size(); chunk > 0; chunk /= 2) {
       List<Call> next = new ArrayList<>();
-      for (int from = 0; from < rest.size(); from += chunk) {
+      for (int from = 0; from < rest.size() && !isSpent(); from += chunk) {
         List<Call> part = rest.subList(from, Math.min(from + chunk, rest.size()));
         Set<Call> without = new HashSet<>(kept);
         part.forEach(without::remove);
@@ -154,8 +162,12 @@ final class SubHistory {
     return outcome(without) == Outcome.LINEARIZABLE;
   }
 
+  private boolean isSpent() {
+    return work > maxWork || limits.isOutOfSteps();
+  }
+
   private Outcome outcome(Set<Call> subset) {
-    if (work > maxWork) {
+    if (isSpent()) {
       return Outcome.UNKNOWN;
     }
     MultiKeySearch search = MultiKeySearch.of(problem(wrongCall, writeGroups, subset), limits);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import paxoslab.history.LinearizationProblem.Precedence;
+import paxoslab.wire.Value;
 
 /**
  * The input of a {@link LinearizationSearch}: the invocations and completions of one key's
@@ -19,6 +20,8 @@ import paxoslab.history.LinearizationProblem.Precedence;
  * state.
  */
 final class Timetable {
+  private static final int CHARACTERS_PER_STEP = 20;
+
   /** An operation with the indexes of its events. */
   static final class Entry {
     private static final Entry[] NO_ENTRIES = {};
@@ -79,7 +82,12 @@ final class Timetable {
   /** The first time at which too many operations were concurrent; null if there was none. */
   @Nullable Long tooConcurrentAt;
 
-  Timetable(LinearizationProblem problem, int maxConcurrent) {
+  private final SearchLimits limits;
+
+  Timetable(LinearizationProblem problem, SearchLimits limits) {
+    this.limits = limits;
+    long operations = problem.required().size() + problem.optional().size() + problem.free().size();
+    limits.spendSteps(operations * ProofBudget.STEPS_PER_OPERATION);
     List<Entry> byInvocation = new ArrayList<>(problem.required().size());
     problem.required().forEach(call -> byInvocation.add(new Entry(call)));
     Entry[] byCompletion = byInvocation.toArray(Entry[]::new);
@@ -87,7 +95,7 @@ final class Timetable {
       // An optional write that no result shows can be ignored.
       if (!call.isRead()
           && problem.required().stream()
-              .anyMatch(other -> other.hasResult() && call.mayBeObservedBy(other))) {
+              .anyMatch(other -> other.hasResult() && mayObserve(other, call))) {
         byInvocation.add(new Entry(call));
       }
     }
@@ -99,7 +107,7 @@ final class Timetable {
     if (!problem.precedences().isEmpty()) {
       addPrecedences(problem.precedences(), byInvocation);
     }
-    assignBits(maxConcurrent);
+    assignBits(limits.concurrent());
     nextRead = new int[events.length + 1];
     nextReadOrPut = new int[events.length + 1];
     nextPut = new int[events.length + 1];
@@ -213,12 +221,20 @@ final class Timetable {
     return cached;
   }
 
+  /** As {@link Call#mayBeObservedBy}, which may search the whole result, so its work is counted. */
+  boolean mayObserve(Call read, Call write) {
+    int length =
+        read.operation().answer() instanceof Value.Text result ? result.text().length() : 0;
+    limits.spendSteps(1 + length / CHARACTERS_PER_STEP);
+    return write.mayBeObservedBy(read);
+  }
+
   private boolean computeObserved(Entry write) {
     int last = lastReadCompletion[overwrittenAt(write)];
     for (int i = nextRead[write.invocationIndex];
         i <= last && i < events.length;
         i = nextRead[i + 1]) {
-      if (write.call.mayBeObservedBy(events[i].call)) {
+      if (mayObserve(events[i].call, write.call)) {
         return true;
       }
     }

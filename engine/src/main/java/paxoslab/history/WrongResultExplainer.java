@@ -122,6 +122,7 @@ final class WrongResultExplainer {
   /** Describes a write that completed before the call, but is missing from the result. */
   private Optional<String> explainMissingWrite() {
     return writes(otherProofCalls)
+        .takeWhile(write -> resultsRevealWrites || !limits.isOutOfSteps())
         .filter(write -> write.precedes(wrongCall) && !isReflectedInResult(write))
         // An opaque model may list a read as a write. So skip one whose result alone conflicts.
         .filter(write -> resultsRevealWrites || !isLinearizableIgnoringResult(write))
@@ -212,6 +213,7 @@ final class WrongResultExplainer {
   /** Describes a write whose second execution would make the result correct. */
   private Optional<String> explainRepeatedWrite() {
     return writes(otherProofCalls)
+        .takeWhile(write -> !limits.isSpent())
         .filter(write -> write.mayBeObservedBy(wrongCall) && isLinearizableIfRepeated(write))
         .findFirst()
         .map(this::describeCallCount);
@@ -268,12 +270,13 @@ final class WrongResultExplainer {
 
   /** Describes two non-overlapping writes that took effect in the wrong order. */
   private Optional<String> explainReorderedWrites() {
-    for (Call first : writes(otherProofCalls).toList()) {
+    List<Call> proofWrites = writes(otherProofCalls).toList();
+    for (Call first : proofWrites) {
       if (!resultsRevealWrites
           && !isLinearizableIfReplaced(first, first.operation().asRepeatBy(FICTITIOUS_CLIENT))) {
         continue; // Delaying this write indefinitely doesn't help, so no swap with a later one can.
       }
-      for (Call second : writes(otherProofCalls).toList()) {
+      for (Call second : proofWrites) {
         Operation overlapping =
             second.operation().asInvokedAt(first.operation().begin(), FICTITIOUS_CLIENT);
         if (first.precedes(second)
@@ -336,11 +339,12 @@ final class WrongResultExplainer {
     boolean[] producible = new boolean[value.length() + 1];
     producible[0] = true;
     int longest = 0;
+    List<Call> earlierWrites = writes(callsInvokedBeforeResult()).toList();
     for (int length = 0; length <= value.length(); length++) {
       if (producible[length]) {
         longest = length;
         int from = length;
-        writes(callsInvokedBeforeResult())
+        earlierWrites.stream()
             .filter(call -> from == 0 || !call.isReset()) // A put can only begin the value.
             .map(call -> KeyValueStore.text(call.operation()))
             .filter(text -> value.startsWith(text, from))

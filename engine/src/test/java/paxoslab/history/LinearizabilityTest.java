@@ -5,6 +5,8 @@ import static paxoslab.history.Operation.PENDING;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.history.KeyValueStore.Op;
@@ -457,6 +459,67 @@ class LinearizabilityTest {
         Linearizability.check(store(operations), new SearchLimits(64, 1000), (done, keys) -> {});
 
     assertThat(verdict.outcome()).isEqualTo(Outcome.NOT_LINEARIZABLE);
+  }
+
+  /** Puts, appends and gets of five clients on one key, and then a get of the first value. */
+  private static List<Operation> longHistoryWithStaleRead(int length) {
+    Random random = new Random(1);
+    List<Operation> operations = new ArrayList<>(List.of(put(0, "x", "first.", 0, 1)));
+    String state = "first.";
+    for (int i = 1; i < length; i++) {
+      long invoked = 1_000 + 100L * i - random.nextInt(150);
+      long completed = 1_001 + 100L * i + random.nextInt(150);
+      String value = i + ".";
+      if (i % 5 == 0) {
+        state = value;
+        operations.add(put(i % 5, "x", value, invoked, completed));
+      } else if (i % 5 == 2) {
+        state += value;
+        operations.add(append(i % 5, "x", value, invoked, completed));
+      } else {
+        operations.add(get(i % 5, "x", state, invoked, completed));
+      }
+    }
+    operations.add(get(9, "x", "first.", 100L * length + 9_000, 100L * length + 9_100));
+    return operations;
+  }
+
+  @Test
+  void staleReadInALongHistoryGetsAMinimalProofWithinTheBudget() {
+    NotLinearizable failure =
+        Linearizability.check(store(longHistoryWithStaleRead(20_000))).failures().get(0);
+
+    assertThat(failure.subHistory()).hasSize(3);
+    assertThat(failure.minimal()).isTrue();
+  }
+
+  @Test
+  void proofKeepsItsOperationsOnceTheBudgetIsSpent() {
+    List<Call> calls = Call.all(store(longHistoryWithStaleRead(50)));
+    SearchLimits limits = SearchLimits.DEFAULT.forProofs(calls.size());
+    limits.spendSteps(Integer.MAX_VALUE);
+
+    SubHistory proof = new SubHistory(calls.get(50), calls, limits);
+
+    assertThat(proof.calls()).hasSameElementsAs(calls);
+    assertThat(proof.minimal).isFalse();
+  }
+
+  @Test
+  void outcomeIsKnownBeforeTheSearchForAProof() {
+    AtomicLong work = new AtomicLong();
+    List<Long> workAtOutcome = new ArrayList<>();
+
+    Linearizability.check(
+        store(longHistoryWithStaleRead(50)),
+        SearchLimits.DEFAULT.withMeter(work::addAndGet),
+        (done, keys) -> {},
+        tally -> {
+          assertThat(tally.outcome()).isEqualTo(Outcome.NOT_LINEARIZABLE);
+          workAtOutcome.add(work.get());
+        });
+
+    assertThat(workAtOutcome).singleElement().matches(early -> 2 * early < work.get());
   }
 
   @Test

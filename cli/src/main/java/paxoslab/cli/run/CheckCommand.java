@@ -91,17 +91,22 @@ public final class CheckCommand extends LabCommand {
           configurations == null
               ? SearchLimits.DEFAULT
               : new SearchLimits(SearchLimits.DEFAULT.concurrent(), configurations);
+      HistoryText text = new HistoryText(history);
       HistoryVerdict verdict =
           Linearizability.check(
               history,
               limits,
-              (done, keys) -> progress.now("checking key " + (done + 1) + " of " + keys));
-      progress.clear();
-      HistoryText text = new HistoryText(history, verdict);
+              (done, keys) -> progress.now("checking key " + (done + 1) + " of " + keys),
+              tally -> {
+                progress.clear();
+                if (!json) {
+                  printWrapped(text.summary(tally));
+                }
+              });
       if (json) {
-        print(text.json(file.toString()));
-      } else {
-        printWrapped(text.text(palette()));
+        print(text.json(verdict, file.toString()));
+      } else if (verdict.outcome() != HistoryVerdict.Outcome.LINEARIZABLE) {
+        printWrapped(text.details(verdict, palette()));
       }
       return switch (verdict.outcome()) {
         case LINEARIZABLE -> ExitStatus.PASSED;

@@ -11,6 +11,7 @@ import org.apache.commons.lang3.StringUtils;
 import paxoslab.cli.common.Json;
 import paxoslab.history.History;
 import paxoslab.history.HistoryVerdict;
+import paxoslab.history.HistoryVerdict.Tally;
 import paxoslab.history.KeyValueStore;
 import paxoslab.history.KeyVerdict;
 import paxoslab.history.KeyVerdict.NotLinearizable;
@@ -28,22 +29,26 @@ import paxoslab.wire.Value;
  * failure it lists a few conflicting operations, marks the one whose result fits no order, and
  * shows the operations that could be linearized before it.
  */
-record HistoryText(History history, HistoryVerdict verdict) {
+record HistoryText(History history) {
   private static final String INDENT = "        ";
   private static final int MAX_PREFIX_SHOWN = 5;
 
-  String text(Palette palette) {
+  /** A search that ran out of budget may leave thousands of operations in a proof. */
+  private static final int MAX_PROOF_SHOWN = 40;
+
+  /** A paragraph for each key that failed or wasn't decided. */
+  String details(HistoryVerdict verdict, Palette palette) {
     StringBuilder out = new StringBuilder();
     for (KeyVerdict key : verdict.keys()) {
       if (key instanceof NotLinearizable failure) {
-        out.append(palette.bad("not linearizable")).append(keyLabel(failure));
+        out.append('\n').append(palette.bad("not linearizable")).append(keyLabel(failure));
         appendFailure(out, failure);
       } else if (key instanceof Unknown unknown) {
-        out.append(palette.bad("unknown")).append(keyLabel(unknown));
-        out.append('\n').append(INDENT).append(unknown.reason()).append("\n\n");
+        out.append('\n').append(palette.bad("unknown")).append(keyLabel(unknown));
+        out.append('\n').append(INDENT).append(unknown.reason()).append('\n');
       }
     }
-    return out.append(summary()).append('\n').toString();
+    return out.toString();
   }
 
   private String keyLabel(KeyVerdict key) {
@@ -66,6 +71,10 @@ record HistoryText(History history, HistoryVerdict verdict) {
           .append(" operations can't be linearized, regardless of the others");
       out.append(failure.minimal() ? ":\n" : "; the set may not be minimal:\n").append(INDENT);
     }
+    if (conflicting.size() > MAX_PROOF_SHOWN) {
+      out.append("  (the last %d; --json lists all)\n".formatted(MAX_PROOF_SHOWN)).append(INDENT);
+      conflicting = conflicting.subList(conflicting.size() - MAX_PROOF_SHOWN, conflicting.size());
+    }
     int width =
         conflicting.stream().mapToInt(operation -> interval(operation).length()).max().orElse(0);
     for (Operation operation : conflicting) {
@@ -82,7 +91,7 @@ record HistoryText(History history, HistoryVerdict verdict) {
 
   private static void appendLinearizablePrefix(StringBuilder out, List<Operation> prefix) {
     if (prefix.isEmpty()) {
-      out.append("Nothing took effect before it.\n\n");
+      out.append("Nothing took effect before it.\n");
       return;
     }
     int skipped = Math.max(0, prefix.size() - MAX_PREFIX_SHOWN);
@@ -94,7 +103,6 @@ record HistoryText(History history, HistoryVerdict verdict) {
     for (Operation operation : prefix.subList(skipped, prefix.size())) {
       out.append(INDENT).append("  ").append(describe(operation)).append('\n');
     }
-    out.append('\n');
   }
 
   private static String interval(Operation operation) {
@@ -109,26 +117,27 @@ record HistoryText(History history, HistoryVerdict verdict) {
     return "c" + operation.client() + "  " + OperationText.call(operation) + result;
   }
 
-  private String summary() {
+  /** The line with the verdict. */
+  String summary(Tally tally) {
     String operations = Phrases.count(history.operations().size(), "operation");
-    String text = outcome() + operations + " of " + Phrases.count(clientCount(), "client");
-    if (verdict.outcome() == HistoryVerdict.Outcome.LINEARIZABLE && hasKeys()) {
-      text += " on " + Phrases.count(verdict.keys().size(), "key");
+    String text = outcome(tally) + operations + " of " + Phrases.count(clientCount(), "client");
+    if (tally.outcome() == HistoryVerdict.Outcome.LINEARIZABLE && hasKeys()) {
+      text += " on " + Phrases.count(tally.keys(), "key");
     }
     if (pendingCount() > 0) {
       text += String.format(Locale.ROOT, ", %,d without a result", pendingCount());
     }
-    return text;
+    return text + '\n';
   }
 
-  private String outcome() {
-    int keys = verdict.keys().size();
-    int unknown = verdict.unknowns().size();
-    return switch (verdict.outcome()) {
+  private String outcome(Tally tally) {
+    int keys = tally.keys();
+    int unknown = tally.unknown();
+    return switch (tally.outcome()) {
       case LINEARIZABLE -> "linearizable: ";
       case NOT_LINEARIZABLE ->
           "not linearizable: "
-              + shareOfKeys(verdict.failures().size(), keys)
+              + shareOfKeys(tally.failed(), keys)
               + (unknown == 0 ? "" : ", and " + unknown + " not decided")
               + (hasKeys() ? "; " : "");
       case UNKNOWN ->
@@ -151,7 +160,7 @@ record HistoryText(History history, HistoryVerdict verdict) {
   }
 
   /** The verdict in the format of {@code docs/formats/history.md}. */
-  String json(String file) {
+  String json(HistoryVerdict verdict, String file) {
     JsonObject document = Json.document("paxoslab-linearizability");
     document.addProperty("history", file);
     document.addProperty(
