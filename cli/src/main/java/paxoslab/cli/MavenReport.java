@@ -76,7 +76,7 @@ public final class MavenReport implements LessonListener {
       new TestFailures(MavenOutput.isUsed(), Terminal.ofProject()::adapt);
 
   /** By lesson that failed: its explanation, which needs the events of its runs. */
-  private final Map<String, WhyFile.HintSeries> why = new LinkedHashMap<>();
+  private final Map<String, List<String>> why = new LinkedHashMap<>();
 
   /** The ids of the tests that didn't run because they need a file with forbidden code. */
   private final Set<String> rejectedTests = new HashSet<>();

@@ -99,7 +99,8 @@ class StudentLabsTest {
     assertThat(new String(files.get("labs/backup/handout.md"), StandardCharsets.UTF_8))
         .contains("](rules.md)");
     assertThat(new String(files.get("labs/backup/rules.md"), StandardCharsets.UTF_8))
-        .contains("| `once` (safety) | Results are as if", "| `steady-pings` | ", "| `stuck` |")
+        .contains(
+            "| `once` (safety) | Each completed operation", "| `steady-pings` | ", "| `stuck` |")
         .contains(backup.laws().stream().map(law -> "\n| `" + law.id() + "` ").toList())
         .doesNotContain("start-returns");
   }

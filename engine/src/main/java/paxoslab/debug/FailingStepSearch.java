@@ -3,12 +3,16 @@ package paxoslab.debug;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import paxoslab.diagnose.Explanation;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
+import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
@@ -57,7 +61,7 @@ final class FailingStepSearch {
     }
     Optional<Position> found =
         isTimeUp(event) ? lastEvidence(blamed.node()) : Optional.of(traceResultToServer(blamed));
-    Position position = withLine(moveToStudentCode(found.orElse(blamed)));
+    Position position = withLine(moveToQuotedLine(moveToStudentCode(found.orElse(blamed))));
     Place line = position.line();
     List<String> fields =
         line == null
@@ -194,6 +198,42 @@ final class FailingStepSearch {
         .reduce((earlier, later) -> later)
         .map(FailingStepSearch::positionOf)
         .orElse(position);
+  }
+
+  /**
+   * If the step didn't run the line that the report quotes, moves to the last one that did: a step
+   * of the evidence if possible, and else any before the position.
+   */
+  private Position moveToQuotedLine(Position position) throws DebugException {
+    Place line = debugger.failingLine().orElse(null);
+    // A result of max() may be wrong only because a later step has outdated it.
+    if (line == null
+        || Explanation.isSymptom(failure, trace)
+        || failure.rule().equals(Rules.MAX_LAW.id())) {
+      return position;
+    }
+    Recording recording = debugger.record(position.node());
+    IntPredicate ranLine =
+        event -> recording.step(event).filter(step -> step.ran(line)).isPresent();
+    if (ranLine.test(position.event())) {
+      return position;
+    }
+    OptionalInt quoted =
+        failure.evidence().stream()
+            .flatMap(id -> run.event(id).stream())
+            .filter(event -> event.peer() == position.node())
+            .mapToInt(TraceEvent::id)
+            .filter(ranLine)
+            .max();
+    int event =
+        quoted.orElseGet(
+            () ->
+                recording.executions(line).stream()
+                    .mapToInt(ExecutedLine::event)
+                    .filter(id -> 0 <= id && id <= position.event())
+                    .max()
+                    .orElse(position.event()));
+    return event == position.event() ? position : new Position(position.node(), event, line);
   }
 
   /** Chooses the line to point out: the report's, or else the position's, or else the event's. */

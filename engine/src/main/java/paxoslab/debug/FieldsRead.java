@@ -34,6 +34,13 @@ final class FieldsRead {
         : fields;
   }
 
+  /** Returns the paths of the fields that some lines of a turn read, those of callers first. */
+  static Set<String> byAll(Turn turn, List<RecordedLine> lines) {
+    List<RecordedLine> sorted = new ArrayList<>(lines);
+    sorted.sort(Comparator.comparingInt(RecordedLine::depth));
+    return pathsIn(sorted, turn, (line, read) -> true);
+  }
+
   /**
    * The lines of one task, from the last callee of the line at an index back to its method's entry.
    */

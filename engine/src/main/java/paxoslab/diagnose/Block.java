@@ -20,11 +20,21 @@ record Block(Explanation told) {
 
   private static final int MOST_OUTPUT = 5;
   private static final int ROWS_PER_OUTPUT = 3;
-  private static final String SYMPTOM = "Only the symptom is known; the bug may be elsewhere.";
+  private static final String SYMPTOM = "Only the symptom is known, so no line is named.";
 
+  /** Omits the last tasks if the text is too long, because they matter least. */
   String text() {
     boolean full = told.hints == Hints.FULL;
-    return breach(full) + (full ? run() + output() + question() : output()) + again();
+    for (int tasks = tasks().size(); ; tasks--) {
+      String text = breach(full) + (full ? run(tasks) + output() + question() : output()) + again();
+      if (tasks <= 1 || text.lines().count() <= told.maxLines()) {
+        return text;
+      }
+    }
+  }
+
+  private List<String> tasks() {
+    return told.finding.facts().tasks();
   }
 
   /**
@@ -32,7 +42,7 @@ record Block(Explanation told) {
    * the line; a question; the run; how to replay it. Empty ones are left out.
    */
   List<String> steps() {
-    return Stream.of(breach(false), question(), run() + quotes() + output(), again())
+    return Stream.of(breach(false), question(), run(tasks().size()) + quotes() + output(), again())
         .filter(s -> !s.isEmpty())
         .toList();
   }
@@ -49,7 +59,7 @@ record Block(Explanation told) {
             + paragraph("The rule", told.isAssertion() ? "" : told.rule())
             + paragraph(told.label().text, told.where())
             + (withQuotes ? told.quotes().text() : "")
-            + paragraph("", told.isSymptom() ? SYMPTOM : "");
+            + paragraph("", told.isSymptom ? SYMPTOM : "");
   }
 
   private String quotes() {
@@ -57,16 +67,13 @@ record Block(Explanation told) {
     return quotes.isEmpty() ? "" : paragraph(told.label().text, told.where()) + quotes;
   }
 
-  private String run() {
+  private String run(int shownTasks) {
     List<Step> steps = told.rowsBesideHistory();
     StoryTable table = new StoryTable(steps, told.pointer());
     String stars = table.hasStars() ? "; * marks the evidence" : "";
     return paragraph("Scripted", told.played())
         + runHeading(stars, !told.whole && !steps.isEmpty())
         + table.text()
-        + (told.legend().isEmpty() || steps.isEmpty()
-            ? ""
-            : StoryTable.INDENT + "(" + told.legend() + ")\n")
         + paragraph("In detail", told.numbers())
         + paragraph("Handling", told.operations().handling())
         + lines("Quorums", told.quorums().stream().flatMap(Block::wrap))
@@ -74,7 +81,8 @@ record Block(Explanation told) {
         + told.histories()
         + lines(
             "Tasks",
-            told.finding.facts().tasks().stream().flatMap(String::lines).flatMap(Block::hanging));
+            tasks().stream().limit(shownTasks).flatMap(String::lines).flatMap(Block::hanging))
+        + paragraph("", shownTasks < tasks().size() ? "… and more, which ./lab vars lists" : "");
   }
 
   private String runHeading(String stars, boolean hasOnlyKeyEvents) {

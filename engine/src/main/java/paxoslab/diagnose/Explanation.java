@@ -16,6 +16,7 @@ import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.sim.DroppableMessages;
 import paxoslab.trace.Finding;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
@@ -32,6 +33,13 @@ import paxoslab.wire.Value;
  */
 public final class Explanation {
 
+  /** The lines that an explanation should fit into, with all that {@code ./lab why} adds. */
+  public static final int MAX_LINES = 40;
+
+  /** The changes of fields that {@code ./lab why} lists for a symptom in any case. */
+  public static final int MIN_CHANGES = 4;
+
+  private static final int COMMAND_LINES = 5;
   private static final int LONGEST_WHOLE_STORY = 24;
 
   /** A message's words have room for so many numbers. */
@@ -40,6 +48,7 @@ public final class Explanation {
   final Heading heading;
   final Finding finding;
   final Trace trace;
+  final boolean isSymptom;
   private final TraceIndex index;
   private final EventText words;
   private final List<TraceEvent> evidence;
@@ -62,6 +71,7 @@ public final class Explanation {
     this.finding = finding;
     this.trace = trace;
     this.heading = heading;
+    this.isSymptom = isSymptom(finding, trace);
     this.index = new TraceIndex(trace);
     this.words = new EventText(index);
     this.evidence = finding.evidence().stream().flatMap(id -> index.event(id).stream()).toList();
@@ -107,6 +117,7 @@ public final class Explanation {
 
   /** Tells the whole run instead of the evidence, if a page can hold it. */
   public Explanation withWholeStory() {
+    List<Step> keyEvents = story;
     List<Step> all = List.of();
     if (finding.facts().waited() > 0) {
       // A missed deadline is also about what came after the last evidence.
@@ -116,7 +127,7 @@ public final class Explanation {
       all = rowsIfTheyFit(StoryBuilder.lastRelevantEvent(finding));
     }
     whole = !all.isEmpty();
-    story = whole ? all : story;
+    story = whole ? all : keyEvents;
     return this;
   }
 
@@ -139,8 +150,17 @@ public final class Explanation {
     return StoryBuilder.rowsUpTo(lastEventId, finding, trace, words, listsLostRequests);
   }
 
-  private static boolean fits(List<Step> rows) {
-    return !rows.isEmpty() && rows.size() <= LONGEST_WHOLE_STORY;
+  /** Tries the rows, with room for the commands that are added later. */
+  private boolean fits(List<Step> rows) {
+    whole = true;
+    return !rows.isEmpty()
+        && rows.size() <= LONGEST_WHOLE_STORY
+        && withStory(rows).text().lines().count() <= maxLines() - COMMAND_LINES;
+  }
+
+  /** Leaves room for the problem's number, and for the fields that replace a symptom's line. */
+  int maxLines() {
+    return MAX_LINES - 1 - (isSymptom ? 1 + MIN_CHANGES : 0);
   }
 
   Explanation withStory(List<Step> steps) {
@@ -161,7 +181,7 @@ public final class Explanation {
   }
 
   SourceQuotes quotes() {
-    return new SourceQuotes(finding, words, code);
+    return new SourceQuotes(reported(), words, code);
   }
 
   /** Adds the lines that say how to watch the run. */
@@ -215,21 +235,28 @@ public final class Explanation {
    * True if the violation is what a client or the test saw, and nothing shows which step of which
    * node led to it.
    */
-  boolean isSymptom() {
+  public static boolean isSymptom(Finding finding, Trace run) {
     boolean onlyAClientsReply =
-        evidence.size() == 1
-            && evidence.get(0) instanceof Reply reply
-            && reply.to() >= trace.header().peers();
-    return isSymptom(finding)
-        || (finding.law() != null && onlyAClientsReply && lacksCause(finding));
+        finding.law() != null
+            && finding.evidence().size() == 1
+            && new RunIndex(run.events()).event(finding.evidence().get(0)).orElse(null)
+                instanceof Reply reply
+            && reply.to() >= run.header().peers();
+    return isSymptom(finding) || (onlyAClientsReply && lacksCause(finding));
   }
 
-  /** As {@link #isSymptom()}, as far as the violation shows it without its run. */
+  /** As {@link #isSymptom(Finding, Trace)}, as far as the violation shows it without its run. */
   public static boolean isSymptom(Finding finding) {
     boolean seenFromOutside =
         finding.kind() == Finding.Kind.EXPECTATION
-            || (finding.law() == null && finding.kind() != Finding.Kind.OTHER);
+            || (finding.law() == null && finding.kind() != Finding.Kind.OTHER)
+            || finding.rule().equals(Rules.DECIDES_AFTER_HEAL.id());
     return seenFromOutside && lacksCause(finding);
+  }
+
+  /** The violation as it is reported. A symptom has no line, because that line is correct. */
+  private Finding reported() {
+    return isSymptom ? finding.withoutLines() : finding;
   }
 
   private static boolean lacksCause(Finding finding) {
@@ -237,11 +264,11 @@ public final class Explanation {
     boolean endsAtServer =
         Cause.SERVER_REFUSES.id().equals(finding.cause())
             || Cause.SERVER_SILENT.id().equals(finding.cause());
-    return finding.cause() == null || endsAtServer;
+    return !finding.origin().proved() && (finding.cause() == null || endsAtServer);
   }
 
   LineLabel label() {
-    return LineLabel.choose(finding, index);
+    return LineLabel.choose(reported(), index);
   }
 
   private static String cite(RuleEntry rule) {
@@ -251,7 +278,7 @@ public final class Explanation {
 
   /** The student's line and the event, or empty. */
   public String where() {
-    return new ViolationLocationText(finding, index).text();
+    return new ViolationLocationText(reported(), index).text();
   }
 
   /** The whole run, or the events that prove the finding, in order; the last is where it shows. */
@@ -323,15 +350,6 @@ public final class Explanation {
   /** The heading of the rows, unless they are the whole run. */
   String keyEvents() {
     return KeyEventSelector.heading(finding, evidence, trace);
-  }
-
-  /** Explains the numbers behind clients' requests, if a row has one; else empty. */
-  String legend() {
-    boolean numbered =
-        story.stream()
-            .flatMap(step -> index.event(step.id()).flatMap(index::request).stream())
-            .anyMatch(send -> StoreText.showsOpId(send.msg()));
-    return numbered ? "op n is the request's opId" : "";
   }
 
   /**

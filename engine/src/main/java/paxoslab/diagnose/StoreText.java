@@ -70,15 +70,6 @@ public final class StoreText {
         + number;
   }
 
-  /** True if {@link #request} ends with the operation's number. */
-  static boolean showsOpId(Request<?> msg) {
-    return msg instanceof LabRequest lab
-        ? RecordLabels.label(lab.body()).isEmpty()
-            && RecordLabels.reportLabel(lab.body()).isEmpty()
-            && lab.body().fields().stream().anyMatch(field -> field.name().equals("opId"))
-        : Messages.isOfStore(msg);
-  }
-
   private static List<String> visibleFields(Value.Struct body) {
     return body.fields().stream()
         .filter(field -> !HIDDEN_FIELDS.contains(field.name()))

@@ -117,24 +117,11 @@ record BugList(
     return out.toString();
   }
 
-  /**
-   * Formats one bug in a few lines, without its cost. {@code number} is the text for the margin,
-   * which may be blank.
-   */
-  String formatBrief(Mistake bug, String number) {
+  /** Formats one bug in a few lines, without its number and cost. */
+  String formatBrief(Mistake bug) {
     StringBuilder out = new StringBuilder();
-    appendDescription(out, number, bug);
+    appendDescription(out, /* number= */ "", bug);
     return out.toString();
-  }
-
-  /** The headline and the line, for the end of an explanation whose beginning has scrolled away. */
-  String formatReminder(Mistake bug) {
-    String headline =
-        palette.strong(Brief.fitWords(testPrefix(bug) + bugHeadline(bug), TEXT_WIDTH));
-    List<String> lines = new ArrayList<>(List.of(headline));
-    bug.notes(notes).forEach(note -> lines.addAll(LineWrap.wrap(note, TEXT_WIDTH)));
-    lines.addAll(sourceLocation(bug));
-    return String.join("\n", lines).indent(MARGIN);
   }
 
   private StringBuilder heading(Grading grading) {

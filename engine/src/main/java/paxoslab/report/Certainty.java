@@ -1,7 +1,6 @@
 package paxoslab.report;
 
 import paxoslab.diagnose.Explanation;
-import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 
 /** How much a report knows about the cause of a violation, from most to least. */
@@ -17,8 +16,6 @@ enum Certainty {
     if (finding.origin().proved()) {
       return PROVED;
     }
-    boolean isUnexplainedStall =
-        finding.rule().equals(Rules.DECIDES_AFTER_HEAL.id()) && finding.cause() == null;
-    return isUnexplainedStall || Explanation.isSymptom(finding) ? SYMPTOM : OBSERVED;
+    return Explanation.isSymptom(finding) ? SYMPTOM : OBSERVED;
   }
 }

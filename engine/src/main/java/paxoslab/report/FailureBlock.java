@@ -54,13 +54,10 @@ record FailureBlock(RunAgain again, Hints hints, CodeLines code) {
     }
     if (trace.isPresent()) {
       TestSource.find(lesson, again).ifPresent(told::withSource);
-      List<String> debug = again.debug(trace.get(), lesson.id(), seed);
-      if (again.hasPeers() && mistake.finding().rule().equals(HostRules.DETERMINISTIC.id())) {
-        debug = debug.subList(0, 1); // The remark promises the same run every time.
-      }
+
       Header.Omitted omitted = omitted(trace.get());
       int at = omitted.events() > 0 ? TraceEvent.NONE : mistake.finding().at();
-      List<String> remarks = new ArrayList<>(debug);
+      List<String> remarks = new ArrayList<>(again.debug(trace.get(), lesson.id(), seed));
       omitted.notice().ifPresent(notice -> remarks.add("(" + notice + ")"));
       told = told.withWatch(again.watch(trace.get(), at)).withDebug(remarks.toArray(String[]::new));
       if (again.hasPeers()) {

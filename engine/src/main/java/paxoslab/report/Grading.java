@@ -115,6 +115,18 @@ public record Grading(
         && mistakes().stream().allMatch(m -> m.finding().rule().equals(HostRules.REFUSED.id()));
   }
 
+  /** The results of each lab or part, by its name, in order. */
+  public Map<String, Grading> byLab() {
+    return results.stream()
+        .collect(
+            Collectors.groupingBy(
+                result -> unsafeLimits.apply(result.lesson()).lab(),
+                LinkedHashMap::new,
+                Collectors.collectingAndThen(
+                    Collectors.toList(),
+                    some -> new Grading(solution, sha256, some).withUnsafeLimits(unsafeLimits))));
+  }
+
   Map<String, List<LessonResult>> byTopic() {
     return results.stream()
         .collect(

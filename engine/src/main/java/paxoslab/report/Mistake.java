@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import paxoslab.diagnose.Explanation;
+import paxoslab.diagnose.Hints;
 import paxoslab.diagnose.RunFaults;
 import paxoslab.localize.BugKey;
 import paxoslab.rules.HostRules;
@@ -123,12 +125,17 @@ record Mistake(
     Mistake best = this;
     for (LessonResult test : preferFirstStep(lessons)) {
       Mistake other = shownBy(test);
-      boolean losesLine = other.finding.line() == null && best.finding.line() != null;
+      boolean losesLine = other.line(Hints.FULL).isEmpty() && !best.line(Hints.FULL).isEmpty();
       if (!losesLine && ScoredBug.bestExplainedFirst().compare(other, best) < 0) {
         best = other;
       }
     }
     return best;
+  }
+
+  @Override
+  public boolean isSymptom() {
+    return Explanation.isSymptom(finding, told);
   }
 
   @Override

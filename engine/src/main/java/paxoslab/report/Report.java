@@ -53,6 +53,8 @@ public record Report(
   /** The steps of a run that fit a screen. */
   private static final int MOST_STEPS = 40;
 
+  private static final int MOST_FAILED_STEPS = 12;
+
   private static final String UNCHECKED_UNDER_DEBUGGER =
       """
       Not your grade: a debugger turns off the limit on processor time, and the
@@ -138,13 +140,7 @@ public record Report(
   String early(LessonResult result, boolean isFirst) {
     return palette.bad(isFirst ? "First failure" : "Next failure")
         + "\n"
-        + withoutNotes().list().formatBrief(Mistake.of(result), /* number= */ "");
-  }
-
-  /** Problem 1 in a few lines; empty if there is none, or if only forbidden lines are listed. */
-  String firstProblem(Grading grading) {
-    List<Mistake> mistakes = grading.mistakes();
-    return mistakes.isEmpty() || grading.refused() ? "" : list().formatBrief(mistakes.get(0), "1");
+        + withoutNotes().list().formatBrief(Mistake.of(result));
   }
 
   private String text(Grading grading, List<Mistake> mistakes, String remark, String solution) {
@@ -153,8 +149,7 @@ public record Report(
     if (grading.results().size() == 1 || grading.points() == 0) {
       // A user who asks for one lesson wants to know all about it. Without points there is no
       // cost to list, so the reasons are the report.
-      return Screen.keepFailureVisible(
-          inFull(grading) + costs, firstProblem(grading), total + remark + solution);
+      return inFull(grading) + costs + total + remark + solution;
     }
     if (mistakes.isEmpty()) {
       String passed = "All %d tests passed.\n".formatted(grading.passed());
@@ -242,8 +237,8 @@ public record Report(
    * The explanation of each mistake, in the steps in which a student learns of it; keyed by the
    * lessons that it costs.
    */
-  Map<String, WhyFile.HintSeries> steps(Grading grading) {
-    Map<String, WhyFile.HintSeries> steps = new LinkedHashMap<>();
+  Map<String, List<String>> steps(Grading grading) {
+    Map<String, List<String>> steps = new LinkedHashMap<>();
     for (Mistake mistake : grading.mistakes()) {
       steps.put(String.join(" ", mistake.lessonIds()), steps(mistake));
     }
@@ -251,7 +246,7 @@ public record Report(
   }
 
   /** The same for the run of one lesson that failed. */
-  public WhyFile.HintSeries steps(LessonResult result) {
+  public List<String> steps(LessonResult result) {
     return withoutNotes().steps(Mistake.of(result));
   }
 
@@ -263,12 +258,7 @@ public record Report(
         : Optional.empty();
   }
 
-  private WhyFile.HintSeries steps(Mistake mistake) {
-    return new WhyFile.HintSeries(
-        texts(mistake), mistake.isBrief() ? "" : list().formatReminder(mistake));
-  }
-
-  private List<String> texts(Mistake mistake) {
+  private List<String> steps(Mistake mistake) {
     if (mistake.isBrief()) {
       String guide = mistake.first().lesson().guide();
       String begin = mistake.isUnwritten() ? "\n" + guide + " says where to begin.\n" : "";
@@ -293,26 +283,36 @@ public record Report(
     return lessons(grading) + (withTotal ? total("Total", grading) : "");
   }
 
-  /** The points earned by topic, and those that each of the first mistakes costs there. */
+  /**
+   * The points earned by topic, or by lab if there are several, and those that each of the first
+   * mistakes costs there.
+   */
   private String topics(Grading grading, boolean withTotal) {
     List<Mistake> mistakes = grading.mistakes();
-    int longest =
-        grading.results().stream().mapToInt(r -> r.lesson().topicTitle().length()).max().orElse(0);
-    int costs = mistakes.isEmpty() ? 0 : 15 + 5 * Math.min(MOST_MISTAKES + 1, mistakes.size());
-    int width = Math.max(TOPIC_WIDTH, Math.min(longest, WIDTH - POINTS_WIDTH - costs));
+    boolean isOneLab = grading.byLab().size() == 1;
+    Map<String, Grading> rows = new LinkedHashMap<>(isOneLab ? Map.of() : grading.byLab());
+    if (isOneLab) {
+      grading.byTopic().values().forEach(some -> rows.put(title(some), new Grading("", "", some)));
+    }
+    int longest = rows.keySet().stream().mapToInt(String::length).max().orElse(0);
+    int later = 5 * Math.min(MOST_MISTAKES, Math.max(0, mistakes.size() - 1));
+    int room = WIDTH - POINTS_WIDTH - later;
+    String lostTo = longest + 20 < room ? "   lost to problem 1" : " lost to 1";
+    int first = mistakes.isEmpty() ? 0 : lostTo.length();
+    int width = Math.max(TOPIC_WIDTH, Math.min(longest + 1, room - first));
     StringBuilder head =
-        new StringBuilder(("%-" + width + "s%10s %13s").formatted("Topic", "tests", "points"));
+        new StringBuilder(
+            ("%-" + width + "s%10s %13s")
+                .formatted(isOneLab ? "Topic" : "Part", "tests", "points"));
     for (int i = 1; i <= Math.min(MOST_MISTAKES, mistakes.size()); i++) {
-      head.append(i == 1 ? "%20s".formatted("lost to problem 1") : "%5d".formatted(i));
+      head.append(i == 1 ? lostTo : "%5d".formatted(i));
     }
     head.append(mistakes.size() > MOST_MISTAKES ? "%5s".formatted("more") : "");
     StringBuilder out = new StringBuilder("\n");
     out.append(palette.faint(head.toString())).append('\n');
-    grading
-        .byTopic()
-        .forEach(
-            (topic, some) -> out.append(topic(title(some), width, some, mistakes)).append('\n'));
-    String total = topic("Total", width, grading.results(), mistakes);
+    rows.forEach(
+        (name, some) -> out.append(topic(name, width, first, some, mistakes)).append('\n'));
+    String total = topic("Total", width, first, grading, mistakes);
     return out + (withTotal ? highlighted(total, grading) : "");
   }
 
@@ -322,19 +322,20 @@ public record Report(
   }
 
   private static String topic(
-      String topic, int width, List<LessonResult> results, List<Mistake> mistakes) {
-    Grading part = new Grading("", "", results);
+      String topic, int width, int first, Grading part, List<Mistake> mistakes) {
+    List<LessonResult> results = part.results();
+    // A long name gets its own line, because some terminals need three columns for an ellipsis.
+    String name = topic.length() > width ? topic + "\n" + " ".repeat(width) : topic;
     StringBuilder line = new StringBuilder();
     line.append(
-        ("%-" + width + "s%3d of %3d %7d / %3d")
+        ("%-" + width + "s%3d of %3d %13s")
             .formatted(
-                Brief.fit(topic, width),
+                name,
                 part.passed(),
                 results.size(),
-                part.earned(),
-                part.points()));
+                "%d / %3d".formatted(part.earned(), part.points())));
     for (int i = 0; i < Math.min(MOST_MISTAKES, mistakes.size()); i++) {
-      line.append(lost(mistakes.subList(i, i + 1), results, i == 0 ? 20 : 5));
+      line.append(lost(mistakes.subList(i, i + 1), results, i == 0 ? first : 5));
     }
     return mistakes.size() > MOST_MISTAKES
         ? line + lost(mistakes.subList(MOST_MISTAKES, mistakes.size()), results, 5)
@@ -390,21 +391,25 @@ public record Report(
 
   public String story(LessonResult result) {
     List<String> lines = Explanation.story(result.runs().get(0).trace()).lines().toList();
-    int more = lines.size() - MOST_STEPS;
+    // A failure is at the end of its run, and its explanation follows.
+    int shown = Math.min(lines.size(), result.passed() ? MOST_STEPS : MOST_FAILED_STEPS);
+    int more = lines.size() - shown;
     String watch =
         traces.apply(result.lesson()).map(trace -> again.watch(trace, TraceEvent.NONE)).orElse("");
-    return "\nWhat happened with seed %d\n%s\n%s\n%s"
+    String omitted = more == 0 ? "" : "    (%s)\n".formatted(Phrases.count(more, "earlier row"));
+    return "\nWhat happened with seed %d\n%s%s\n\n%s"
         .formatted(
             result.runs().get(0).seed(),
-            lines.stream().limit(MOST_STEPS).collect(Collectors.joining("\n")),
-            more > 0 ? "    and %d more steps\n".formatted(more) : "",
+            omitted,
+            String.join("\n", lines.subList(more, lines.size())),
             watch.isEmpty() ? "" : "Watch it: " + watch + "\n");
   }
 
   public String reason(LessonResult result) {
     Mistake mistake = Mistake.of(result);
     Finding finding = mistake.finding();
-    return CodeLines.appendLocation(hints.redact(finding), finding.line(), hints)
+    return CodeLines.appendLocation(
+            hints.redact(finding), mistake.isSymptom() ? null : finding.line(), hints)
         + mistake.ownTest().map(note -> " [" + note + "]").orElse("");
   }
 

@@ -106,10 +106,9 @@ public record RunAgain(
     if (trust == Trust.FOREIGN) {
       return List.of(
           replay(trace) + " --debug " + SandboxPolicy.OPTION,
-          "(only if you trust this code, because a debugger has no sandbox)");
+          "(only if you trust this code: a debugger has no sandbox)");
     }
-    return List.of(
-        replay(trace) + " --debug", "(exactly this run, every time; it waits for a debugger)");
+    return List.of(replay(trace) + " --debug");
   }
 
   private static String quoted(String path) {

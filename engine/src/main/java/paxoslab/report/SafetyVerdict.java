@@ -58,7 +58,7 @@ public record SafetyVerdict(List<String> violatedRules, int share, int earnedByT
     }
     int others = violatedRules.size() - 1;
     String violation =
-        "Unsafe: a run violates %s%s."
+        "Unsafe: a run violates the rule \"%s\"%s."
             .formatted(
                 violatedRules.get(0),
                 others == 0 ? "" : " (and " + Phrases.count(others, "more safety rule") + ")");

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Hints;
 import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonMethod;
@@ -58,12 +59,17 @@ public interface ScoredBug {
     return finding().rule().equals(HostRules.NOT_IMPLEMENTED.id());
   }
 
+  /** True if nothing shows which step led to the violation. */
+  default boolean isSymptom() {
+    return Explanation.isSymptom(finding());
+  }
+
   /**
-   * The student's line, such as {@code PaxosPeer.java:41}; empty if it is unknown, the hint level
-   * hides it, or the description already names it.
+   * The student's line, such as {@code PaxosPeer.java:41}; empty if only the symptom is known, the
+   * hint level hides it, or the description already names it.
    */
   default String line(Hints hints) {
-    String where = finding().line();
+    String where = isSymptom() ? null : finding().line();
     return where == null || hints == Hints.NONE || isUnwritten() ? "" : Place.withoutMethod(where);
   }
 

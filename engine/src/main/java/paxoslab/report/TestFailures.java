@@ -41,7 +41,7 @@ public final class TestFailures {
     if (mistake.finding().rule().equals(HostRules.REFUSED.id())) {
       return forbiddenCodeFailure(test, solution, stack);
     }
-    String line = mistake.finding().line();
+    String line = mistake.isSymptom() ? null : mistake.finding().line();
     List<String> places =
         line == null || report.hints() == Hints.NONE ? List.of() : stack.studentStackFrom(line);
     String trace =

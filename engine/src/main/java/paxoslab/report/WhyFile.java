@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.os.HeldFiles;
@@ -44,8 +44,6 @@ public record WhyFile(Path file) {
    *     for them
    * @param traceFiles the trace whose failing step follows an explanation's last hint, by {@link
    *     SavedExplanation#testIds}
-   * @param firstProblem a short description of problem 1, which is repeated if the report overflows
-   *     the screen
    * @param tested the solution that was graded; null until there is a report
    */
   private record Content(
@@ -55,7 +53,6 @@ public record WhyFile(Path file) {
       Extent extent,
       @SerializedName("ids") Map<String, String> testIdsByName,
       @SerializedName("listed") Map<String, String> traceFiles,
-      @SerializedName("first") @Nullable String firstProblem,
       @Nullable TestedSolution tested) {
     static final Content EMPTY = withoutReport(/* process= */ null);
 
@@ -67,7 +64,7 @@ public record WhyFile(Path file) {
           new Extent(List.of(), /* notRun= */ 0, process),
           /* testIdsByName= */ Map.of(),
           /* traceFiles= */ Map.of(),
-          /* firstProblem= */ null,
+
           /* tested= */ null);
     }
 
@@ -93,17 +90,12 @@ public record WhyFile(Path file) {
    * The explanation of a bug, or of one test's failure.
    *
    * @param testIds the ids of the tests that it fails, separated by spaces
-   * @param brief a short description, which is repeated if the hints overflow the screen
    * @param shown how many hints the student has seen
    */
   private record SavedExplanation(
       @SerializedName("lessons") String testIds,
       @SerializedName("steps") List<String> hints,
-      String brief,
       int shown) {}
-
-  /** An explanation as a series of increasingly detailed hints, and the failure in brief. */
-  public record HintSeries(List<String> texts, String brief) {}
 
   /** Identifies the solution that was graded. The built-in Paxos lab has the empty name. */
   public record TestedSolution(String lab, String solution, String sha256) {}
@@ -143,7 +135,7 @@ public record WhyFile(Path file) {
    * @param running true if this process is still running the other tests
    */
   public void write(
-      Report report, Grading grading, Map<String, HintSeries> hintsByTest, boolean running)
+      Report report, Grading grading, Map<String, List<String>> hintsByTest, boolean running)
       throws IOException {
     List<String> ran = grading.results().stream().map(result -> result.lesson().id()).toList();
     Long process = running ? ProcessHandle.current().pid() : null;
@@ -161,7 +153,7 @@ public record WhyFile(Path file) {
     Map<String, String> traceFiles = traceFilesByTestIds(bugsAndFailedTests, report);
     String lab = ran.isEmpty() ? "" : grading.results().get(0).runs().get(0).trace().header().lab();
     String fullReport = ran.isEmpty() ? "" : report.everything(grading);
-    Map<String, HintSeries> hintsByBug = report.steps(grading);
+    Map<String, List<String>> hintsByBug = report.steps(grading);
     write(
         new Content(
             fullReport,
@@ -170,7 +162,6 @@ public record WhyFile(Path file) {
             new Extent(ran, grading.notRun(), process),
             testIdsByName,
             traceFiles,
-            report.firstProblem(grading),
             new TestedSolution(lab, grading.solution(), grading.sha256())));
   }
 
@@ -184,12 +175,10 @@ public record WhyFile(Path file) {
     return traceFiles;
   }
 
-  private static List<SavedExplanation> explanations(Map<String, HintSeries> hintsByTestIds) {
+  private static List<SavedExplanation> explanations(Map<String, List<String>> hintsByTestIds) {
     List<SavedExplanation> explanations = new ArrayList<>();
     hintsByTestIds.forEach(
-        (testIds, hints) ->
-            explanations.add(
-                new SavedExplanation(testIds, hints.texts, hints.brief, /* shown= */ 0)));
+        (testIds, hints) -> explanations.add(new SavedExplanation(testIds, hints, /* shown= */ 0)));
     return explanations;
   }
 
@@ -206,12 +195,7 @@ public record WhyFile(Path file) {
    * hasn't reported any test.
    */
   public Optional<String> fullReport() throws IOException {
-    return read().map(content -> withReminder(content.fullReport, content.firstProblem));
-  }
-
-  /** Repeats the short description of a failure below a text that overflows the screen. */
-  private static String withReminder(String text, @Nullable String failure) {
-    return failure == null ? text : Screen.keepFailureVisible(text, failure, /* end= */ "");
+    return read().map(Content::fullReport);
   }
 
   public Optional<TestedSolution> tested() throws IOException {
@@ -222,10 +206,11 @@ public record WhyFile(Path file) {
    * Returns the hints already shown for a bug, and one more.
    *
    * @param query the bug's number; or a test's id or method name, to explain that test's own run
-   * @param failingStep makes the text that follows the last hint, from the run's trace
+   * @param failingStep makes the text that follows the last hint, from the hints and the run's
+   *     trace
    * @return empty if there is no such bug
    */
-  public Optional<String> revealNextHint(String query, Function<Path, String> failingStep)
+  public Optional<String> revealNextHint(String query, BiFunction<String, Path, String> failingStep)
       throws IOException {
     Content content = read().orElse(Content.EMPTY);
     String testId = content.resolveTestId(query);
@@ -234,11 +219,9 @@ public record WhyFile(Path file) {
       List<String> testIds = List.of(bug.testIds.split(" "));
       boolean matchesNumber = query.equals(String.valueOf(i + 1));
       if (matchesNumber || testIds.contains(testId)) {
-        String heading =
-            "Problem %d fails %s\n\n".formatted(i + 1, ScoredBug.formatTestIds(testIds));
+        String heading = "Problem %d fails %s\n".formatted(i + 1, ScoredBug.formatTestIds(testIds));
         SavedExplanation explanation = matchesNumber ? bug : content.explanationOfTest(testId);
-        String text = heading + advanceHints(content, explanation, failingStep);
-        return Optional.of(withReminder(text, explanation.brief));
+        return Optional.of(advanceHints(content, heading, explanation, failingStep));
       }
     }
     return Optional.empty();
@@ -246,17 +229,19 @@ public record WhyFile(Path file) {
 
   /** Returns the hints up to the next unseen one. If more remain, saves the student's progress. */
   private String advanceHints(
-      Content content, SavedExplanation explanation, Function<Path, String> failingStep)
+      Content content,
+      String heading,
+      SavedExplanation explanation,
+      BiFunction<String, Path, String> failingStep)
       throws IOException {
     int shown = explanation.shown + 1;
     List<String> hints = explanation.hints;
-    String text = String.join("", hints.subList(0, Math.min(shown, hints.size())));
+    String text = heading + String.join("", hints.subList(0, Math.min(shown, hints.size())));
     if (shown >= hints.size()) {
       String trace = content.traceFiles.get(explanation.testIds);
-      return trace == null ? text : text + failingStep.apply(Path.of(trace));
+      return trace == null ? text : text + failingStep.apply(text, Path.of(trace));
     }
-    SavedExplanation advanced =
-        new SavedExplanation(explanation.testIds, hints, explanation.brief, shown);
+    SavedExplanation advanced = new SavedExplanation(explanation.testIds, hints, shown);
     // Compare by identity, because a bug and its only test may have equal explanations.
     content.bugs.replaceAll(saved -> saved == explanation ? advanced : saved);
     content.failedTests.replaceAll(saved -> saved == explanation ? advanced : saved);

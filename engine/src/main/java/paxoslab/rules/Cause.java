@@ -99,9 +99,8 @@ public enum Cause {
   PROPOSED_IN_MANY("When should {p} stop proposing an operation?"),
   SERVER_FORGOT,
   CLIENT_IDLE("What does {p} wait for, and what should it do when a request fails?"),
-  SERVER_REFUSES(
-      "What must happen before the server can serve this request, and which code should make it happen?"),
-  SERVER_SILENT("What does the server's handler wait for, and which code should end that wait?"),
+  SERVER_REFUSES,
+  SERVER_SILENT,
   REQUESTS_LOST("How does {p} choose the next server after a request fails?"),
 
   // Why a node has stopped sending; any rule with a deadline.

@@ -30,8 +30,7 @@ public final class HostRules {
           .asks("Could this value be a record of strings and numbers?");
   public static final RuleEntry EXCEPTION_ESCAPED =
       rule(HARD, PERMITTED, "exception-escaped", "No exception escapes")
-          .says("No exception escapes from your code, wherever it runs.")
-          .asks("Why did that line throw? If a value was wrong, where did it come from?");
+          .says("No exception escapes from your code, wherever it runs.");
   public static final RuleEntry START_RETURNS =
       rule(HARD, TASKS, "start-returns", "start returns immediately")
           .says("start returns without any virtual time passing.")

@@ -15,7 +15,7 @@ public final class LabRules {
   public static final RuleEntry ONCE =
       rule(HARD, "", "once", "An operation takes effect exactly once")
           .says(
-              "Results are as if each completed operation took effect exactly once, however often"
+              "Each completed operation takes effect exactly once, however often"
                   + " its request arrives.")
           .asks(
               "What does a server do with this operation when its request first arrives, and what"
@@ -26,18 +26,13 @@ public final class LabRules {
           .says(
               "Each operation takes effect at one moment between its call and its return, and all"
                   + " clients see the same order.")
-          .from("Herlihy and Wing, Linearizability")
-          .asks(
-              "Which operations had taken effect at the server when it returned this result, and"
-                  + " which should have? Did each have the right effect?");
+          .from("Herlihy and Wing, Linearizability");
 
   public static final RuleEntry PROGRESS =
       rule(BOUND, "", "progress", "Every operation completes")
           .says(
               "An operation completes in bounded virtual time once its client can reach the servers"
-                  + " that it needs.")
-          .asks(
-              "Which server does the client ask, what happens to its requests, and what does it do with a reply?");
+                  + " that it needs.");
 
   /**
    * The linearizability check gave up. That fails any test but a swarm test, though it is no bug.

@@ -163,9 +163,7 @@ public final class Rules {
           .says(
               "Once a majority can communicate again, a started instance is decided, and"
                   + " reported as CHOSEN, in bounded time.")
-          .from(PAPER + "2.4")
-          .asks(
-              "Which message would bring this instance closer to a decision at every peer, and which code should send it?");
+          .from(PAPER + "2.4");
   public static final RuleEntry RPC_BUDGET =
       rule(BOUND, LIMITS, "rpc-budget", "An instance needs few messages")
           .says("Peers make no more remote calls than the test allows.")
@@ -232,8 +230,7 @@ public final class Rules {
   public static final RuleEntry LESSON =
       rule(HARD, LAWS, "lesson", "The test's expectation")
           .says("A run must pass the test's own assertions.")
-          .from("required by the test")
-          .asks("What does the test expect here, and what did your code do instead?");
+          .from("required by the test");
 
   /** All rules, in the order of the handout. */
   public static final List<RuleEntry> ALL =

@@ -19,7 +19,7 @@ public final class StoreRules {
   public static final RuleEntry KV_ONCE =
       rule(HARD, HANDOUT, "kv-once", "An operation takes effect exactly once")
           .says(
-              "Results are as if each completed operation took effect exactly once, however often"
+              "Each completed operation takes effect exactly once, however often"
                   + " it is retried, at any server.")
           .asks(
               "Which instances chose this operation, and what did the server do with each of these"
@@ -29,16 +29,12 @@ public final class StoreRules {
           .says(
               "Each operation takes effect at one moment between its call and its reply, and all"
                   + " clients see the same order.")
-          .from("Herlihy and Wing, Linearizability")
-          .asks(
-              "Where did the server get its result from? Which instances had it applied by then,"
-                  + " and which had the other servers agreed on?");
+          .from("Herlihy and Wing, Linearizability");
   public static final RuleEntry KV_PROGRESS =
       rule(BOUND, HANDOUT, "kv-progress", "A majority serves its clients")
           .says(
               "An operation completes in bounded virtual time once its client can reach a"
-                  + " majority.")
-          .asks("Which servers does the client ask, and what do they do with its request?");
+                  + " majority.");
 
   /** These rules, in the order of the handout. */
   static final List<RuleEntry> ALL = List.of(KV_ANSWERED, KV_ONCE, KV_LINEARIZABLE, KV_PROGRESS);

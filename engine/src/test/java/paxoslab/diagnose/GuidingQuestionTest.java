@@ -21,6 +21,11 @@ import paxoslab.trace.TraceEvent;
 
 /** Tests the guiding question that a report asks about a violation. */
 class GuidingQuestionTest {
+  /** Any bug can violate these rules, so no question would lead to one. */
+  private static final List<String> WITHOUT_QUESTION =
+      List.of(
+          "decides-after-heal", "kv-linearizable", "kv-progress", "exception-escaped", "lesson");
+
   private final TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 1, 3);
 
   static List<RuleEntry> rules() {
@@ -29,15 +34,18 @@ class GuidingQuestionTest {
 
   @ParameterizedTest
   @MethodSource("rules")
-  void everyRuleHasAQuestionThatUsesTheRunsNames(RuleEntry rule) {
-    assertThat(question(rule, run.last(), null)).contains("?").doesNotContain("{", "}");
-    assertThat(question(rule, -1, null)).contains("?").doesNotContain("{", "}");
+  void rulesQuestionUsesTheRunsNames(RuleEntry rule) {
+    for (int event : List.of(run.last(), -1)) {
+      String question = question(rule, event, null);
+      assertThat(question).doesNotContain("{", "}");
+      assertThat(question.contains("?")).isEqualTo(!WITHOUT_QUESTION.contains(rule.id()));
+    }
   }
 
   @ParameterizedTest
   @EnumSource
-  void everyCauseLeadsToAQuestion(Cause cause) {
-    assertThat(question(Rules.LESSON, run.last(), cause.id()))
+  void everyCauseLeadsToAQuestionIfTheRuleHasOne(Cause cause) {
+    assertThat(question(Rules.AGREEMENT, run.last(), cause.id()))
         .contains("?")
         .doesNotContain("{", "}");
   }

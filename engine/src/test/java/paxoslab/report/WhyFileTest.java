@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.diagnose.Hints;
 import paxoslab.runner.LessonResult;
+import paxoslab.trace.Finding;
 
 class WhyFileTest {
   private static final Path ROOT = Path.of("/lab");
@@ -45,7 +47,7 @@ class WhyFileTest {
     RunAgain commands = new RunAgain(ROOT, ROOT, "skeleton");
     Report report =
         new Report(Palette.PLAIN, commands, l -> Optional.empty(), hints, CodeLines.NONE);
-    Map<String, WhyFile.HintSeries> why = new LinkedHashMap<>();
+    Map<String, List<String>> why = new LinkedHashMap<>();
     for (LessonResult result : results) {
       why.put(result.lesson().id(), report.steps(result));
     }
@@ -116,6 +118,26 @@ class WhyFileTest {
   }
 
   @Test
+  void longExplanationStatesItsViolationOnce() throws IOException {
+    String text = "p0 broke it." + " And so on.".repeat(200);
+    write(Hints.FULL, failed(lesson("A01", "T", 1), finding("stable", text, "P.java:9")));
+
+    assertThat(next("1").orElseThrow()).containsOnlyOnce("P.java:9");
+  }
+
+  @Test
+  void symptomHasNoLineUnlessAReplayProvedIt() throws IOException {
+    Finding symptom = finding("kv-progress", "c0 waits.", "P.java:9");
+
+    write(Hints.FULL, failed(lesson("A01", "T", 1), symptom));
+    assertThat(file.fullReport().orElseThrow() + next("1").orElseThrow()).doesNotContain("P.java");
+
+    write(Hints.FULL, failed(lesson("A01", "T", 1), symptom.proved()));
+    assertThat(file.fullReport().orElseThrow()).contains("P.java:9");
+    assertThat(next("1").orElseThrow()).contains("P.java:9");
+  }
+
+  @Test
   void unknownProblemHasNoExplanation() throws IOException {
     assertThat(file.fullReport()).isEmpty();
     assertThat(next("1")).isEmpty();
@@ -144,6 +166,6 @@ class WhyFileTest {
   }
 
   private Optional<String> next(String which) throws IOException {
-    return file.revealNextHint(which, trace -> "");
+    return file.revealNextHint(which, (hints, trace) -> "");
   }
 }

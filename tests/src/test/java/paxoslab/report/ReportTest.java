@@ -199,7 +199,7 @@ class ReportTest {
     LessonResult result =
         failed(lesson("A01", "T", 1), finding("stable", "Broken.", "P.java:1").proved());
 
-    for (String text : List.of(withCode.failure(result), withCode.firstProblem(grading(result)))) {
+    for (String text : List.of(withCode.failure(result), withCode.everything(grading(result)))) {
       assertThat(text).contains("boolean grant", "theCulprit;");
       assertThat(text.lines()).allMatch(row -> row.length() <= 80);
     }
@@ -236,7 +236,7 @@ class ReportTest {
                5 points, 1 test                                           more: ./lab why 2
 
             Total                                               0 of 3 tests passed  0 / 15
-            Unsafe: a run violates agreement (and 1 more safety rule).
+            Unsafe: a run violates the rule "agreement" (and 1 more safety rule).
             graded      your code
             """);
   }
@@ -319,7 +319,7 @@ class ReportTest {
             5  F01: bug 5                                                          5 points
 
             Total                                              0 of 15 tests passed  0 / 75
-            Unsafe: a run violates agreement.
+            Unsafe: a run violates the rule "agreement".
             graded      your code
             """);
     assertThat(report.text(grading(results.toArray(LessonResult[]::new))))
@@ -486,8 +486,8 @@ class ReportTest {
     assertThat(report.table(new Grading("skeleton", "abc", results)))
         .contains(
             """
-            Locks                           10 of  10      50 /  50
-            Locks that expire by themselves 10 of  10      50 /  50
+            Locks                            10 of  10      50 /  50
+            Locks that expire by themselves  10 of  10      50 /  50
             """);
   }
 

@@ -47,8 +47,6 @@ class StudentBugsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "b-get-locks-twice, B, K01 K04, KvServer.java:70, 92 | lock();",
-    "raft-mismatch-counts-as-failure, raft, T26, RaftServer.java:182, 182 | if (failures > 0)",
     "a-winner-decides-own-vote, A, B19, PaxosPeer.java:92, 92 | in.decided = in.vote.v();",
     "a-adopts-last-promise, A, B14, PaxosPeer.java:70, 70 | if (r.na() > best)",
     "a-forgets-one-too-many, A, F01 G07, PaxosPeer.java:133, 133 | instances.headMap",
@@ -64,6 +62,23 @@ class StudentBugsTest {
     assertThat(graded.explanation(Hints.FULL)).contains(quote).doesNotContain("lacks the decision");
     assertThat(graded.explanation(Hints.RULE)).contains(line).doesNotContain(quote);
     assertThat(graded.explanation(Hints.NONE)).doesNotContain(".java", quote);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "b-get-locks-twice, B, K01 K04, KvServer.java:70",
+    "raft-mismatch-counts-as-failure, raft, T26, RaftServer.java:182"
+  })
+  void stallWithoutACauseSaysWhereItWaitsButBlamesNoLine(
+      String folder, String lab, String testIds, String waitingLine) {
+    Graded graded = grade(folder, lab, testIds);
+
+    assertThat(graded.grading().mistakes())
+        .singleElement()
+        .satisfies(bug -> assertThat(bug.line(Hints.FULL)).isEmpty());
+    assertThat(graded.explanation(Hints.FULL)).contains(waitingLine).doesNotContain(" | ");
+    assertThat(graded.explanation(Hints.FULL).lines()).hasSizeLessThan(35);
+    assertThat(graded.explanation(Hints.NONE)).doesNotContain(".java");
   }
 
   @Test

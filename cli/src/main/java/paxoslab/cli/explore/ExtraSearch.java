@@ -20,7 +20,6 @@ import paxoslab.report.CodeLines;
 import paxoslab.report.Palette;
 import paxoslab.report.Report;
 import paxoslab.report.RunAgain;
-import paxoslab.report.Screen;
 import paxoslab.report.TraceFolder;
 import paxoslab.runner.ExplorationTests;
 import paxoslab.runner.LessonMethod;
@@ -28,7 +27,6 @@ import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
 import paxoslab.store.Part;
-import paxoslab.trace.Trace;
 
 /**
  * Runs extra random schedules, as {@code ./lab explore} does, on a solution that passes all tests.
@@ -102,7 +100,7 @@ public record ExtraSearch(
       return describePass(search.checkedRuns());
     }
     traces.put(failure.get(), false);
-    return describeViolation(report.failure(failure.get()), failure.get().told().orElseThrow());
+    return describeViolation(report.failure(failure.get()));
   }
 
   private String searchPaxos(
@@ -123,15 +121,11 @@ public record ExtraSearch(
     FailingRun failure = FailingRun.write(failing, shortest, output, name);
     return describeViolation(
         ExploreText.ofRandomSearch(scope, search.coverage(), failure)
-            .explainFailure(failure, rerunCommands, hints, new CodeLines(solution.sources())),
-        shortest.trace());
+            .explainFailure(failure, rerunCommands, hints, new CodeLines(solution.sources())));
   }
 
-  private String describeViolation(String explanation, Trace run) {
-    return Screen.keepFailureVisible(
-        VIOLATION_NOTICE + explanation.strip() + "\n",
-        Screen.brief(run.failure().orElseThrow(), hints),
-        "");
+  private static String describeViolation(String explanation) {
+    return VIOLATION_NOTICE + explanation.strip() + "\n";
   }
 
   private String describePass(CheckedRuns checked) {

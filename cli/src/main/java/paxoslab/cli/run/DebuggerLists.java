@@ -9,11 +9,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import paxoslab.debug.ExecutedLine;
 import paxoslab.debug.NodeStep;
 import paxoslab.debug.VariableChange;
 import paxoslab.debug.Wait;
+import paxoslab.wire.Brief;
 import paxoslab.wire.Place;
 
 /**
@@ -25,19 +27,36 @@ import paxoslab.wire.Place;
 record DebuggerLists(StepText stepText) {
   private static final int MAX_WAIT_ENTRIES = 8;
   private static final int MAX_CALLERS = 8;
+  private static final int MIN_CHANGE_WIDTH = 20;
   private static final String INDENT = " ".repeat(8);
   private static final String CONTINUATION_INDENT = " ".repeat(12);
 
   /** Returns a row for each change, with its event on the left and its source line on the right. */
   String changes(List<VariableChange> changes) {
-    List<String> rows = changes.stream().map(DebuggerLists::changeRow).toList();
+    List<String> rows =
+        changes.stream()
+            .map(change -> changeRow(change, describe(change), placeAndCaller(change)))
+            .toList();
     return joinRows(rows, stepText.detail(), MAX_LIST_ROWS, "changes");
   }
 
-  private static String changeRow(VariableChange change) {
+  /** As {@link #changes}, but shortens each change to one line. */
+  static String briefChanges(List<VariableChange> changes) {
+    StringBuilder rows = new StringBuilder();
+    for (VariableChange change : changes) {
+      String location = Objects.toString(change.place(), "");
+      int room = Math.max(MIN_CHANGE_WIDTH, MAX_WIDTH - INDENT.length() - location.length() - 2);
+      rows.append(changeRow(change, Brief.fit(describe(change), room), location));
+    }
+    return rows.toString();
+  }
+
+  private static String describe(VariableChange change) {
+    return (change.restart() ? "after a restart: " : "") + change.text();
+  }
+
+  private static String changeRow(VariableChange change, String text, String location) {
     String event = eventColumn(change.event());
-    String text = (change.restart() ? "after a restart: " : "") + change.text();
-    String location = placeAndCaller(change);
     int gap = MAX_WIDTH - event.length() - text.length() - location.length();
     if (gap >= 2) {
       return (event + text + " ".repeat(gap) + location).stripTrailing() + "\n";

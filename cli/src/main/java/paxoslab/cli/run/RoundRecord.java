@@ -48,7 +48,7 @@ final class RoundRecord implements AutoCloseable {
    */
   private final Set<List<String>> seenBugs = new HashSet<>();
 
-  private final Map<String, WhyFile.HintSeries> hintsByTestId = new LinkedHashMap<>();
+  private final Map<String, List<String>> hintsByTestId = new LinkedHashMap<>();
   private final Interruption ctrlC = new Interruption(this::interrupted, /* maxWaitSeconds= */ 0);
   private boolean closed;
 

@@ -8,11 +8,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.run.DebuggerLayout.Detail;
 import paxoslab.debug.DebugException;
+import paxoslab.debug.DebugNotice;
 import paxoslab.debug.Debugger;
 import paxoslab.debug.ExecutedLine;
 import paxoslab.debug.FailingStep;
 import paxoslab.debug.NodeStep;
 import paxoslab.debug.Position;
+import paxoslab.debug.RecentChanges;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Variable;
 import paxoslab.debug.VariableChange;
@@ -30,10 +32,9 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Place;
 
 /**
- * Composes the sections that {@code ./lab vars} and {@code ./lab why --code} print about one step
- * of a run: the lines that ran, the node's fields, its waiting tasks, and commands for looking
- * further. A section with nothing to show is an empty string, so that callers can concatenate
- * sections.
+ * Composes the sections that {@code ./lab vars} and {@code ./lab why} print about one step of a
+ * run: the lines that ran, the node's fields, its waiting tasks, and commands for looking further.
+ * A section with nothing to show is an empty string, so that callers can concatenate sections.
  *
  * <p>A <i>step</i> is the code that one node runs for one message, timer or call. It is identified
  * by the event that triggered it, and may cause more events. A {@link Position} is a node at an
@@ -125,6 +126,34 @@ final class VarsReport {
         + "\nThe bug may be on another line. Here is the code that ran, with its variables.\n"
         + DebuggerLayout.notices(debugger.notices())
         + failingLines(step);
+  }
+
+  /**
+   * Lists the last changes of the fields that the failing step or the waiting loop read, in at most
+   * {@code maxRows} rows below a heading.
+   */
+  String recentChanges(int maxRows) throws DebugException {
+    Finding failure = trace.failure().orElse(null);
+    // After an edit, the values would be those of other code than the report describes.
+    boolean isEdited =
+        debugger.notices().stream()
+            .anyMatch(notice -> notice.kind() == DebugNotice.Kind.CHANGED_CODE);
+    FailingStep step = failure == null || isEdited ? null : stepThatShows(failure);
+    if (step == null) {
+      return "";
+    }
+    Recording recording = debugger.record(step.at().node());
+    RecentChanges recent =
+        madeNoProgress()
+            ? RecentChanges.ofWaitingCode(recording, debugger.failingLine().orElse(null), maxRows)
+            : RecentChanges.ofStep(recording, step.at(), maxRows);
+    return recent.changes().isEmpty()
+        ? ""
+        : "  Last changes of the fields that %s read in its step of event %d\n%s"
+            .formatted(
+                index.name(recording.node()),
+                recent.event(),
+                DebuggerLists.briefChanges(recent.changes()));
   }
 
   /**

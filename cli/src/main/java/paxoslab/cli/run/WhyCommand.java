@@ -14,6 +14,7 @@ import paxoslab.cli.common.SandboxOption;
 import paxoslab.cli.common.UserError;
 import paxoslab.cli.run.DebuggerLayout.Detail;
 import paxoslab.debug.DebugException;
+import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.ScoredBug;
 import paxoslab.report.Shell;
@@ -37,8 +38,9 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The command {@code ./lab why}, which prints the detailed explanations that the last {@code ./lab
- * test} saved in a {@link WhyFile}. With {@code --code}, it also replays the failed run to list the
- * lines that ran at the failure, but only once all hints have been shown.
+ * test} saved in a {@link WhyFile}. Once all hints have been shown, it replays the failed run to
+ * list the last changes of the fields that were read at the failure, or with {@code --code} the
+ * lines that ran there.
  *
  * <p>Hints are revealed gradually: each request for the same problem shows one more.
  */
@@ -57,10 +59,12 @@ import picocli.CommandLine.Parameters;
     })
 public final class WhyCommand extends LabCommand {
   /**
-   * The longest run that {@code --code} handles. Showing the code takes two replays, which is slow
-   * for long runs.
+   * The longest run that is replayed. Showing the code takes two replays, which is slow for long
+   * runs.
    */
   private static final int MAX_REPLAYED_EVENTS = 30_000;
+
+  private static final int MAX_CHANGES = 8;
 
   /** The problem to explain; empty for the whole report. */
   @Parameters(
@@ -102,8 +106,7 @@ public final class WhyCommand extends LabCommand {
     String text =
         problem.isEmpty()
             ? fullReport
-            : file.revealNextHint(
-                    problem, showCode ? this::describeFailingStep : this::suggestCodeOption)
+            : file.revealNextHint(problem, this::describeFailingStep)
                 .orElseThrow(() -> noSuchProblem(hasProblems, extent));
     String shown = palette().adapted(text); // Removes the saved colours if the output has none.
     print(
@@ -116,17 +119,17 @@ public final class WhyCommand extends LabCommand {
     return ExitStatus.PASSED;
   }
 
-  private String suggestCodeOption(Path trace) {
-    return "  Your code       ./lab why %s --code%s\n"
-        .formatted(Shell.ofProcess().path(problem), sandbox.suffix());
-  }
-
   /**
-   * Replays a trace with the solution that it names, and lists the code that ran at the failure.
+   * Replays a trace with the solution that it names, and returns what follows the explanation: the
+   * code that ran at the failure, or the last changes of the fields that this code read.
    */
-  private String describeFailingStep(Path file) {
+  private String describeFailingStep(String explanation, Path file) {
     try {
       Trace trace = upToTheViolation(TraceReader.read(file).trace());
+      int rows = rowsForChanges(explanation, trace);
+      if (!showCode && rows <= 0) {
+        return "";
+      }
       if (trace.length() > MAX_REPLAYED_EVENTS) {
         return "\nThe failing step is not shown, because the run takes long to replay.\n";
       }
@@ -135,13 +138,16 @@ public final class WhyCommand extends LabCommand {
               /* solution= */ null, /* base= */ null, /* child= */ false, Hints.FULL);
       String command =
           "./lab vars " + Shell.ofProcess().path(surroundings().named(file)) + sandbox.suffix();
-      String step =
+      VarsReport report =
           new VarsReport(
-                  trace,
-                  Debuggers.open(trace, asRecorded, sandbox.policy(root())),
-                  Detail.ABBREVIATED,
-                  command)
-              .explainFailingStep();
+              trace,
+              Debuggers.open(trace, asRecorded, sandbox.policy(root())),
+              Detail.ABBREVIATED,
+              command);
+      if (!showCode) {
+        return report.recentChanges(rows);
+      }
+      String step = report.explainFailingStep();
       return step.isEmpty() ? "\nNo single step of your code shows this failure.\n" : step;
     } catch (DebugException e) {
       return "\n" + DebuggerLayout.wrap("The failing step is not shown. ", "", e.notice().text());
@@ -149,6 +155,14 @@ public final class WhyCommand extends LabCommand {
       return "\n"
           + DebuggerLayout.wrap("The failing step is not shown: ", "", FileErrors.describe(e));
     }
+  }
+
+  /** The rows that are left below an explanation. For a symptom they replace the line. */
+  private static int rowsForChanges(String explanation, Trace trace) {
+    int free = Explanation.MAX_LINES - (int) explanation.lines().count() - 1;
+    boolean isSymptom =
+        trace.failure().filter(failure -> Explanation.isSymptom(failure, trace)).isPresent();
+    return Math.min(MAX_CHANGES, isSymptom ? Math.max(Explanation.MIN_CHANGES, free) : free);
   }
 
   /**

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.WatchingStudent;
 import paxoslab.config.ProjectRoot;
+import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
@@ -29,7 +30,9 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
 
-/** Whatever the bug, the last 24 rows of each command show what broke, and the marked line. */
+/**
+ * Whatever the bug, the last 24 rows of a summary or a step show what broke, and the marked line.
+ */
 @Tag("slow")
 @Isolated("replaces System.in")
 class LastScreenTest {
@@ -54,7 +57,7 @@ class LastScreenTest {
 
   @ParameterizedTest
   @MethodSource("bugs")
-  void eachCommandEndsOnTheFailure(String name) throws IOException {
+  void summaryAndStepEndOnTheFailure(String name) throws IOException {
     Lab lab = new Lab(root);
     FaultFile bug = FaultsCommand.named(name, null, PROJECT);
     Map<String, String> correct =
@@ -74,15 +77,9 @@ class LastScreenTest {
     assertEndsOnTheFailure(lab.out(), run);
 
     WatchingStudent student = new WatchingStudent();
-    student.types(
-        "why",
-        "1",
-        "1 --code",
-        "vars target/lab/" + traces.get(0).getFileName(),
-        "./lab test --only " + run.header().scenario(),
-        "q");
+    student.types("vars target/lab/" + traces.get(0).getFileName(), "q");
     student.watch(root, "--only", only);
-    for (int step = 0; step <= 5; step++) {
+    for (int step = 0; step <= 1; step++) {
       assertEndsOnTheFailure(student.screen(step), run);
     }
   }
@@ -92,7 +89,7 @@ class LastScreenTest {
     // The cursor takes the last row.
     String screen = String.join("\n", rows.subList(Math.max(0, rows.size() - 23), rows.size()));
     Finding failure = run.failure().orElseThrow();
-    String line = failure.line();
+    String line = Explanation.isSymptom(failure, run) ? null : failure.line();
 
     String headline = ViolationHeadline.wideText(failure, run);
     assertThat(screen.replaceAll("\\s+", " "))

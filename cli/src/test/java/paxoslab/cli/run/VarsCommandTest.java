@@ -17,6 +17,7 @@ import paxoslab.bundle.ZipFile;
 import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.config.ProjectRoot;
+import paxoslab.diagnose.Explanation;
 import paxoslab.report.QuietPeer;
 import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.SolutionFinder;
@@ -110,6 +111,37 @@ class VarsCommandTest {
     assertThat(lab.out()).contains(TRACE + " --no-sandbox \"boxes[0].count\"\n");
     assertThat(lab.run("vars", TRACE, "--hints", "none")).isZero();
     assertThat(lab.out()).doesNotContain("./lab vars " + TRACE);
+  }
+
+  @Test
+  void whyListsTheLastChangesOfTheFieldsThatTheFailingStepRead() throws IOException {
+    write(
+        SolutionFinder.SKELETON_SOURCES,
+        "unread = 5; left = 7; left = 0; max = 1 / left; } int left = 9; int unread; {");
+    lab.run("test", "--only", "A01");
+
+    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out().substring(lab.out().indexOf("Last changes")))
+        .containsSubsequence("left 9 → 7", "left 7 → 0")
+        .doesNotContain("unread");
+    assertThat(lab.out().lines()).hasSizeLessThanOrEqualTo(Explanation.MAX_LINES);
+  }
+
+  @Test
+  void whyListsWhoSetTheFlagThatAWaitingLoopReads() throws IOException {
+    writeWithEnv(
+        """
+        max = Math.max(max, seq);
+        busy = true;
+        env.spawn(() -> {
+          while (busy) env.sleep(java.time.Duration.ofMillis(500));
+        });
+        } boolean busy; {
+        """);
+    lab.run("test", "--only", "A01");
+
+    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out()).containsPattern("busy false → true +PaxosPeer.java:12");
   }
 
   @Test
@@ -228,7 +260,7 @@ class VarsCommandTest {
     String before = Files.readString(results) + Files.readString(root.resolve(TRACE));
 
     assertThat(lab.run("why", "1")).isZero();
-    assertThat(lab.out()).contains("./lab why 1 --code").doesNotContain("max -1 → 1");
+    assertThat(lab.out()).containsOnlyOnce("What broke").doesNotContain("Lines that");
     assertThat(lab.run("why", "1", "--code")).isZero();
     assertThat(lab.out()).contains(BUG, "max -1 → 1");
     assertThat(lab.run("vars", TRACE)).isZero();
