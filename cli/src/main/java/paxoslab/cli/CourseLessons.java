@@ -19,12 +19,17 @@ import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LessonChoice;
 import paxoslab.cli.common.UserError;
+import paxoslab.cli.run.TestCommand;
 import paxoslab.config.ProjectRoot;
+import paxoslab.course.versions.AttemptDetector;
 import paxoslab.lab.InstalledLab;
+import paxoslab.report.ScoredBug;
 import paxoslab.runner.LessonMethod;
+import paxoslab.runner.OwnLessons;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.jupiter.LabProperties;
 import paxoslab.runner.jupiter.LessonFilter;
+import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
@@ -84,9 +89,9 @@ final class CourseLessons {
   }
 
   /**
-   * Runs the ungraded tests that the student wrote in {@code lessons/src}. Only those for the
-   * graded lab run, because the student may not have begun the other labs. The example test that
-   * comes with the lab is skipped until the student edits it.
+   * Runs the ungraded tests that the student wrote in {@code lessons/src}: those for the graded lab
+   * and, unless the user named that lab, for the other begun ones. It names the rest. The example
+   * test that comes with the lab is skipped until the student edits it.
    */
   @TestFactory
   Stream<DynamicNode> ownTests() throws IOException {
@@ -96,10 +101,20 @@ final class CourseLessons {
     CourseFile course = CourseFile.ofProject(root);
     Assignment lab = gradedLab();
     List<String> ids = new ArrayList<>();
-    for (LessonMethod test : course.ungradedOwnTests(lab.lab(), root)) {
-      if (!TestSources.isExample(test.method().getDeclaringClass(), root)) {
-        ids.add(test.id());
+    List<String> notRun = new ArrayList<>();
+    for (LessonMethod test : OwnLessons.load(root)) {
+      if (!course.grades(test) && !TestSources.isExample(test.method().getDeclaringClass(), root)) {
+        Assignment ofTest = labOf(test);
+        boolean isGraded =
+            lab.lab() == null ? test.lab() == null : ofTest.name().equals(lab.name());
+        (isGraded || (!namesOneLab() && isBegun(ofTest)) ? ids : notRun).add(test.id());
       }
+    }
+    if (!notRun.isEmpty()) {
+      String line =
+          "\nYour own tests for other labs didn't run: %s\n"
+              .formatted(ScoredBug.formatTestIds(notRun));
+      MavenOutput.add(root, Section.OWN_TESTS, line, System.out);
     }
     if (ids.isEmpty()) {
       return Stream.empty();
@@ -122,12 +137,21 @@ final class CourseLessons {
 
   private Assignment gradedLab() throws IOException {
     CourseFile course = CourseFile.ofProject(root);
-    if (!requestedLab.isEmpty()) {
+    if (namesOneLab()) {
       return course.resolveLab(requestedLab, root);
     } else if (!selectedIds.isEmpty()) {
       return labOf(LessonChoice.of(root, selectedIds).get(0));
     }
     return course.latestBegunLab(DefaultSolution.STUB, root);
+  }
+
+  private boolean namesOneLab() {
+    return !requestedLab.isEmpty() && !requestedLab.equalsIgnoreCase(TestCommand.ALL_LABS);
+  }
+
+  private boolean isBegun(Assignment lab) {
+    return new AttemptDetector(lab.name(), lab.lab())
+        .isBegunIn(root.resolve(SolutionFinder.SKELETON_SOURCES));
   }
 
   private static Assignment labOf(LessonMethod test) {

@@ -82,7 +82,7 @@ record Block(Explanation told) {
         + lines(
             "Tasks",
             tasks().stream().limit(shownTasks).flatMap(String::lines).flatMap(Block::hanging))
-        + paragraph("", shownTasks < tasks().size() ? "… and more, which ./lab vars lists" : "");
+        + paragraph("", shownTasks < tasks().size() ? "(./lab vars lists more tasks)" : "");
   }
 
   private String runHeading(String stars, boolean hasOnlyKeyEvents) {

@@ -2,8 +2,10 @@ package paxoslab.cli.bundle;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.SubmissionArchive;
@@ -12,6 +14,7 @@ import paxoslab.child.Placement;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.GradedBase;
+import paxoslab.cli.common.LastScores;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.SandboxOption;
 import paxoslab.cli.common.TaughtLabs;
@@ -26,7 +29,9 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
+import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SourceScope;
+import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import picocli.CommandLine.Command;
@@ -47,7 +52,8 @@ import picocli.CommandLine.Option;
       "",
       "The archive holds the sources of the lab's package: the classes that you were",
       "given, and any that you added; at most 200 files and 2 MB.",
-      "The same sources always give the same bytes.",
+      "The same sources always give the same bytes. Each packed part is listed with",
+      "its last score, or as untested since the last edit.",
       "Exit status: 0 packed (whatever the score), 2 the grader would reject it, or",
       "the command could not run."
     })
@@ -82,6 +88,9 @@ public final class SubmitCommand extends ZipCommand {
   @Mixin private SandboxOption sandbox = new SandboxOption();
 
   private boolean hasOwnBase = true;
+
+  /** The names of the labs and parts whose points {@code --test} has printed. */
+  private final Set<String> gradedNow = new HashSet<>();
 
   private enum Parts {
     A,
@@ -157,9 +166,44 @@ public final class SubmitCommand extends ZipCommand {
     if (other != null || (!submission.storeUntouched() && TaughtLabs.isVisible(Part.B, root()))) {
       GradedBase.of(onBase, course, root()).ifPresent(base -> out().println(base.describe(onBase)));
     }
+    printLastScores(other, course);
     out().println("sha256 " + DigestUtils.sha256Hex(submission.zip()));
     out().println("Hand in this file: " + rerunCommands(solution).name(file));
     return ExitStatus.PASSED;
+  }
+
+  /** Prints the last score of each packed part that this command hasn't just graded. */
+  private void printLastScores(@Nullable Assignment other, CourseFile course) throws IOException {
+    List<Assignment> packed =
+        other != null
+            ? List.of(other)
+            : course.begunLabs(solution, root()).stream()
+                .filter(begun -> begun.part() != null)
+                .toList();
+    for (Assignment each : packed) {
+      if (!gradedNow.contains(each.name())) {
+        out().println(title(each) + ": " + describeLastScore(each, course));
+      }
+    }
+  }
+
+  private String describeLastScore(Assignment packed, CourseFile course) throws IOException {
+    Sources sources = packed.sources(solution, hasOwnBase, root());
+    int points = course.includedTests(packed).stream().mapToInt(LessonMethod::points).sum();
+    return LastScores.in(output())
+        .get(packed.name())
+        .filter(
+            last ->
+                last.points() == points && SolutionFinder.wereIn(sources, last.sha256(), root()))
+        .map(
+            last ->
+                "%d / %d when last tested, %d of %d tests passed"
+                    .formatted(last.earned(), points, last.passed(), last.tests()))
+        .orElse("untested since the last edit; ./lab test --lab " + packed.name() + " grades it");
+  }
+
+  private static String title(Assignment lab) {
+    return (lab.part() == null ? "Lab " : "Part ") + lab.name();
   }
 
   /** Checks the parts that the user named, or else the peer, so that part A can be handed in. */
@@ -251,15 +295,15 @@ public final class SubmitCommand extends ZipCommand {
   }
 
   /** Grades as the course does: its tests and points, on each base that may count. */
-  private void printPoints(Solution submission, Assignment graded, CourseFile course) {
-    String name = (graded.part() == null ? "Lab " : "Part ") + graded.name();
-    List<LessonMethod> lessons = course.includedTests(graded);
+  private void printPoints(Solution submission, Assignment graded, CourseFile course)
+      throws IOException {
+    String name = title(graded);
     GradedBase base =
         GradedBase.of(graded, course, root())
             .filter(one -> one.base() != Base.OWN && one.isTaught())
             .orElse(null);
     if (base == null) {
-      printPoints(submission, lessons, course, name);
+      printPoints(submission, graded, course, name);
       return;
     }
     if (base.isHandedOut()) {
@@ -270,26 +314,33 @@ public final class SubmitCommand extends ZipCommand {
               : SubmissionArchive.withoutBase(graded.lab(), solution, root()).solution();
       printPoints(
           alone.onPeersOf(reference),
-          lessons,
+          graded,
           course,
           name + " on the reference " + base.protocol());
     }
     if (hasOwnBase && (base.base() == Base.BETTER || !base.isHandedOut())) {
-      printPoints(submission, lessons, course, name + " on your " + base.protocol());
+      printPoints(submission, graded, course, name + " on your " + base.protocol());
     }
   }
 
-  private void printPoints(
-      Solution submission, List<LessonMethod> lessons, CourseFile course, String name) {
+  private void printPoints(Solution submission, Assignment graded, CourseFile course, String name)
+      throws IOException {
+    List<LessonMethod> lessons = course.includedTests(graded);
     String total;
     Placement placement = sandbox.policy(root()).place(solution, /* base= */ null);
     try (HostFactory hosts = placement.hosts(submission);
         Progress progress = progress()) {
       Grading grading =
-          new Grader(submission, RunOptions.defaults(), hosts).score(lessons, progress);
+          new Grader(submission, RunOptions.defaults(), hosts)
+              .score(lessons, progress)
+              .withUnsafeLimits(course::unsafeLimit);
+      if (!lessons.isEmpty()) {
+        LastScores.in(output()).put(graded.name(), grading);
+      }
+      gradedNow.add(graded.name());
       total =
           new Report(palette(), rerunCommands(solution), lesson -> Optional.empty())
-              .total(name, grading.withUnsafeLimits(course::unsafeLimit));
+              .total(name, grading);
     }
     out().println(total.strip());
   }

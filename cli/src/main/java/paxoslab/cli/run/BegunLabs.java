@@ -4,10 +4,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import paxoslab.bundle.StubCheck;
 import paxoslab.cli.common.CourseFile;
+import paxoslab.cli.common.UserError;
+import paxoslab.course.rubric.LabPoints;
+import paxoslab.course.rubric.TestPoints;
 import paxoslab.course.versions.AttemptDetector;
+import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
@@ -16,8 +22,8 @@ import paxoslab.util.TextDecoder;
 import paxoslab.util.files.Folders;
 
 /**
- * Reminds a student of the labs that they have begun but that this report didn't test, so that they
- * don't assume that those pass too.
+ * Finds the labs that a student has begun. A report names those that it didn't test, so that the
+ * student doesn't assume that they pass too.
  */
 final class BegunLabs {
   private static final String LABEL = "not run     ";
@@ -27,22 +33,50 @@ final class BegunLabs {
   /** The report's last line; empty if the student has begun no lab but the tested one. */
   static String describeUntested(Assignment tested, CourseFile course, Path root)
       throws IOException {
-    List<String> names = new ArrayList<>();
-    course.begunLabs(TestCommand.STUDENTS, root).forEach(lab -> names.add(lab.name()));
-    if (course.listedLabs().isEmpty()) {
-      names.addAll(begunLabsBesidesPaxos(root));
-    }
-    // Suggest the lab before this one, so that following the suggestions reaches every lab.
-    int suggestedIndex = Math.max(0, names.indexOf(tested.name())) - 1;
+    List<String> names = new ArrayList<>(names(TestCommand.STUDENTS, course, root));
     names.remove(tested.name());
     if (names.isEmpty()) {
       return "";
     }
     String text =
         "%s, which you have also begun: ./lab test --lab %s"
-            .formatted(
-                String.join(", ", names), names.get(Math.floorMod(suggestedIndex, names.size())));
+            .formatted(String.join(", ", names), TestCommand.ALL_LABS);
     return LABEL + LineWrap.hangingIndent(LABEL.length(), text) + "\n";
+  }
+
+  /** The tests of every begun lab; of the course's first lab if none is begun. */
+  static LabPoints testsOfAll(String solution, CourseFile course, Path root) throws IOException {
+    List<Assignment> labs =
+        solution.equals(InstalledLab.REFERENCE)
+            ? course.labs()
+            : names(solution, course, root).stream()
+                .map(name -> Assignment.of(name, root))
+                .toList();
+    List<TestPoints> tests = new ArrayList<>();
+    Map<String, String> labsByTestId = new HashMap<>();
+    for (Assignment lab : labs.isEmpty() ? course.labs().subList(0, 1) : labs) {
+      for (TestPoints test : course.points(lab).counted().tests()) {
+        // A report and its traces are keyed by the tests' ids.
+        String other = labsByTestId.putIfAbsent(test.id(), lab.name());
+        if (other != null) {
+          throw new UserError(
+              "%s and %s both have a test %s; grade one at a time, such as --lab %1$s"
+                  .formatted(other, lab.name(), test.id()));
+        }
+        tests.add(test);
+      }
+    }
+    return new LabPoints(tests);
+  }
+
+  private static List<String> names(String solution, CourseFile course, Path root)
+      throws IOException {
+    List<String> names = new ArrayList<>();
+    course.begunLabs(solution, root).forEach(lab -> names.add(lab.name()));
+    if (course.listedLabs().isEmpty() && solution.equals(TestCommand.STUDENTS)) {
+      names.addAll(begunLabsBesidesPaxos(root));
+    }
+    return names;
   }
 
   /**

@@ -3,8 +3,10 @@ package paxoslab.cli.run;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.run.TestRequest.LabTests;
@@ -40,11 +42,12 @@ final class BuiltLabs {
     this.request = request;
     this.root = root;
     this.notices = notices;
+    Set<LeftOut> listed = new HashSet<>(); // The parts of Paxos have the same files.
     for (LabTests selected : request.labs()) {
       try {
         boolean usesOwnBase = selected.base() == null;
         Sources sources = selected.assignment().sources(request.solution(), usesOwnBase, root);
-        leftOutFiles.accept(sources.leftOut());
+        leftOutFiles.accept(sources.leftOut().stream().filter(listed::add).toList());
         sources.quoted().forEach(this::addQuotableFile);
         add(selected, sources);
       } catch (SolutionException e) {

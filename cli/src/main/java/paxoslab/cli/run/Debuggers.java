@@ -9,6 +9,7 @@ import paxoslab.child.Placement;
 import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.UserError;
+import paxoslab.course.versions.AttemptDetector;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.DebugNotice.Kind;
 import paxoslab.debug.Debuggee;
@@ -90,8 +91,8 @@ public final class Debuggers {
     try {
       Assignment assignment = Assignment.of(header, root);
       String solutionName =
-          options.solution == null && isSkeleton(header, assignment, usesOwnBase, root)
-              ? SKELETON
+          options.solution == null
+              ? findRecorded(recorded.servers(), header, assignment, usesOwnBase, root)
               : requested.servers();
       Placement placement =
           options.child
@@ -130,6 +131,32 @@ public final class Debuggers {
   }
 
   /**
+   * Finds a trace's code. A grader's trace names a submission, which the student has edited since.
+   */
+  private static String findRecorded(
+      String name, Header header, Assignment assignment, boolean includeBase, Path root) {
+    if (isSkeleton(header, assignment, includeBase, root)) {
+      return SKELETON;
+    }
+    try {
+      assignment.sources(name, includeBase, root);
+      return name;
+    } catch (SolutionException missing) {
+      // Reading the sources again reports this error, if no other code can stand in.
+      boolean isReference = name.equals(REFERENCE) || name.equals(SolutionFinder.DURABLE);
+      return !isReference && hasOwnCode(header, assignment, root) ? SKELETON : name;
+    }
+  }
+
+  /** True if the student has written code for the nodes of this run, and not only the stubs. */
+  static boolean hasOwnCode(Header header, Assignment assignment, Path root) {
+    String part = header.nodes().size() > header.peers() ? "B" : "A";
+    return new AttemptDetector(
+            assignment.lab() == null ? part : assignment.name(), assignment.lab())
+        .isBegunIn(root.resolve(SolutionFinder.SKELETON_SOURCES));
+  }
+
+  /**
    * True if the trace was recorded with the student's current code, the "skeleton". This compares
    * checksums, because a trace from the grader names a submitted file.
    */
@@ -165,7 +192,7 @@ public final class Debuggers {
           ? privateCode
           : new DebugException(
               Kind.NO_CODE,
-              "The code of this run is missing (%s). Name it with --solution; skeleton is your own."
+              "The code of this run is missing (%s). Name it with --solution."
                   .formatted(e.getMessage()));
     }
   }

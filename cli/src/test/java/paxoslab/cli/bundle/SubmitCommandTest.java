@@ -94,6 +94,40 @@ class SubmitCommandTest {
     assertThat(lab.out()).containsPattern("\\d+ of \\d+ tests passed +\\d+ / \\d+");
   }
 
+  @Test
+  void showsEachBegunPartsLastScoreUntilTheNextEdit() throws IOException {
+    Files.writeString(
+        root.resolve("course.json"),
+        """
+        {"labs": [
+          {"lab": "A", "leaveOut": "B C D E F G"},
+          {"lab": "B", "leaveOut": "L M N O S K03 K04 K05"},
+          "D"]}
+        """);
+    Path store = Path.of(System.getProperty("lab.root"), "tests/src/test/stores/batching");
+    for (String file : List.of("KvServer.java", "KvStoreClient.java")) {
+      lab.solution(SKELETON, Map.of(file, Files.readString(store.resolve(file))));
+    }
+    lab.run("test", "--only", "A01");
+    lab.run("submit");
+    assertThat(lab.out()).contains("Part A: untested", "Part B: untested").doesNotContain("Part D");
+
+    assertThat(lab.run("test", "--lab", "all")).as(lab::err).isOne();
+    assertThat(lab.out())
+        .containsPattern("(?m)^A +\\d+ of +11 .*\\RB +0 of +2 ")
+        .doesNotContain("\nD ");
+    lab.run("submit");
+    assertThat(lab.out()).containsPattern("Part A: \\d+ / 55 .*\\RPart B: 0 / 10 ");
+
+    lab.solution(SKELETON, QuietPeer.with("max = -1;", "max = -2;"));
+    lab.run("submit");
+    assertThat(lab.out()).contains("Part A: untested", "Part B: untested");
+    lab.run("submit", "--test", "--part", "A");
+    assertThat(lab.out()).contains("Part B: untested").doesNotContain("Part A: ");
+    lab.run("submit");
+    assertThat(lab.out()).contains("Part B: untested").containsPattern("Part A: \\d+ / 55 ");
+  }
+
   @Tag("ci")
   @Test
   void gradesPartBTooOnceItIsMoreThanTheStub() throws IOException {
@@ -114,7 +148,7 @@ class SubmitCommandTest {
   @Test
   void gradesThePartThatIsNamed() {
     assertThat(lab.run("submit", "--test", "--part", "B")).isZero();
-    assertThat(lab.out()).contains("Part B ", " / 310").doesNotContain("Part A");
+    assertThat(lab.out()).contains("Part B ", " / 310", "Part A: untested");
 
     assertThat(lab.run("submit", "--test", "--part", "AB")).isZero();
     assertThat(lab.out()).containsSubsequence("Part A ", "Part B ");

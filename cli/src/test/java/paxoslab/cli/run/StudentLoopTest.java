@@ -125,11 +125,11 @@ class StudentLoopTest {
     write(SILENT, true);
 
     assertThat(run("test --only K01,K02 --seed 1")).isEqualTo(ExitStatus.FAILED);
-    assertThat(lab.out()).containsSubsequence("--base reference", ".java:");
+    assertThat(lab.out()).containsSubsequence("K01: ", "--base reference");
     run("why 1");
     assertThat(lab.out()).containsSubsequence("--base reference", "What broke");
     run("test --only K01 --child");
-    assertThat(lab.out()).containsSubsequence("--base reference", ".java:");
+    assertThat(lab.out()).containsSubsequence("--base reference", "What broke");
 
     Map<String, String> correct =
         FaultTrial.student(SolutionFinder.sources("reference", project).files());
@@ -199,7 +199,7 @@ class StudentLoopTest {
 
     run("test --seed 1");
 
-    assertThat(lab.out()).contains("/ 310", "--lab A\n");
+    assertThat(lab.out()).contains("/ 310", "not run     A, ", "--lab all\n");
   }
 
   @Test
@@ -208,7 +208,7 @@ class StudentLoopTest {
 
     run("test --seed 1");
 
-    assertThat(lab.out()).contains("/ 760", "--lab B\n");
+    assertThat(lab.out()).contains("/ 760", "not run     B, ", "--lab all\n");
   }
 
   @Test

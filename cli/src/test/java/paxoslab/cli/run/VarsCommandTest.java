@@ -128,6 +128,25 @@ class VarsCommandTest {
   }
 
   @Test
+  void gradersTraceUsesTheStudentsEditedCodeButNeverTheStub() throws IOException {
+    fail();
+    Path trace = root.resolve(TRACE);
+    Files.writeString(trace, Files.readString(trace).replace("\"skeleton\"", "\"ada\""));
+    write(SolutionFinder.SKELETON_SOURCES, BUG + " /* edited */");
+
+    assertThat(lab.run("vars", TRACE)).as(lab::err).isZero();
+    assertThat(lab.out()).contains("has changed", "max -1 → 1");
+
+    Path stub =
+        ProjectRoot.ofProcess().resolve(SolutionFinder.SKELETON_SOURCES).resolve("PaxosPeer.java");
+    lab.solution(SolutionFinder.SKELETON_SOURCES, Map.of("PaxosPeer.java", Files.readString(stub)));
+    for (String command : List.of("vars", "replay")) {
+      assertThat(lab.run(command, TRACE)).isEqualTo(2);
+      assertThat(lab.err()).contains("ada", "--solution");
+    }
+  }
+
+  @Test
   void whyListsWhoSetTheFlagThatAWaitingLoopReads() throws IOException {
     writeWithEnv(
         """
