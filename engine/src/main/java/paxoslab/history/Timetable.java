@@ -86,7 +86,8 @@ final class Timetable {
 
   Timetable(LinearizationProblem problem, SearchLimits limits) {
     this.limits = limits;
-    long operations = problem.required().size() + problem.optional().size() + problem.free().size();
+    long operations =
+        (long) problem.required().size() + problem.optional().size() + problem.free().size();
     limits.spendSteps(operations * ProofBudget.STEPS_PER_OPERATION);
     List<Entry> byInvocation = new ArrayList<>(problem.required().size());
     problem.required().forEach(call -> byInvocation.add(new Entry(call)));
