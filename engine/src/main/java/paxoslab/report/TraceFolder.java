@@ -25,26 +25,23 @@ import paxoslab.util.files.WrittenFiles;
  * shortest run, if one was made, and then the original run as {@code A07-42-whole.jsonl}.
  */
 public final class TraceFolder {
-  /** The bytes that the traces of one grading share, because a bug may inflate every test's. */
-  private static final long SHARED_BYTES = 2 * TraceWriter.MOST_BYTES;
-
-  /** The limit of each trace after that. */
-  private static final long LEAST_BYTES = 20_000_000;
+  /**
+   * The bytes that the failing runs of one grading share, because a bug may inflate each of them.
+   */
+  private static final long SHARED_BYTES = 90_000_000;
 
   private final Path directory;
-  private final long leastBytes;
   private long bytesLeft;
   private final Map<String, Path> written = new LinkedHashMap<>();
 
   /** A folder of traces, which is created when the first one is written. */
   public TraceFolder(Path directory) {
-    this(directory, SHARED_BYTES, LEAST_BYTES);
+    this(directory, SHARED_BYTES);
   }
 
-  TraceFolder(Path directory, long sharedBytes, long leastBytes) {
+  TraceFolder(Path directory, long sharedBytes) {
     this.directory = directory;
     this.bytesLeft = sharedBytes;
-    this.leastBytes = leastBytes;
   }
 
   public static Path of(Path root) {
@@ -67,11 +64,12 @@ public final class TraceFolder {
         String name = result.lesson().id() + "-" + run.seed();
         Path file = directory.resolve(name + ".jsonl");
         ShrinkResult shortest = run == told ? result.shortest() : null;
-        write(file, shortest == null ? run.trace() : shortest.trace());
+        if (!write(file, shortest == null ? run.trace() : shortest.trace(), all)) {
+          continue;
+        }
         fresh.add(file);
-        if (shortest != null) {
-          Path whole = directory.resolve(name + "-whole.jsonl");
-          write(whole, run.trace());
+        Path whole = directory.resolve(name + "-whole.jsonl");
+        if (shortest != null && write(whole, run.trace(), all)) {
           fresh.add(whole);
         }
         if (run == told) {
@@ -83,12 +81,20 @@ public final class TraceFolder {
     removePartial(result.lesson());
   }
 
-  private void write(Path file, Trace trace) throws IOException {
-    if (!TraceWriter.writeWithin(file, trace, Math.max(leastBytes, bytesLeft))) {
-      // A replay needs all choices, so they get the usual limit.
+  /**
+   * Writes a trace within half of the bytes that are left, unless the user asked for all runs.
+   *
+   * @return false if not even its choices fit, which a replay needs
+   */
+  private boolean write(Path file, Trace trace, boolean all) throws IOException {
+    if (all) {
       TraceWriter.write(file, trace);
+    } else if (TraceWriter.writeWithin(file, trace, bytesLeft / 2)) {
+      bytesLeft -= Files.size(file);
+    } else {
+      return false;
     }
-    bytesLeft -= Files.size(file);
+    return true;
   }
 
   /** The trace of the run that a report shows: the failing one, or else the first. */

@@ -28,6 +28,9 @@ public final class TraceWriter implements TraceSink {
   /** Nearly all traces are shorter, and measuring one takes as long as writing it. */
   private static final long UNMEASURED_BYTES = 20_000_000;
 
+  /** Each event has at least its type, id and time. */
+  private static final long MIN_EVENT_BYTES = 25;
+
   private static final int BUFFER_CHARS = 1 << 16;
 
   private final Writer out;
@@ -59,7 +62,9 @@ public final class TraceWriter implements TraceSink {
    */
   public static boolean writeWithin(Path file, Trace trace, long mostBytes) throws IOException {
     long limit = Math.min(mostBytes, MOST_BYTES);
-    if (!isCompressed(file) && writeIfShort(file, trace, Math.min(limit, UNMEASURED_BYTES))) {
+    if (!isCompressed(file)
+        && mayFit(trace, UNMEASURED_BYTES)
+        && writeIfShort(file, trace, Math.min(limit, UNMEASURED_BYTES))) {
       return true;
     }
     Optional<Trace> stored = TruncatedTrace.shortenToFit(trace, limit, it -> fits(file, it, limit));
@@ -89,7 +94,15 @@ public final class TraceWriter implements TraceSink {
         && fits(trace, true, limit);
   }
 
+  /** False if the number of events alone shows that their text is too long. */
+  private static boolean mayFit(Trace trace, long limit) {
+    return trace.events().size() * MIN_EVENT_BYTES <= limit;
+  }
+
   private static boolean fits(Trace trace, boolean compressed, long limit) {
+    if (!compressed && !mayFit(trace, limit)) {
+      return false;
+    }
     OutputStream check = new SizeCheck(OutputStream.nullOutputStream(), limit, !compressed);
     try (Writer out = writer(check, compressed)) {
       new TraceWriter(out).accept(trace);

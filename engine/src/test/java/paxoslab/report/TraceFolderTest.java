@@ -62,7 +62,7 @@ class TraceFolderTest {
 
   @Test
   void tracesShareALimitAndTheReportSaysWhichAreAbbreviated() throws IOException {
-    TraceFolder folder = new TraceFolder(directory, 110_000, 20_000);
+    TraceFolder folder = new TraceFolder(directory, 220_000);
     LessonResult first = large(lesson);
     LessonResult second = large(lesson("A02", "One proposer", 1));
 
@@ -77,6 +77,17 @@ class TraceFolderTest {
         new Report(Palette.PLAIN, new RunAgain(directory, directory, "skeleton"), folder::traceOf);
     assertThat(report.failure(first)).contains("--at 99").doesNotContain("omits");
     assertThat(report.failure(second)).containsIgnoringWhitespaces(notice).doesNotContain("--at");
+  }
+
+  @Test
+  void tracesOfAnyNumberOfFailuresStayWithinTheLimit() throws IOException {
+    TraceFolder folder = new TraceFolder(directory, 220_000);
+    for (int test = 10; test < 50; test++) {
+      folder.put(large(lesson("A" + test, "One proposer", 1)), false);
+    }
+
+    assertThat(names().stream().mapToLong(name -> directory.resolve(name).toFile().length()).sum())
+        .isBetween(200_000L, 220_000L);
   }
 
   @Test
