@@ -3,10 +3,8 @@ package paxoslab.guard;
 import java.io.PrintStream;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +72,8 @@ public final class Guard implements GuardControl {
   /** For each static initializer that has begun and not returned, its next object's hash code. */
   private static final Deque<Integer> initializers = new ArrayDeque<>();
 
-  private static final List<Class<?>> initializedClasses = new ArrayList<>();
+  private static @Nullable InitializerListener initializerListener;
+  private static boolean isProbed;
 
   /** Made once for each peer's class loader. */
   public Guard() {}
@@ -323,7 +322,10 @@ public final class Guard implements GuardControl {
   /** A static initializer returns. One that throws doesn't: its class is lost for this peer. */
   public static void initialized(Class<?> type) {
     initializers.pop();
-    initializedClasses.add(type);
+    if (initializerListener != null) {
+      initializerListener.initialized(
+          type, !initializers.isEmpty(), isProbed || changed != NOTHING);
+    }
   }
 
   /** The host that this peer belongs to. */
@@ -379,6 +381,7 @@ public final class Guard implements GuardControl {
 
   @Override
   public void probe(@Nullable Probe probe) {
+    isProbed = probe != null;
     lines = Probe.number(Probe.Kind.STOP, probe);
     conditions = Probe.number(Probe.Kind.INVERT, probe);
     answers = Probe.number(Probe.Kind.DENY, probe);
@@ -416,8 +419,8 @@ public final class Guard implements GuardControl {
   }
 
   @Override
-  public List<Class<?>> initializedClasses() {
-    return List.copyOf(initializedClasses);
+  public void watchInitializers(InitializerListener listener) {
+    initializerListener = listener;
   }
 
   @Override

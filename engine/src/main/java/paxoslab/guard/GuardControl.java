@@ -1,6 +1,5 @@
 package paxoslab.guard;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The host's control over one peer's copy of {@link Guard}. */
@@ -33,8 +32,19 @@ public interface GuardControl {
   /** True if a static initializer runs, or has thrown, so that its class is lost for this peer. */
   boolean isInitializing();
 
-  /** The classes whose static initializers have returned, so that reading a field runs no code. */
-  List<Class<?>> initializedClasses();
+  /** Learns of each static initializer that returns. */
+  interface InitializerListener {
+    /**
+     * Called as the initializer's last step.
+     *
+     * @param isNested true if another initializer has triggered this one
+     * @param isAltered true if a probe or a changed step may have affected it
+     */
+    void initialized(Class<?> type, boolean isNested, boolean isAltered);
+  }
+
+  /** Sets the listener for all later runs. */
+  void watchInitializers(InitializerListener listener);
 
   /** The line of the latest call of Env ({@code PaxosPeer.java:88}), or null; forgets it. */
   @Nullable String takeLine();

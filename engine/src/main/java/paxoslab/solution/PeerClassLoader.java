@@ -46,6 +46,9 @@ final class PeerClassLoader extends ClassLoader implements Comparable<PeerClassL
   private final Map<String, byte[]> own;
   private final GuardControl guard;
 
+  /** Gets initializers only if the static state isn't proved constant. */
+  final StaticStateWatch staticState = new StaticStateWatch();
+
   /**
    * Loads the guard's copy, and nothing else yet.
    *
@@ -100,7 +103,11 @@ final class PeerClassLoader extends ClassLoader implements Comparable<PeerClassL
         return loaded;
       }
       byte[] bytes = Objects.requireNonNull(own.get(name));
-      return defineClass(name, bytes, 0, bytes.length);
+      Class<?> type = defineClass(name, bytes, 0, bytes.length);
+      if (!TEMPLATES.containsKey(name)) {
+        staticState.defined(type);
+      }
+      return type;
     }
   }
 }

@@ -56,8 +56,8 @@ final class SolutionBuilder {
 
   private static LeftOut slownessNote(String file, List<String> fields) {
     String reason =
-        "can't prove that %s never changes, so each run loads your classes afresh. That costs no"
-            + " points, but the tests take longer ("
+        "can't prove that %s never changes, so that is checked after each run. It costs no"
+            + " points, but the tests may take longer ("
             + RuleEntry.LIMITS_PAGE
             + ")";
     return new LeftOut(file, reason.formatted(String.join(" or ", fields)), /* counts= */ true);

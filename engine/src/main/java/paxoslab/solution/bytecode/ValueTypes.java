@@ -7,7 +7,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldNode;
 
 /** The types whose objects never change. */
-record ValueTypes(StudentClasses student) {
+public record ValueTypes(StudentClasses student) {
   private static final Set<String> VALUES =
       NameTable.names(
           """
@@ -19,10 +19,13 @@ record ValueTypes(StudentClasses student) {
           java/util/ concurrent/TimeUnit regex/Pattern
           """);
 
+  /** True for a class of the JDK whose objects never change; its name has slashes. */
+  public static boolean isJdkValue(String name) {
+    return VALUES.contains(name) || name.matches("java/time/(?!Clock|InstantSource)\\w+");
+  }
+
   boolean isJdkValueOrEnum(String name) {
-    return VALUES.contains(name)
-        || name.matches("java/time/(?!Clock|InstantSource)\\w+")
-        || student.isSubtype(name, "java/lang/Enum");
+    return isJdkValue(name) || student.isSubtype(name, "java/lang/Enum");
   }
 
   /** True for the JDK's function types, usually lambdas. */

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.solution.Solution;
 
 /**
- * Static state is proved constant, or forbidden because code visibly changes it, or else loaded
- * afresh for each run.
+ * Static state is proved constant, or forbidden because code visibly changes it, or else checked
+ * after each run.
  */
 class HarmlessConstantsTest {
   private static final String FRAME = "class C { %s }";
@@ -171,6 +173,42 @@ class HarmlessConstantsTest {
     assertThat(Peers.load(solution).call("next")).isEqualTo(1);
     assertThat(solution.refusals()).isEmpty();
     assertThat(solution.leftOut()).singleElement().asString().contains("Code.SHARED");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    new EnumMap<>(Map.of(E.A, EnumSet.of(E.B))) | ((Map<?, ?>) HELD).entrySet().iterator().next() | true
+    new TreeMap<>(Map.of("a", new int[] {1}))   | ((Map<?, ?>) HELD).values().size()              | true
+    new HashMap<>(Map.of("a", new int[] {1}))   | ((int[]) ((Map<?, ?>) HELD).get("a"))[0]++      | false
+    new HashSet<>(Set.of(new Box()))            | HELD.hashCode()                                 | true
+    new Box()                                   | ((Box) HELD).count++                            | false
+    new Object[] {new AtomicInteger()}          | ((Object[]) HELD).length                        | false
+    """)
+  void classesWithUnprovedStateAreReusedOnlyIfItIsKnownToBeUnchanged(
+      String state, String use, boolean isReused) {
+    Solution solution =
+        Peers.solution(
+            """
+    enum E { A, B }
+    class Box { int count; }
+            class NeverUsed {}
+            class Holder { NeverUsed field; }
+            class Code {
+      static final Object HELD = %s;
+      static Object held() { return HELD; }
+      static Object use() { new Holder(); Object HELD = held(); return %s; }
+    }
+    """
+                .formatted(state, use));
+    Peers.Loaded earlier = Peers.load(solution);
+    earlier.call("use");
+    earlier.peer().release();
+
+    assertThat(solution.reusable()).isFalse();
+    assertThat(Peers.load(solution).peer().loader() == earlier.peer().loader()).isEqualTo(isReused);
   }
 
   @Test
