@@ -141,4 +141,4 @@ set "WINDOW="
 for %%I in (view demo bench) do if "%~1"=="%%I" set "WINDOW=-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
 rem One line, because "lab update" may replace this file, of which cmd reads one line after the other.
 rem Its end reads the status after Java has ended, and names it: else PowerShell would get 0.
-"%JAVA%" %JVM% %WINDOW% --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED %LAB_JAVA_ARGS% "-Dlab.root=%NEAR%" "-Dlab.output=%OUT%" -cp "%CLASSES%" paxoslab.cli.Main %* & call set "STATUS=%%ERRORLEVEL%%" & setlocal EnableDelayedExpansion & exit /b !STATUS!
+"%JAVA%" %JVM% -Xss4m %WINDOW% --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED %LAB_JAVA_ARGS% "-Dlab.root=%NEAR%" "-Dlab.output=%OUT%" -cp "%CLASSES%" paxoslab.cli.Main %* & call set "STATUS=%%ERRORLEVEL%%" & setlocal EnableDelayedExpansion & exit /b !STATUS!

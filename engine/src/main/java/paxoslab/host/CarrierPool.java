@@ -20,7 +20,7 @@ public final class CarrierPool implements AutoCloseable {
   static final Object CLOSE = new Object();
 
   /** Room for the depth that the guard allows, with frames of the JDK between. */
-  private static final long STACK_BYTES = 4L << 20;
+  static final int STACK_MEGABYTES = 4;
 
   /** Enough memory to end a run and report its result. */
   private static final int RESERVE_BYTES = 8 << 20;
@@ -43,6 +43,7 @@ public final class CarrierPool implements AutoCloseable {
   private final TestLoopHook testLoops = new TestLoopHook();
   private volatile @Nullable TurnBreakpoint breakpoint;
   private volatile boolean filled;
+  private volatile boolean filledOnVirtual;
   private boolean wasFilled;
   private final ArrayDeque<Worker> idle = new ArrayDeque<>();
 
@@ -133,20 +134,26 @@ public final class CarrierPool implements AutoCloseable {
 
   /**
    * Executes a run on virtual threads where they are available. Their stacks count as heap, and the
-   * {@link Watchdog} can't measure them, so the caller must repeat a run whose outcome may be due
-   * to them.
+   * {@link Watchdog} can't measure them, so the caller must repeat a run that has no result here.
+   * Unless {@link #hasFullVirtualStacks}, it must also repeat one that fails.
    *
-   * @return empty if they aren't available, or if a task was stuck
+   * @return empty if they aren't available, if a task was stuck, or if memory ran short
    */
   public <T> Optional<T> tryVirtual(Supplier<T> run) {
+    if (isVirtual()) {
+      return Optional.of(run.get());
+    }
     // A debugger's breakpoints should be hit once, and printed lines shown once.
     virtualThreads = breakpoint == null && isQuiet() ? VirtualThreads.factory() : null;
     if (virtualThreads == null) {
       return Optional.empty();
     }
+    filledOnVirtual = false;
+    VirtualThreads.countRun(1);
     try {
       T result = run.get();
-      return Optional.of(result).filter(any -> VirtualThreads.factory() != null);
+      return Optional.of(result)
+          .filter(any -> VirtualThreads.factory() != null && !filledOnVirtual);
     } catch (OutOfMemoryError | StackOverflowError e) {
       return Optional.empty(); // If the error is the run's own, it recurs on platform threads.
     } catch (RuntimeException e) {
@@ -156,8 +163,14 @@ public final class CarrierPool implements AutoCloseable {
       return Optional.empty();
     } finally {
       virtualThreads = null;
+      VirtualThreads.countRun(-1);
       endIdleVirtual(SPARE);
     }
+  }
+
+  /** True if code can nest as deeply on a virtual thread as on a platform thread. */
+  public static boolean hasFullVirtualStacks() {
+    return VirtualThreads.HAVE_FULL_STACKS;
   }
 
   boolean isVirtual() {
@@ -232,6 +245,7 @@ public final class CarrierPool implements AutoCloseable {
 
   void makeRoom() {
     filled = true;
+    filledOnVirtual = isVirtual();
     reserve = null;
   }
 
@@ -278,7 +292,8 @@ public final class CarrierPool implements AutoCloseable {
     // Counts pauses and not attempts, because each carrier that ends interrupts a pause.
     for (int pauses = 0; pauses < START_PAUSES; pauses += leaving.isEmpty() ? 1 : 0) {
       Worker worker = new Worker(this, /* isVirtual= */ false);
-      Thread thread = new Thread(null, worker, "paxoslab-carrier-" + named++, STACK_BYTES);
+      Thread thread =
+          new Thread(null, worker, "paxoslab-carrier-" + named++, STACK_MEGABYTES << 20);
       thread.setDaemon(true);
       worker.bind(thread);
       if (starter.test(thread)) {

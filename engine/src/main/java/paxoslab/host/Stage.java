@@ -220,7 +220,7 @@ public final class Stage {
       Host host = active;
       checkHeap(host == null ? null : host.inThisJvm());
       if (pool.isVirtual()) {
-        checkProgressOfVirtual(host != null);
+        checkProgressOfVirtual(suspect, host != null);
         continue;
       }
       Watchdog.Alarm alarm = look(suspect);
@@ -240,14 +240,15 @@ public final class Stage {
    * So any long turn ends the run, which platform threads then repeat. Between turns, the run may
    * be waiting for a scheduler that another run's stuck task occupies.
    */
-  private void checkProgressOfVirtual(boolean isInTurn) {
+  private void checkProgressOfVirtual(Thread suspect, boolean isInTurn) {
     looksWithoutProgress = turns.get() == turnsAtLastLook ? looksWithoutProgress + 1 : 0;
     turnsAtLastLook = turns.get();
     if (looksWithoutProgress >= MAX_VIRTUAL_LOOKS
         && (isInTurn || VirtualThreads.factory() == null)) {
       lost = true;
       VirtualThreads.disable();
-
+      StuckThreads.add(suspect);
+      Processors.pin(/* job= */ 0); // Platform threads take over.
       throw new IllegalStateException("a run on virtual threads makes no progress");
     }
   }

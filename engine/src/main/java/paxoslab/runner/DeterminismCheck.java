@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,14 +69,13 @@ final class DeterminismCheck {
         () ->
             runs.newSeededRun(test, run.seed(), ShortcutRunner.isTakenBy(run), ClassCopy.OTHER)
                 .execute();
+    Predicate<SeedRun> isSame = result -> TraceDiff.first(run.trace(), result.trace()).isEmpty();
     SeedRun rerun =
         runs.quietly(
             () ->
                 run.passed()
-                    ? runs.preferringVirtual(
-                        repetition,
-                        result -> TraceDiff.first(run.trace(), result.trace()).isEmpty())
-                    : repetition.get());
+                    ? runs.preferringVirtual(repetition, isSame)
+                    : runs.repeatFailure(repetition, isSame));
     return rerun
         .failure()
         .filter(failure -> failure.rule().equals(HostRules.PEER_PROCESS.id()))

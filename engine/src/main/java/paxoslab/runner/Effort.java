@@ -21,8 +21,13 @@ final class Effort {
   /** The budget for failing runs, and separately for replays that explain a failure. */
   private static final int BUDGET = 150_000;
 
+  final ExplanationBudget explanations;
   private long failureCost;
   private long explanationCost;
+
+  Effort(ExplanationBudget explanations) {
+    this.explanations = explanations;
+  }
 
   /** The cost of a run with this number of events, or turns. */
   static long runCost(LessonMethod lesson, long events) {
@@ -48,6 +53,7 @@ final class Effort {
 
   void chargeExplanation(long cost) {
     explanationCost += cost;
+    explanations.charge(cost);
   }
 
   /** The cost of all replays so far. */
@@ -62,6 +68,6 @@ final class Effort {
 
   /** True once replays have used their budget, and should explain only failures shown in full. */
   boolean isExplanationBudgetSpent() {
-    return explanationCost > BUDGET;
+    return explanationCost > BUDGET || explanations.isSpent();
   }
 }

@@ -126,7 +126,8 @@ public final class FailureShortener {
   private long eventBudget(
       LessonRunner runner, LessonMethod lesson, SeedRun failing, Finding failure) {
     boolean isSafetyViolation = failure.severity() == Severity.HARD;
-    long fairShare = remainingBudget / (isSafetyViolation ? 2 : 8) / Effort.eventCost(lesson);
+    long available = Math.min(remainingBudget, runner.explanations().remaining());
+    long fairShare = available / (isSafetyViolation ? 2 : 8) / Effort.eventCost(lesson);
     if (lesson.lab() == null) {
       return fairShare;
     }

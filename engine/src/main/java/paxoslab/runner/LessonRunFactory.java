@@ -9,8 +9,12 @@ import paxoslab.host.CarrierPool;
 import paxoslab.host.ClassCopy;
 import paxoslab.host.HostFactory;
 import paxoslab.host.local.LocalHosts;
+import paxoslab.rules.Cause;
+import paxoslab.rules.HostRules;
 import paxoslab.sim.Choices;
 import paxoslab.solution.Solution;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
 
 /**
  * Creates the test runs of one solution.
@@ -41,6 +45,23 @@ record LessonRunFactory(
         : run.get();
   }
 
+  /**
+   * As {@link #preferringVirtual} for runs that are likely to fail, and would be repeated without
+   * full stacks.
+   */
+  <T> T repeatFailure(Supplier<T> run, Predicate<T> isAcceptable) {
+    return CarrierPool.hasFullVirtualStacks() ? preferringVirtual(run, isAcceptable) : run.get();
+  }
+
+  /** False if a run on virtual threads may have failed because of them. */
+  static boolean holdsOnAnyThread(Trace run) {
+    Finding failure = run.failure().orElse(null);
+    return failure == null
+        || (CarrierPool.hasFullVirtualStacks()
+            && !failure.rule().equals(HostRules.DEEP_RECURSION.id())
+            && !Cause.MEMORY_FILLED.id().equals(failure.cause()));
+  }
+
   /** A run with these choices, which is abandoned after {@code maxEvents} events. */
   LessonRun newReplay(LessonMethod lesson, long seed, Map<String, Long> values, int maxEvents) {
     return create(lesson, seed, Choices.recorded(values), maxEvents, ClassCopy.ANY);
@@ -56,13 +77,19 @@ record LessonRunFactory(
     return new Experiment() {
       @Override
       public RunResult run(Map<String, Long> choices, int maxEvents) {
-        return newReplay(lesson, seed, choices, maxEvents).executeForShrinking();
+        return execute(() -> Choices.recorded(choices), maxEvents);
       }
 
       @Override
       public RunResult redraw(Map<String, Long> choices, int maxEvents) {
-        Choices redrawn = Choices.redrawn(seed, choices);
-        return create(lesson, seed, redrawn, maxEvents, ClassCopy.ANY).executeForShrinking();
+        return execute(() -> Choices.redrawn(seed, choices), maxEvents);
+      }
+
+      private RunResult execute(Supplier<Choices> choices, int maxEvents) {
+        return repeatFailure(
+            () ->
+                create(lesson, seed, choices.get(), maxEvents, ClassCopy.ANY).executeForShrinking(),
+            result -> holdsOnAnyThread(result.trace()));
       }
     };
   }

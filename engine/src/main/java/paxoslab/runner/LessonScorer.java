@@ -108,9 +108,7 @@ final class LessonScorer {
   /** True if the first seed of any of the lab's tests shows that the service works. */
   private boolean serviceWorks(InstalledLab lab) {
     for (LessonMethod test : LessonMethod.of(lab)) {
-      if (runs.quietly(
-              () -> ShortcutRunner.runConfirmed(runs, test, 1, /* isLikelyToPass= */ false))
-          .serviceWorked()) {
+      if (runs.quietly(() -> ShortcutRunner.runConfirmed(runs, test, 1)).serviceWorked()) {
         return true;
       }
     }

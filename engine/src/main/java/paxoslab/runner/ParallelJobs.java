@@ -84,12 +84,11 @@ final class ParallelJobs {
   }
 
   /** Returns a job's result if the run passed there; otherwise executes the run on this thread. */
-  MeasuredRun run(LessonMethod test, long seed, boolean isLikelyToPass) {
-    boolean hasFailedInJob = failedOrRunning.contains(new RunKey(test.id(), seed));
+  MeasuredRun run(LessonMethod test, long seed) {
     runBatchIfUseful(test, seed);
     MeasuredRun result = passedRuns.remove(new RunKey(test.id(), seed));
     if (result == null) {
-      result = ShortcutRunner.runConfirmed(mainRuns, test, seed, isLikelyToPass && !hasFailedInJob);
+      result = ShortcutRunner.runConfirmed(mainRuns, test, seed);
     }
     passedEffort =
         result.run().passed() ? passedEffort + Effort.runCost(test, result.run().events()) : 0;

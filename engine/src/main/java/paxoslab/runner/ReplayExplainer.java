@@ -150,7 +150,7 @@ final class ReplayExplainer {
   /** Returns the search's result, or the unexplained violation if budget or threads run out. */
   private Finding searchOrKeep(Finding unexplained, Supplier<Finding> search) {
     try {
-      return runs.quietly(search);
+      return runs.quietly(() -> runs.repeatFailure(search, any -> true));
     } catch (BudgetSpentException | ThreadRefusedException e) {
       return unexplained;
     }
@@ -169,12 +169,12 @@ final class ReplayExplainer {
   private ReplayableTest budgetedTest(LessonMethod lesson, Trace trace) {
     EventBudget budget =
         new EventBudget(
-            Shrinker.DEFAULT_BUDGET_EVENTS,
+            Math.min(Shrinker.DEFAULT_BUDGET_EVENTS, effort.explanations.remaining()),
             () -> runs.pool().work().total() + effort.explanationCost() / Effort.eventCost(lesson));
     Runnable checkpoint =
         () -> {
           runs.checkpoint().run();
-          if (budget.isSpent()) {
+          if (budget.isSpent() || effort.explanations.isSpent()) {
             throw new BudgetSpentException();
           }
         };

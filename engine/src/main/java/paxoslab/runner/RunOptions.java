@@ -80,7 +80,7 @@ public record RunOptions(
     return seeds > 0 || keepTraces;
   }
 
-  List<Long> seedsOf(LessonMethod lesson) {
+  public List<Long> seedsOf(LessonMethod lesson) {
     return Optional.ofNullable(chosen.get(lesson.id()))
         .or(() -> Optional.ofNullable(seed).map(List::of))
         .orElseGet(

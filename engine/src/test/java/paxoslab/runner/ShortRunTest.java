@@ -150,11 +150,29 @@ class ShortRunTest {
   }
 
   @Test
+  void spentBudgetEndsAllReplaysAndLeavesTheVerdict() {
+    List<String> calls = new ArrayList<>();
+    Solution flawed = GoodPeer.but("if (args.n() < slot.np)", "if (false)");
+    ExplanationBudget spent = new ExplanationBudget();
+    spent.charge(spent.remaining());
+    LessonRunner watched =
+        new LessonRunner(flawed, pool, new LocalHosts(flawed), () -> calls.add("run"), spent);
+    RunOptions oneSeed = new RunOptions(0, failing(lesson("noise")).seed(), false);
+
+    LessonResult result = watched.run(lesson("noise"), oneSeed, verdict -> calls.add("verdict"));
+
+    assertThat(new FailureShortener().shorten(watched, result).shortest()).isNull();
+    assertThat(result.passed()).isFalse();
+    assertThat(calls).endsWith("verdict");
+  }
+
+  @Test
   void verdictComesBeforeAnyReplay() {
     List<String> calls = new ArrayList<>();
     Solution flawed = GoodPeer.but("if (args.n() < slot.np)", "if (false)");
     LessonRunner watched =
-        new LessonRunner(flawed, pool, new LocalHosts(flawed), () -> calls.add("run"));
+        new LessonRunner(
+            flawed, pool, new LocalHosts(flawed), () -> calls.add("run"), new ExplanationBudget());
     RunOptions oneSeed = new RunOptions(0, failing(lesson("noise")).seed(), false);
     watched.run(lesson("noise"), oneSeed, result -> calls.add("verdict"));
     // Platform threads repeat a run that has failed on virtual ones.

@@ -67,8 +67,7 @@ class ThreadLimitsTest {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx1g",
-                // One stuck task then occupies the whole scheduler.
-                "-Djdk.virtualThreadScheduler.parallelism=1",
+                "-Xss4m", // As the launcher, so that failures on virtual threads count.
                 "-cp",
                 System.getProperty("java.class.path"),
                 ThreadLimitProbes.class.getName(),

@@ -219,7 +219,8 @@ final class TestRound {
   private void gradeLab(TestedLab lab, Listener listener) {
     List<LessonMethod> tests = testsToRun.stream().filter(test -> labs.labOf(test) == lab).toList();
     try (HostFactory hosts = lab.placement.hosts(lab.solution)) {
-      new Grader(lab.solution, options, hosts).grade(tests, listener, request.jobs());
+      new Grader(lab.solution, options, hosts)
+          .grade(tests, listener, request.jobs(), lab.explanations);
     }
   }
 

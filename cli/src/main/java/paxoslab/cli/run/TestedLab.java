@@ -1,17 +1,18 @@
 package paxoslab.cli.run;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.child.Placement;
+import paxoslab.host.CarrierPool;
 import paxoslab.host.HostFactory;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
-import paxoslab.report.Grader;
-import paxoslab.report.GradingListener;
+import paxoslab.runner.ExplanationBudget;
 import paxoslab.runner.LessonMethod;
+import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
+import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SourceScope;
@@ -26,6 +27,7 @@ final class TestedLab {
   final TestRequest.LabTests selected;
   final Solution solution;
   final Placement placement;
+  final ExplanationBudget explanations = new ExplanationBudget();
   private final TestRequest request;
   private final Path root;
 
@@ -66,11 +68,11 @@ final class TestedLab {
   }
 
   /**
-   * Repeats a test on the reference base. Returns false if it fails, the user has no reference, or
-   * the round didn't use the solution's own base.
+   * Repeats a test on the reference base. Returns false if it fails, the user has no reference, the
+   * round didn't use the solution's own base, or the budget is spent.
    */
   boolean passesOnReference(LessonMethod test, RunOptions options) {
-    if (!selected.offersReference() || selected.base() != null) {
+    if (!selected.offersReference() || selected.base() != null || explanations.isSpent()) {
       return false;
     }
     if (onReference == null) {
@@ -88,9 +90,17 @@ final class TestedLab {
         return false; // The store is the reference itself, or can't do without its own base.
       }
     }
-    try (HostFactory hosts = placement.hosts(onReference)) {
-      Grader grader = new Grader(onReference, options, hosts);
-      return grader.score(List.of(test), GradingListener.SILENT).allPassed();
+    try (CarrierPool pool = new CarrierPool();
+        HostFactory hosts = placement.hosts(onReference)) {
+      LessonRunner runner = new LessonRunner(onReference, pool, hosts);
+      for (long seed : options.seedsOf(test)) {
+        SeedRun run = runner.run(test, seed);
+        explanations.charge(test, run);
+        if (!run.passed()) {
+          return false;
+        }
+      }
+      return true;
     }
   }
 }
