@@ -2,9 +2,11 @@ package paxoslab.debug;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +57,9 @@ public record RecentChanges(int event, List<VariableChange> changes) {
 
   private static RecentChanges of(
       Recording recording, Turn turn, Set<Place> places, int maxChanges) {
-    Set<String> fields = FieldsRead.byAll(turn, linesOfTasksAt(places, turn));
+    Predicate<RecordedLine> isOfTask = isOfTaskAt(places, turn);
+    Set<String> fields = FieldsRead.byAll(turn, allLines(turn).filter(isOfTask).toList());
+    Set<VariableChange> unread = madeAfterLastRead(fields, turn, isOfTask);
     List<List<VariableChange>> histories = new ArrayList<>();
     for (String field : fields) {
       // A map's history would repeat the fields that were read in it, among those of other entries.
@@ -64,24 +68,44 @@ public record RecentChanges(int event, List<VariableChange> changes) {
         histories.add(
             recording.history(field).stream()
                 .filter(change -> 0 <= change.event() && change.event() <= turn.event)
+                .filter(change -> !unread.contains(change))
                 .toList());
       }
     }
     return new RecentChanges(turn.event, lastOfEach(histories, maxChanges));
   }
 
-  /** The lines of the tasks that ran one of these lines; if none did, all lines except polls. */
-  private static List<RecordedLine> linesOfTasksAt(Set<Place> places, Turn turn) {
-    List<RecordedLine> lines =
-        Stream.concat(turn.earlierLines.stream(), turn.lines.stream()).toList();
+  private static Stream<RecordedLine> allLines(Turn turn) {
+    return Stream.concat(turn.earlierLines.stream(), turn.lines.stream());
+  }
+
+  /** Selects the lines of the tasks that ran one of these; if none did, all lines except polls. */
+  private static Predicate<RecordedLine> isOfTaskAt(Set<Place> places, Turn turn) {
     Set<Integer> tasks =
-        lines.stream()
+        allLines(turn)
             .filter(line -> places.contains(line.place()))
             .map(RecordedLine::task)
             .collect(Collectors.toSet());
-    return lines.stream()
-        .filter(line -> tasks.isEmpty() ? !line.inPoll() : tasks.contains(line.task()))
-        .toList();
+    return line -> tasks.isEmpty() ? !line.inPoll() : tasks.contains(line.task());
+  }
+
+  /** The turn's own changes that it didn't read again. They can't have led to what it did. */
+  private static Set<VariableChange> madeAfterLastRead(
+      Set<String> fields, Turn turn, Predicate<RecordedLine> isOfTask) {
+    Set<VariableChange> changes = new HashSet<>();
+    Set<String> notYetRead = new HashSet<>(fields);
+    for (int i = turn.lines.size() - 1; i >= 0; i--) {
+      RecordedLine line = turn.lines.get(i);
+      for (Write write : line.writes()) {
+        notYetRead.stream()
+            .flatMap(field -> Stream.ofNullable(write.narrowTo("." + field)))
+            .forEach(narrowed -> changes.add(narrowed.toChange()));
+      }
+      if (isOfTask.test(line)) {
+        notYetRead.removeAll(FieldsRead.byAll(turn, List.of(line)));
+      }
+    }
+    return changes;
   }
 
   /** Takes every field's last change, then the one before it, and so on while there is room. */

@@ -117,13 +117,21 @@ class VarsCommandTest {
   void whyListsTheLastChangesOfTheFieldsThatTheFailingStepRead() throws IOException {
     write(
         SolutionFinder.SKELETON_SOURCES,
-        "unread = 5; left = 7; left = 0; max = 1 / left; } int left = 9; int unread; {");
+        """
+        unread = 5;
+        left = 7;
+        left = 0;
+        int copy = left;
+        left = 3;
+        max = 1 / copy;
+        } int left = 9; int unread; {
+        """);
     lab.run("test", "--only", "A01");
 
     assertThat(lab.run("why", "1")).isZero();
     assertThat(lab.out().substring(lab.out().indexOf("Last changes")))
         .containsSubsequence("left 9 → 7", "left 7 → 0")
-        .doesNotContain("unread");
+        .doesNotContain("unread", "left 0 → 3");
     assertThat(lab.out().lines()).hasSizeLessThanOrEqualTo(Explanation.MAX_LINES);
   }
 
