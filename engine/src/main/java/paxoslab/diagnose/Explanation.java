@@ -404,7 +404,9 @@ public final class Explanation {
 
   /** The histories of the clients' operations and of the disk record in the evidence. */
   String histories() {
-    return operations().text() + new DiskRecordHistory(evidence, past(), index).text();
+    return operations().text()
+        + new DiskRecordHistory(evidence, past(), index).text()
+        + RecoveryText.of(finding, past(), index);
   }
 
   /** The servers that run none of the student's code, or empty. */

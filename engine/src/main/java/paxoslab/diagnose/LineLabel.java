@@ -1,6 +1,7 @@
 package paxoslab.diagnose;
 
 import java.util.stream.Stream;
+import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
@@ -66,7 +67,9 @@ public enum LineLabel {
    * endless wait.
    */
   public static boolean isTaskViolation(Finding finding) {
+    // With a reused opId, the line is the client's, and not that of the failed handler.
     return finding.law() == null
+        && !Cause.NUMBER_REUSED.id().equals(finding.cause())
         && HostRules.ALL.stream().anyMatch(rule -> rule.id().equals(finding.rule()));
   }
 

@@ -1,21 +1,23 @@
 package paxoslab.diagnose;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.check.store.StoreChecks;
+import paxoslab.check.store.StoreOperationIndex;
 import paxoslab.history.ClientLog;
 import paxoslab.history.ClientOperation;
 import paxoslab.trace.Finding;
@@ -53,7 +55,7 @@ final class OperationHistory {
   /** The operations in the evidence; the violation's own comes last. */
   private final List<ClientOperation> involved;
 
-  private final @Nullable StoreChecks store;
+  private final @Nullable StoreOperationIndex store;
 
   private record Row(int event, String text) {}
 
@@ -64,7 +66,10 @@ final class OperationHistory {
     this.words = words;
     this.past = past;
     this.run = new RunIndex(past);
-    this.operations = ClientLog.operationsIn(past);
+    boolean isPaxosStore =
+        words.index.header.lab().isEmpty() && StoreChecks.hasClients(words.index.header);
+    this.store = isPaxosStore ? StoreOperationIndex.of(words.index.header, past) : null;
+    this.operations = store == null ? ClientLog.operationsIn(past) : store.operations();
     this.involved =
         operations.stream()
             .filter(operation -> evidence.stream().anyMatch(event -> belongs(event, operation)))
@@ -75,10 +80,6 @@ final class OperationHistory {
                             .filter(event -> belongs(event, operation))
                             .isPresent()))
             .toList();
-    this.store =
-        involved.isEmpty() || !words.index.header.lab().isEmpty()
-            ? null
-            : StoreChecks.forFinishedRun(words.index.header, past);
   }
 
   private boolean belongs(TraceEvent event, ClientOperation operation) {
@@ -128,8 +129,16 @@ final class OperationHistory {
   /** True if the history says all that a row for this event would. */
   boolean covers(int eventId) {
     return run.event(eventId)
-        .filter(event -> shown().stream().anyMatch(operation -> belongs(event, operation)))
+        .filter(
+            event ->
+                shown().stream().anyMatch(operation -> belongs(event, operation) || isInLog(event)))
         .isPresent();
+  }
+
+  private boolean isInLog(TraceEvent event) {
+    return store != null
+        && ((event instanceof Result result && result.isChosen())
+            || (event instanceof TraceEvent.Call call && call.op().equals("done")));
   }
 
   String text() {
@@ -145,7 +154,7 @@ final class OperationHistory {
                   "History", name(operation) + ", called at event " + operation.call().id()))
           .append(new StoryTable(steps, "").text());
     }
-    return text + (store == null || shown().isEmpty() ? "" : log());
+    return text + (store == null || shown().isEmpty() ? "" : log(store));
   }
 
   private String name(ClientOperation operation) {
@@ -248,7 +257,12 @@ final class OperationHistory {
               decisions.stream().mapToInt(Result::id).min().orElseThrow(),
               "chosen in instance"
                   + (decisions.size() == 1 ? " " : "s ")
-                  + Phrases.joinWithAnd(instances)));
+                  + Phrases.joinWithAnd(instances)
+                  + (store == null || StoreChecks.isRead(operation)
+                      ? ""
+                      : " as " + Brief.withoutFieldNames(decisions.get(0).value()))));
+    } else if (store != null && store.progressOf(operation).isNeverChosen()) {
+      rows.add(new Row(past.get(past.size() - 1).id(), "never chosen"));
     }
     if (!operation.isComplete()) {
       return rows;
@@ -279,7 +293,7 @@ final class OperationHistory {
   /** The first report of each Paxos instance that chose an operation, the lowest first. */
   private List<Result> decisions(ClientOperation operation) {
     if (store != null) {
-      return store.decisionsOf(operation.call());
+      return store.decisionsOf(operation);
     }
     Set<Value> proposals = new HashSet<>();
     List<Send> requests = operation.sends().stream().filter(StoreText::hasOpId).limit(1).toList();
@@ -296,8 +310,8 @@ final class OperationHistory {
         .toList();
   }
 
-  /** The instances of the operations, and how far each server in the evidence has come. */
-  private String log() {
+  /** How far each server in the evidence has come, and the instances that the evidence names. */
+  private String log(StoreOperationIndex store) {
     Set<Integer> servers = new TreeSet<>(List.of(finding.peer()));
     evidence.forEach(event -> servers.add(event.peer()));
     servers.removeIf(node -> node < 0 || node >= words.index.servers());
@@ -309,40 +323,50 @@ final class OperationHistory {
       summaries.add(words.index.name(server) + " " + log.describe());
       firstNotDone.add(log.firstNotDone());
     }
-    NavigableMap<Integer, String> contents = contentsOfInvolved();
-    for (Result decision :
-        RunIndex.eventsOfType(past, Result.class).filter(Result::isChosen).toList()) {
-      if (firstNotDone.contains(decision.seq())) {
-        contents.putIfAbsent(decision.seq(), Brief.of(decision.value()));
-      }
-    }
-    List<String> rows =
-        contents.entrySet().stream()
-            .map(entry -> "instance %-3d %s".formatted(entry.getKey(), entry.getValue()))
-            .toList();
-    return Block.paragraph("Log", String.join("\n", summaries)) + Block.rows(rows);
-  }
-
-  private NavigableMap<Integer, String> contentsOfInvolved() {
-    NavigableMap<Integer, String> contents = new TreeMap<>();
+    Set<Integer> instances = new LinkedHashSet<>();
+    Set<Integer> repeats = new HashSet<>();
     for (ClientOperation operation : involved) {
-      List<Result> decisions = decisions(operation);
-      for (Result decision : decisions) {
-        Value value = Objects.requireNonNull(decision.value());
-        List<Value> lookalikes =
-            decisions.stream()
-                .map(Result::value)
-                .filter(other -> Brief.of(other).equals(Brief.of(value)))
-                .distinct()
-                .limit(2)
-                .toList();
-        String text =
-            name(operation)
-                + (decision.equals(decisions.get(0)) ? "" : " again")
-                + Brief.difference(value, lookalikes);
-        contents.merge(decision.seq(), text, (earlier, later) -> earlier + ", " + later);
+      List<Integer> chosenIn = store.decisionsOf(operation).stream().map(Result::seq).toList();
+      chosenIn.stream().limit(2).forEach(instances::add);
+      chosenIn.stream().skip(1).forEach(repeats::add);
+    }
+    for (TraceEvent event : evidence) {
+      if (event instanceof Result decision && decision.isChosen()) {
+        instances.add(decision.seq());
+      } else if (event instanceof TraceEvent.Call call && !call.isStores()) {
+        instances.add(call.seq());
       }
     }
-    return contents;
+    instances.addAll(firstNotDone);
+    NavigableMap<Integer, Result> decisions = store.decisions();
+    instances.retainAll(decisions.keySet());
+    // If there is room, the instances between these follow, or else the latest ones.
+    Set<Integer> others =
+        (instances.isEmpty()
+                ? decisions
+                : decisions.subMap(
+                    Collections.min(instances), true, Collections.max(instances), true))
+            .descendingKeySet();
+    if (instances.isEmpty() || others.size() <= Block.MOST_HISTORY) {
+      others.stream().limit(Block.MOST_HISTORY).forEach(instances::add);
+    }
+    List<Integer> shown = instances.stream().limit(Block.MOST_HISTORY).sorted().toList();
+    List<Value> values =
+        shown.stream().map(seq -> Objects.requireNonNull(decisions.get(seq)).value()).toList();
+    List<String> rows = new ArrayList<>();
+    for (int seq : shown) {
+      Value value = Objects.requireNonNull(Objects.requireNonNull(decisions.get(seq)).value());
+      String text = Brief.withoutFieldNames(value);
+      List<Value> lookalikes =
+          values.stream().filter(other -> Brief.withoutFieldNames(other).equals(text)).toList();
+      rows.add(
+          "instance %-3d %s%s%s"
+              .formatted(
+                  seq,
+                  text,
+                  Brief.difference(value, lookalikes),
+                  repeats.contains(seq) ? " again" : ""));
+    }
+    return Block.paragraph("Log", String.join("\n", summaries)) + Block.rows(rows);
   }
 }

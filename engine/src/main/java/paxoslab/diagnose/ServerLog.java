@@ -78,13 +78,11 @@ public record ServerLog(
         dones.subList(Math.max(0, dones.size() - MAX_DONES), dones.size()).stream()
             .map(call -> "done(" + call.seq() + ")")
             .toList();
-    int lastDone = firstNotDone() - 1;
-    return "%s; called %s%s (event %d)%s"
+    return "%s; called %s%s (event %d)"
         .formatted(
             known,
             dones.size() > MAX_DONES ? "…, " : "",
             String.join(", ", calls),
-            dones.get(dones.size() - 1).id(),
-            learned.containsKey(lastDone) ? "" : ", without knowing instance " + lastDone);
+            dones.get(dones.size() - 1).id());
   }
 }

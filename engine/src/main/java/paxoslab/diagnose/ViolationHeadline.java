@@ -77,7 +77,6 @@ public final class ViolationHeadline {
           Map.entry(Cause.SERVER_FORGOT.id(), "{p} started an instance that is now forgotten"),
           Map.entry(Cause.SERVER_DONE_EARLY.id(), "{p} called done before it knew the decision"),
           Map.entry(Cause.NEEDLESS_PROPOSAL.id(), "{p} starts instances that nobody needs"),
-          Map.entry(Cause.PROPOSED_IN_MANY.id(), "{p} proposes one operation in many instances"),
           Map.entry(Cause.CLIENT_IDLE.id(), "{p} waits, and asks no server"),
           Map.entry(Cause.RENUMBERED.id(), "{p} retried an operation with a new id"),
           Map.entry(Cause.DONE_UNCALLED.id(), "{p} hasn't called done for a decided instance"),
@@ -156,7 +155,7 @@ public final class ViolationHeadline {
    * that followed.
    */
   private static final Set<String> ID_MIXUP_CAUSES =
-      Set.of(Cause.NUMBER_REUSED.id(), Cause.TAKEN_FOR_ANOTHER.id());
+      Set.of(Cause.NUMBER_REUSED.id(), Cause.RENUMBERED.id(), Cause.TAKEN_FOR_ANOTHER.id());
 
   private ViolationHeadline() {}
 
@@ -272,7 +271,8 @@ public final class ViolationHeadline {
    * violations.
    */
   private static Optional<String> describeWrongResult(Finding finding, TraceIndex index) {
-    if (finding.kind() != Kind.WRONG_ANSWER
+    if ((finding.kind() != Kind.WRONG_ANSWER
+            && (finding.kind() != Kind.REPEATED || finding.law() != null))
         || (finding.cause() != null && ID_MIXUP_CAUSES.contains(finding.cause()))
         || !(index.event(finding.at()).orElse(null) instanceof Result wrong)) {
       return Optional.empty();

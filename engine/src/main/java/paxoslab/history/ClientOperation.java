@@ -87,7 +87,7 @@ public final class ClientOperation {
   }
 
   /** The arrivals at servers of the request that the client repeated, and of its duplicates. */
-  List<Deliver> arrivals() {
+  public List<Deliver> arrivals() {
     return mainRequestSends().stream()
         .flatMap(send -> run.eventsOfRequest(send, Deliver.class))
         .sorted(Comparator.comparingInt(TraceEvent::id))
@@ -99,7 +99,7 @@ public final class ClientOperation {
   }
 
   /** The servers' replies, in order. */
-  List<Reply> replies() {
+  public List<Reply> replies() {
     return eventsOfRequests(Reply.class).toList();
   }
 

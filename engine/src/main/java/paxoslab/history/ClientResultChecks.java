@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,22 @@ public abstract class ClientResultChecks {
 
   /** The limits of the searches that test possible causes, which share one budget. */
   private final SearchLimits diagnosisLimits;
+
+  /** The expected results of each operation that was found to be wrong. */
+  private final Map<ClientOperation, ExpectedResults> expectedByOperation = new HashMap<>();
+
+  /**
+   * Results that would have been right, as reports print them.
+   *
+   * @param isComplete false if they are only examples
+   */
+  protected record ExpectedResults(List<String> values, boolean isComplete) {
+    public static final ExpectedResults UNKNOWN = new ExpectedResults(List.of(), false);
+
+    public ExpectedResults {
+      values = List.copyOf(values);
+    }
+  }
 
   /**
    * Creates the checks for one run.
@@ -121,6 +138,36 @@ public abstract class ClientResultChecks {
     return null;
   }
 
+  /** The results that the wrong operation should have returned. */
+  protected ExpectedResults expectedResults(
+      KeyVerdict.NotLinearizable failure, ClientOperation wrongOperation) {
+    return new ExpectedResults(failure.expected(), !failure.expected().isEmpty());
+  }
+
+  protected final boolean knowsExpectedResult(ClientOperation wrongOperation) {
+    return !expectedByOperation
+        .getOrDefault(wrongOperation, ExpectedResults.UNKNOWN)
+        .values
+        .isEmpty();
+  }
+
+  /** Such as {@code c0's get(k) returned "a", expected "ab"}. */
+  protected final String describeResult(ClientOperation wrongOperation) {
+    ExpectedResults expected =
+        expectedByOperation.getOrDefault(wrongOperation, ExpectedResults.UNKNOWN);
+    String returned =
+        describe(wrongOperation)
+            + " returned "
+            + OperationText.value(wrongOperation.result().value());
+    return expected.values.isEmpty()
+        ? returned
+        : "%s, expected %s%s"
+            .formatted(
+                returned,
+                expected.isComplete ? "" : "for example ",
+                String.join(" or ", expected.values));
+  }
+
   /** True if a stale read would explain the wrong result. */
   boolean isStaleRead(ClientOperation wrongOperation) {
     return false;
@@ -150,6 +197,7 @@ public abstract class ClientResultChecks {
       KeyVerdict.NotLinearizable failure, Map<Operation, ClientOperation> byOperation) {
     ClientOperation wrongOperation =
         Objects.requireNonNull(byOperation.get(failure.wrongOperation()));
+    expectedByOperation.put(wrongOperation, expectedResults(failure, wrongOperation));
     // The proof is a small set of operations, including the wrong one, that has no valid order.
     List<ClientOperation> proof = lookUp(failure.subHistory(), byOperation);
 
@@ -198,11 +246,10 @@ public abstract class ClientResultChecks {
         evidence.add(operation.result());
       }
     }
-    Finding plain =
+    Finding violation =
         createViolation(
             linearizableRule, wrongOperation, /* blamedRequest= */ null, failure.text(), evidence);
-    Finding violation =
-        plain.with(plain.facts().withValues(plain.facts().values(), failure.expected()));
+
     // Mark the last operation that completed before the wrong one began, which the result ignores.
     return evidence.stream()
         .filter(event -> event instanceof Result && event.id() < wrongOperation.call().id())
@@ -234,20 +281,20 @@ public abstract class ClientResultChecks {
 
   /** Returns a violation of the exactly-once rule if a repetition explains the wrong result. */
   final Optional<Finding> explainAsRepetition(ClientOperation wrongOperation) {
-    String symptom = "returned " + OperationText.value(wrongOperation.result().value());
+
     return new RepeatedExecutionSearch(this, wrongOperation)
         .findRepeatedOperation()
-        .map(repeated -> repetitionViolation(repeated, wrongOperation, symptom));
+        .map(repeated -> repetitionReport(wrongOperation).suspect(repeated));
   }
 
   /**
    * The violation for an operation that seems to have taken effect more than once.
    *
-   * @param symptom how the wrong operation reveals the repetition, such as {@code returned "aa"}
+   * @param repetition a sentence on how the wrong result reveals the repetition
    */
   protected final Finding repetitionViolation(
-      ClientOperation repeated, ClientOperation wrongOperation, String symptom) {
-    return repetitionReport(wrongOperation).violation(repeated, symptom);
+      ClientOperation repeated, ClientOperation wrongOperation, String repetition) {
+    return repetitionReport(wrongOperation).violation(repeated, repetition);
   }
 
   private RepeatedExecutionReport repetitionReport(ClientOperation wrongOperation) {
@@ -348,8 +395,11 @@ public abstract class ClientResultChecks {
     TraceEvent blamedEvent = blamedRequest == null ? reply : blamedRequest;
     int peer = blamedRequest == null ? result.peer() : blamedRequest.from();
     String sourceLine = blamedEvent == null ? null : blamedEvent.at();
+    ExpectedResults expected = expectedByOperation.getOrDefault(operation, ExpectedResults.UNKNOWN);
     return new Finding(rule.id(), rule.severity(), result.id(), peer, text, evidenceIds, sourceLine)
-        .with(Facts.NONE.withValues(stringValues(evidence, result), /* newExpected= */ List.of()));
+        .with(
+            Facts.NONE.withValues(
+                stringValues(evidence, result), expected.isComplete ? expected.values : List.of()));
   }
 
   /** The non-empty strings in the arguments of the evidence's calls, and in the result. */

@@ -49,7 +49,7 @@ public final class OperationText {
    * Formats a correct result. If it would look like the wrong one when shortened, adds how they
    * differ.
    */
-  static String contrastedWith(Value correct, @Nullable Value wrong) {
+  public static String contrastedWith(Value correct, @Nullable Value wrong) {
     if (wrong == null || !value(correct).equals(value(wrong))) {
       return value(correct);
     }
@@ -66,7 +66,7 @@ public final class OperationText {
   }
 
   /** A call with abbreviated arguments. */
-  static String brief(Operation operation) {
+  public static String brief(Operation operation) {
     return call(operation, Brief::of);
   }
 

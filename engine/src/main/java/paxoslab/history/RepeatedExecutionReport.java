@@ -19,11 +19,11 @@ import paxoslab.wire.Value;
  * Writes the violation for an operation that seems to have taken effect more than once, such as:
  *
  * <pre>
- * Results are as if c0's add(5) took effect more than once: c1's get() returned 10.
+ * c1's get() returned 10, expected 5. Executing c0's add(5) more than once would give that result.
  * c0 sent add(5) 2 times.
  * </pre>
  *
- * <p>The text says "as if", because a lost write or a stale read may give the same results. It
+ * <p>The text says "would", because a lost write or a stale read may give the same results. It
  * blames the client if the operation's id changed between retries, since no server can detect such
  * a duplicate. Otherwise it blames the servers.
  *
@@ -48,15 +48,26 @@ record RepeatedExecutionReport(
   /** An id field, such as {@code opId}, that had several values in the retries of one request. */
   private record ChangedId(String field, long distinctValues) {}
 
-  /** The claim that an operation was repeated, in full and as a short headline. */
-  private record Hypothesis(String text, String shortHeadline) {}
+  /** The violation for an operation whose repetition would explain the wrong result. */
+  Finding suspect(ClientOperation repeated) {
+    Optional<String> alternative =
+        checks.isStaleRead(wrongOperation)
+            ? Optional.of("a stale read")
+            : findLostWrite()
+                .map(lost -> "losing c%d's %s".formatted(lost.client(), OperationText.brief(lost)));
+    return violation(
+        repeated,
+        "Executing %s more than once would give that result%s"
+            .formatted(
+                checks.describe(repeated), alternative.map(", and so would "::concat).orElse("")));
+  }
 
   /**
    * Creates the violation.
    *
-   * @param symptom how the wrong operation reveals the repetition, such as {@code returned 10}
+   * @param repetition a sentence on how the wrong result reveals the repetition
    */
-  Finding violation(ClientOperation repeated, String symptom) {
+  Finding violation(ClientOperation repeated, String repetition) {
     List<Send> sends = sendsBeforeWrongResult(repeated);
     List<TraceEvent> evidence = new ArrayList<>(sends);
     evidence.add(repeated.call());
@@ -64,9 +75,11 @@ record RepeatedExecutionReport(
     String retryText =
         describeSends(repeated, changedId)
             + checks.describeHandlingAndAddEvidence(repeated, evidence);
+    String text =
+        "%s. %s. %s.".formatted(checks.describeResult(wrongOperation), repetition, retryText);
     return changedId == null
-        ? blameServers(repeated, symptom, retryText, evidence)
-        : blameClient(repeated, symptom, retryText, evidence);
+        ? blameServers(repeated, text, retryText, evidence)
+        : blameClient(repeated, text, retryText, evidence);
   }
 
   private static @Nullable ChangedId findChangedId(List<Send> sends) {
@@ -82,20 +95,16 @@ record RepeatedExecutionReport(
 
   /** Points at the source line of the second execution, or else at that of the server's reply. */
   private Finding blameServers(
-      ClientOperation repeated, String symptom, String retryText, List<TraceEvent> evidence) {
+      ClientOperation repeated, String text, String retryText, List<TraceEvent> evidence) {
     TraceEvent secondExecution = checks.findSecondExecution(repeated, wrongOperation);
     if (secondExecution != null) {
       evidence.add(secondExecution);
     }
-    Hypothesis hypothesis = hypothesis(repeated);
-    String headline = "Results are " + hypothesis.text();
-    String text =
-        "%s: %s %s. %s.".formatted(headline, nameWrongOperation(repeated), symptom, retryText);
     Finding finding =
         checks
             .createViolation(onceRule, wrongOperation, /* blamedRequest= */ null, text, evidence)
-            .saying(text, List.of(new Step(repeated.call().id(), retryText), resultStep(symptom)))
-            .headed(headline, hypothesis.shortHeadline());
+            .saying(text, List.of(new Step(repeated.call().id(), retryText), resultStep()))
+            .headed(checks.describeResult(wrongOperation));
     if (secondExecution != null) {
       finding = finding.shownBy(finding.evidence(), secondExecution.at());
     }
@@ -104,42 +113,17 @@ record RepeatedExecutionReport(
 
   /** Points at the source line that sent the client's last retry. */
   private Finding blameClient(
-      ClientOperation repeated, String symptom, String retryText, List<TraceEvent> evidence) {
+      ClientOperation repeated, String text, String retryText, List<TraceEvent> evidence) {
     List<Send> sends = sendsBeforeWrongResult(repeated);
     Send lastRetry = sends.get(sends.size() - 1);
     String headline =
         checks.nodeName(repeated.call().peer()) + " retried an operation with a new id";
-    String text =
-        "%s, and results are %s: %s %s. %s."
-            .formatted(
-                headline,
-                hypothesis(repeated).text(),
-                nameWrongOperation(repeated),
-                symptom,
-                retryText);
     return checks
         .createViolation(onceRule, wrongOperation, lastRetry, text, evidence)
-        .saying(text, List.of(new Step(lastRetry.id(), retryText), resultStep(symptom)))
+        .saying(text, List.of(new Step(lastRetry.id(), retryText), resultStep()))
         .headed(headline)
         .because(Cause.RENUMBERED.id())
         .marking(highlightedEvents(repeated, evidence, lastRetry, wrongOperation.result()));
-  }
-
-  /** States the repetition, and a stale read or lost write that would explain the result too. */
-  private Hypothesis hypothesis(ClientOperation repeated) {
-    String repetition = "as if %s took effect more than once".formatted(checks.describe(repeated));
-    if (checks.isStaleRead(wrongOperation)) {
-      return new Hypothesis(
-          repetition + ", or a read was stale",
-          "Results are as if a read was stale or a write ran again");
-    }
-    Operation lost = findLostWrite().orElse(null);
-    if (lost != null) {
-      return new Hypothesis(
-          repetition + ", or c%d's %s was lost".formatted(lost.client(), OperationText.brief(lost)),
-          "Results are as if an operation was lost or ran again");
-    }
-    return new Hypothesis(repetition, "Results are as if an operation ran again");
   }
 
   private Optional<Operation> findLostWrite() {
@@ -147,13 +131,9 @@ record RepeatedExecutionReport(
     return LostWrite.find(checks.historyEntry(wrongOperation), history, checks::isLinearizable);
   }
 
-  private String nameWrongOperation(ClientOperation repeated) {
-    return wrongOperation == repeated ? "it" : checks.describe(wrongOperation);
-  }
-
   /** The caption that a diagram shows at the wrong result. */
-  private Step resultStep(String symptom) {
-    return new Step(wrongOperation.result().id(), checks.describe(wrongOperation) + " " + symptom);
+  private Step resultStep() {
+    return new Step(wrongOperation.result().id(), checks.describeResult(wrongOperation));
   }
 
   private List<Integer> highlightedEvents(

@@ -305,7 +305,7 @@ public final class ServiceChecks extends ClientResultChecks {
             .toList();
     for (ClientOperation suspect : suspects) {
       if (!wasAcknowledged(suspect)) {
-        return blameClient(finding, suspect, wrongOperation);
+        return blameClient(finding, suspect);
       }
     }
     for (ClientOperation suspect : suspects) {
@@ -323,8 +323,7 @@ public final class ServiceChecks extends ClientResultChecks {
   }
 
   /** Rewrites a violation to blame the client that completed an unacknowledged operation. */
-  private Finding blameClient(
-      Finding finding, ClientOperation operation, ClientOperation wrongOperation) {
+  private Finding blameClient(Finding finding, ClientOperation operation) {
     Reply rejection = lastReply(operation);
     Send lastRequest =
         operation.sends().isEmpty() ? null : operation.sends().get(operation.sends().size() - 1);
@@ -336,15 +335,12 @@ public final class ServiceChecks extends ClientResultChecks {
     } else {
       reason = "no reply to its request had arrived";
     }
-    String template =
-        operation == wrongOperation
-            ? "%s completed although %s; %s"
-            : "%s completed although %s. Then %s";
+
     int eventId = finding.at();
     int blamedClient = operation.call().peer();
     String sourceLine = lastRequest == null ? null : lastRequest.at();
     return finding
-        .saying(template.formatted(describe(operation), reason, finding.text()))
+        .followedBy("%s completed although %s".formatted(describe(operation), reason))
         .at(eventId, blamedClient)
         .shownBy(finding.evidence(), sourceLine)
         .because(Cause.MADE_UP.id());

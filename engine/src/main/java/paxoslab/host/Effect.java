@@ -38,6 +38,9 @@ public sealed interface Effect {
   /** The peer waits until its disk has synced; the timer fires then. */
   record DiskSync(int timer, @Nullable String at) implements Effect {}
 
+  /** The node reads a record, which may be missing. Only {@link Stimulus.FollowReads} shows it. */
+  record DiskRead(String name, @Nullable String at) implements Effect {}
+
   /** The peer's answer to {@code status(seq)} is new or has changed. */
   record StatusIs(int seq, Fate fate, @Nullable Value value, @Nullable String at)
       implements Effect {

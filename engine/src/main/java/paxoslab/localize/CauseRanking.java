@@ -16,7 +16,6 @@ import paxoslab.diagnose.paxos.FailedRounds;
 import paxoslab.diagnose.paxos.MissingChoose;
 import paxoslab.diagnose.paxos.UndecidedCause;
 import paxoslab.diagnose.service.NeedlessProposals;
-import paxoslab.diagnose.service.RepeatedProposals;
 import paxoslab.localize.paxos.BallotOrigin;
 import paxoslab.localize.paxos.DiskReadSearch;
 import paxoslab.localize.paxos.LostStateSearch;
@@ -84,9 +83,7 @@ final class CauseRanking {
 
           // The servers' own code causes the load, not their Paxos peers.
           onlyIfFlooded(
-              diagnosedBy(
-                  violates(StoreRules.KV_PROGRESS),
-                  run -> RepeatedProposals.detect(run.events, run.header()))),
+              diagnosedBy(violates(StoreRules.KV_PROGRESS), StoppedRun::diagnoseRepeatedProposals)),
           // An operation has stalled, and the events only piled up meanwhile.
           onlyIfFlooded(
               diagnosedBy(
@@ -115,6 +112,10 @@ final class CauseRanking {
               undecided(), run -> new UndecidedCause(run.instanceLog()).diagnoseLaggingPeer()),
           // No choose message has reached a peer.
           diagnosedBy(undecided(), run -> new MissingChoose(run.instanceLog()).diagnose()),
+          // A done number was sent with a wrong sender or value.
+          candidate(
+              violates(Rules.MIN_PROGRESS),
+              run -> run.blameEarlierFinding(Rules.DONE_HONEST, any -> true)),
           // A done number is missing or ignored.
           diagnosedBy(violates(Rules.MIN_PROGRESS), StoppedRun::diagnoseMissingDone),
           // A client's operation is held up, by the client or by a server.
@@ -135,7 +136,7 @@ final class CauseRanking {
           // A vote or a done number was on the disk, but the peer lacks it after a restart.
           candidate(
               wrongVote().or(violates(Rules.MIN_PROGRESS)).and(hasCause(Cause.WRITTEN_WRONG)),
-              run -> new DiskReadSearch(run).explain()),
+              run -> DiskReadSearch.of(run).flatMap(DiskReadSearch::explain)),
           // A crash undid a peer's earlier reply. The invariant checks have already explained that.
           candidate(CrashExplainer::hasPersistenceCause, run -> Optional.of(run.finding)),
 
@@ -269,7 +270,10 @@ final class CauseRanking {
 
   /** Returns a finished run's violation, with its cause or line if a replay proves one. */
   static Finding explain(FailedRun run) {
-    return firstExplanation(FINISHED_RUN_CANDIDATES, run.finding, run);
+    // The reads come first, because a search may use up the budget.
+    Optional<DiskReadSearch> reads = DiskReadSearch.of(run);
+    Finding explained = firstExplanation(FINISHED_RUN_CANDIDATES, run.finding, run);
+    return reads.map(found -> found.addReadsTo(explained)).orElse(explained);
   }
 
   /**

@@ -2,6 +2,7 @@ package paxoslab.localize;
 
 import java.util.List;
 import java.util.Optional;
+import paxoslab.check.store.StoreFacts;
 import paxoslab.host.Host;
 import paxoslab.host.LostHostException;
 import paxoslab.rules.HostRules;
@@ -53,17 +54,20 @@ public final class RunInspector {
   }
 
   /**
-   * If the violation is a lack of progress, adds what the relevant tasks wait for. The instance and
-   * the node are those that the test waited for, or NONE.
+   * If the violation is a lack of progress, adds what the relevant tasks wait for, and in a store
+   * what its log proves. The instance and the node are those that the test waited for, or NONE.
    */
   public Finding withTasks(Finding finding, int instance, int node) {
+    Finding withTasks;
     try {
-      return StallReport.isStall(finding)
-          ? new StallReport(finding, state, instance, node).explain()
-          : finding;
+      withTasks =
+          StallReport.isStall(finding)
+              ? new StallReport(finding, state, instance, node).explain()
+              : finding;
     } catch (LostHostException e) {
-      return finding.followedByAside("Its tasks are unknown: " + e.getMessage());
+      withTasks = finding.followedByAside("Its tasks are unknown: " + e.getMessage());
     }
+    return StoreFacts.addTo(withTasks, state.header(), state.events(), node);
   }
 
   /** The violation of a run that has too many events. */

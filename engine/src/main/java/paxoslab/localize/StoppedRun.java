@@ -6,6 +6,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.check.store.OperationProgress;
+import paxoslab.check.store.StoreOperationIndex;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.paxos.DonePropagation;
 import paxoslab.diagnose.paxos.FailedRounds;
@@ -40,6 +42,9 @@ import paxoslab.wire.Messages;
  * produced too many events.
  */
 final class StoppedRun {
+  /** An operation that is chosen this often counts as a bug. A few retries may be chosen too. */
+  private static final int MIN_REPEATED_DECISIONS = 21;
+
   final Finding finding;
   final List<TraceEvent> events;
 
@@ -152,7 +157,7 @@ final class StoppedRun {
   }
 
   /** Makes the first relevant earlier finding of this rule the cause of the violation. */
-  private Optional<Finding> blameEarlierFinding(RuleEntry rule, Predicate<Finding> isRelevant) {
+  Optional<Finding> blameEarlierFinding(RuleEntry rule, Predicate<Finding> isRelevant) {
     return state.findings().stream()
         .filter(earlier -> earlier.rule().equals(rule.id()))
         .filter(isRelevant)
@@ -195,6 +200,25 @@ final class StoppedRun {
         firstEvent,
         send -> !exceedsRpcBudget || (send.from() < peers() && send.to() != send.from()),
         this::name);
+  }
+
+  /** Blames a flood on the server that keeps proposing the awaited operation. */
+  Optional<Diagnosis> diagnoseRepeatedProposals() {
+    StoreOperationIndex store = StoreOperationIndex.of(header(), events);
+    return store
+        .pendingOperationOf(node)
+        .map(store::progressOf)
+        .filter(progress -> progress.decisions().size() >= MIN_REPEATED_DECISIONS)
+        .map(OperationProgress::lastStart)
+        .map(
+            start ->
+                Diagnosis.of(
+                    Cause.PROPOSED_IN_MANY,
+                    "%s proposed it again in instance %d"
+                        .formatted(name(start.peer()), start.seq()),
+                    start.peer(),
+                    start.at(),
+                    Stream.of(start)));
   }
 
   /** Explains why {@code min()} hasn't risen at the awaited peer. */

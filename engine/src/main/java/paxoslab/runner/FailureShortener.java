@@ -84,7 +84,10 @@ public final class FailureShortener {
     } catch (OutOfMemoryError | ThreadRefusedException e) {
       shortened = result; // The original run shows the bug too.
     }
-    shownLengthByBug.put(bug, shortened.told().orElseThrow().length());
+    // A run that is too long to search leaves the bug to its next test.
+    if (shortened.shortest() != null) {
+      shownLengthByBug.put(bug, shortened.told().orElseThrow().length());
+    }
     return shortened;
   }
 

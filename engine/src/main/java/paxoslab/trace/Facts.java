@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param tasks for a run that made no progress, one description for each waiting task. Its first
  *     line says what the task waits for, and any further lines list its calls.
  * @param budget for an exceeded budget, what it was spent on
+ * @param recovery what the blamed node read after a restart; null if no replay has shown that
  */
 public record Facts(
     String key,
@@ -38,7 +39,8 @@ public record Facts(
     boolean duplicate,
     Anomaly anomaly,
     List<String> tasks,
-    Budget budget) {
+    Budget budget,
+    @Nullable Recovery recovery) {
   public static final Facts NONE =
       new Facts("", List.of(), List.of(), List.of(), List.of(), 0, 0, false, false);
 
@@ -73,7 +75,8 @@ public record Facts(
         duplicate,
         Anomaly.NONE,
         List.of(),
-        Budget.NONE);
+        Budget.NONE,
+        null);
   }
 
   public Facts withKey(String newKey) {
@@ -104,6 +107,10 @@ public record Facts(
     return edit(draft -> draft.budget = newBudget);
   }
 
+  public Facts withRecovery(Recovery newRecovery) {
+    return edit(draft -> draft.recovery = newRecovery);
+  }
+
   private Facts edit(Consumer<Draft> change) {
     Draft draft = new Draft();
     change.accept(draft);
@@ -119,7 +126,8 @@ public record Facts(
         duplicate,
         draft.anomaly,
         draft.tasks,
-        draft.budget);
+        draft.budget,
+        draft.recovery);
   }
 
   /** The components that a copy may change. */
@@ -131,6 +139,19 @@ public record Facts(
     Anomaly anomaly = anomaly();
     List<String> tasks = tasks();
     Budget budget = budget();
+    @Nullable Recovery recovery = recovery();
+  }
+
+  /**
+   * The records that a node read from its disk between a restart and the violation.
+   *
+   * @param restart the id of the restart's event
+   * @param reads their names, in the order of the reads, including records that didn't exist
+   */
+  public record Recovery(int restart, List<String> reads) {
+    public Recovery {
+      reads = List.copyOf(reads);
+    }
   }
 
   /**

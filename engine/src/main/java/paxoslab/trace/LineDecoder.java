@@ -149,7 +149,11 @@ final class LineDecoder {
         facts.isTrue("duplicate"),
         Anomaly.fromId(facts.stringOrEmpty("anomaly")),
         facts.list("tasks", JsonValue::string),
-        facts.has("budget") ? readBudget(facts.get("budget").requireObject()) : Budget.NONE);
+        facts.has("budget") ? readBudget(facts.get("budget").requireObject()) : Budget.NONE,
+        facts.has("restart")
+            ? new Facts.Recovery(
+                facts.intOrDefault("restart", 0), facts.list("reads", JsonValue::string))
+            : null);
   }
 
   private static Budget readBudget(JsonValue budget) throws TraceFormatException {

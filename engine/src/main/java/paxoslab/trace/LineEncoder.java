@@ -123,6 +123,10 @@ final class LineEncoder {
     if (!facts.budget().equals(Budget.NONE)) {
       budget(facts.budget());
     }
+    Facts.Recovery recovery = facts.recovery();
+    if (recovery != null) {
+      reference("restart", recovery.restart()).texts("reads", recovery.reads());
+    }
     end();
   }
 

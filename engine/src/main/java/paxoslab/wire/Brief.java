@@ -22,6 +22,8 @@ public final class Brief {
   /** Three lines of a report. */
   private static final int LONGEST_RECORD = 180;
 
+  private static final int LONGEST_POSITIONAL = 56;
+
   /** So many parts of a record still make a sentence. */
   private static final int FEW = 4;
 
@@ -171,6 +173,28 @@ public final class Brief {
     return value instanceof Value.Struct struct
         ? fit(parts(struct, Brief::spelledOut), LONGEST_RECORD)
         : of(value);
+  }
+
+  /** A value with its nested records and lists, but without field names. */
+  public static String withoutFieldNames(@Nullable Value value) {
+    return value == null ? of(null) : fit(positional(value), LONGEST_POSITIONAL);
+  }
+
+  private static String positional(Value value) {
+    if (value instanceof Value.Text text) {
+      return '"' + escaped(fit(text.text(), LONGEST_POSITIONAL)) + '"';
+    } else if (!(value instanceof Value.Struct || value instanceof Value.Sequence)) {
+      return ofField(value);
+    }
+    String type =
+        value instanceof Value.Struct struct
+            ? Value.shortType(struct.type()).replaceAll("^.*\\$", "")
+            : "";
+    return value
+        .parts()
+        .limit(LONGEST_POSITIONAL)
+        .map(Brief::positional)
+        .collect(Collectors.joining(", ", type + "[", "]"));
   }
 
   private static String spelledOut(Value value) {

@@ -94,19 +94,18 @@ class RecordedOrderTest {
   }
 
   @Test
-  void wrongResultIsDescribedAsLaterOnlyIfItBelongsToAnotherOperation() {
+  void wrongResultComesBeforeTheUnsentOperationThatExplainsIt() {
     call(C0, "write", "hello");
     done(C0, "write", null);
     call(C1, "read", null);
     done(C1, "read", "");
-    assertThat(findingsOfRegister().get(0).text()).containsSubsequence("write", "Then", "read");
+    assertThat(findingsOfRegister().get(0).text())
+        .containsSubsequence("read(", "c0's write(", "no request");
 
     events.clear();
     call(C1, "read", null);
     done(C1, "read", "hello");
-    assertThat(findingsOfRegister().get(0).text())
-        .containsSubsequence("no request", "hello")
-        .doesNotContain("Then");
+    assertThat(findingsOfRegister().get(0).text()).containsSubsequence("hello", "no request");
   }
 
   @Test

@@ -85,12 +85,4 @@ class OperationHistoryTest {
     assertThat(report).hasSizeLessThan(30).allMatch(row -> row.length() <= Block.WIDTH);
     assertThat(String.join("\n", report)).contains("opId=100", "opId=199");
   }
-
-  @Test
-  void logSaysIfDoneCoversAnInstanceThatTheServerDoesNotKnow() {
-    add(new TraceEvent.Call(0, 0, 0, "done", 4, null, null, NONE, "S:1"));
-    TraceIndex run = new TraceIndex(new Trace(HEADER, List.of(), events, List.of()));
-
-    assertThat(ServerLog.of(0, run, 1).describe()).containsSubsequence("done(4)", "instance 4");
-  }
 }

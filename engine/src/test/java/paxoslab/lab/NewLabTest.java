@@ -322,7 +322,7 @@ class NewLabTest {
       Solution wrong = SolutionCompiler.compile(lab.sources("reference", root));
       SeedRun run = new LessonRunner(wrong, pool).run(replyIsLost, 1);
       Finding finding = run.failure().orElseThrow();
-      assertThat(finding.text()).contains("took effect more than once", "different opIds");
+      assertThat(finding.text()).contains("more than once", "different opIds");
       assertThat(GuidingQuestion.compose(finding, new TraceIndex(run.trace())))
           .isEqualTo(
               "What does c0 change in its request when it retries, and what must stay the"

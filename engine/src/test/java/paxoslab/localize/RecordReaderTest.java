@@ -18,7 +18,6 @@ import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.FailedRun;
 import paxoslab.rules.Cause;
-import paxoslab.rules.HostRules;
 import paxoslab.rules.Severity;
 import paxoslab.sim.RecordedStimulus;
 import paxoslab.trace.Finding;
@@ -66,7 +65,8 @@ class RecordReaderTest {
   void recordThatIsNeverReadIsNamedInsteadOfItsWrite() {
     Finding found = explain("other", BALLOT, new Value.Text("a"));
     assertThat(found.cause()).isEqualTo(Cause.RECORD_UNREAD.id());
-    assertThat(found.text()).contains("The record other survived the crash");
+    assertThat(found.text()).contains("did not read other");
+    assertThat(found.facts().recovery().reads()).containsExactly("vote");
   }
 
   private static Finding explain(Value... record) {
@@ -93,19 +93,15 @@ class RecordReaderTest {
     return CauseRanking.explain(new FailedRun(() -> peer, trace, finding, any -> Optional.empty()));
   }
 
-  /** A peer that reads its record as a list when it restarts. */
+  /** A peer that reads its record when it restarts. */
   private record Peer(List<RecordedStimulus> heard) implements ScriptedNode {
     @Override
     public List<List<Effect>> replayAlone(
         int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> world) {
-      Effect cast =
-          new Effect.Fault(HostRules.EXCEPTION_ESCAPED.id(), "cast", READS, List.of(READS));
       List<List<Effect>> all = new ArrayList<>();
       for (Iterator<IsolatedPeer.Turn> turns = world.apply(all); turns.hasNext(); ) {
-        boolean fails =
-            turns.next().stimulus() instanceof Stimulus.Restart back
-                && !(back.disk().get("vote") instanceof Value.Sequence);
-        all.add(fails ? List.of(cast) : List.of());
+        boolean restarts = turns.next().stimulus() instanceof Stimulus.Restart;
+        all.add(restarts ? List.of(new Effect.DiskRead("vote", READS)) : List.of());
       }
       return all;
     }

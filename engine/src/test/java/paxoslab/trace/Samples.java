@@ -93,7 +93,8 @@ final class Samples {
                         1,
                         List.of(
                             new Budget.Row("prepare", "PaxosPeer.java:7", 12, 4),
-                            new Budget.Row("free", null, -2, 0)))))
+                            new Budget.Row("free", null, -2, 0))),
+                    new Facts.Recovery(0, List.of("vote", "done"))))
             .with(
                 new Summary(
                     "p0 asks twice",

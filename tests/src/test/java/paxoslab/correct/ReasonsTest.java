@@ -90,7 +90,7 @@ class ReasonsTest {
             "if (promised >= args.n() || (!facts.entries.containsKey(seq)"
                 + " && facts.entries.keySet().stream().anyMatch(known -> known > seq))) {",
             "A05",
-            " begins to reject that request at event",
+            " would have rejected that request from event",
             "facts.entries.putIfAbsent("),
         new Case(
             "waitall",
@@ -106,7 +106,7 @@ class ReasonsTest {
             "if (!promises.entries.containsKey(seq)) {\nreturn new AcceptReply(true, args.n()); }\n"
                 + accept,
             "D11",
-            "In a replay, it already replies this way right after event",
+            "It would have replied the same right after event",
             "return new AcceptReply(true, args.n()); }"),
         new Case(
             "callbacks",
@@ -154,10 +154,15 @@ class ReasonsTest {
             start,
             start + "\nif (!kind.equals(\"get\")) { proposing--; return true; }",
             "K01",
-            "but instance 0 had chosen c0's get(a) op 1007. Then get(a) returned",
+            "but instance 0 had chosen c0's get(a) op 1007.",
             "if (!kind.equals(\"get\"))"),
         new Case(
-            "eachhandler", start, start + "\npaxos.done(seq);", "K02", "start(0)", "env.sleep("),
+            "eachhandler",
+            start,
+            start + "\npaxos.done(seq);",
+            "K02",
+            "called done(0)",
+            "paxos.done(seq)"),
         new Case(
             "askall",
             "for (String server : servers) {",

@@ -148,7 +148,8 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
         List.of(
             new Step(
                 write.id(),
-                nodeName() + " wrote to its disk: " + Brief.parts(write.value()),
+                "%s wrote the record %s: %s"
+                    .formatted(nodeName(), write.name(), Brief.parts(write.value())),
                 "writes to its disk"),
             new Step(crashId, nodeName() + " crashed"));
     return extend(

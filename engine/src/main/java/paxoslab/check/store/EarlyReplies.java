@@ -1,25 +1,15 @@
 package paxoslab.check.store;
 
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import paxoslab.api.AcceptArgs;
-import paxoslab.api.AcceptReply;
-import paxoslab.api.Fate;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
-import paxoslab.trace.RunIndex;
-import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
-import paxoslab.trace.TraceEvent.Send;
 
 /**
  * Finds writes that a server acknowledged too early: before an instance had chosen them, or while
@@ -28,64 +18,12 @@ import paxoslab.trace.TraceEvent.Send;
 final class EarlyReplies {
   private static final int MAX_EARLIER_INSTANCES = 100;
 
-  private record Vote(int seq, int ballot) {}
-
   private final Header header;
-
-  private final RunIndex run;
-
-  private final Map<Vote, Set<Integer>> votes = new HashMap<>();
-
-  /** By instance: the virtual time at which a majority had accepted a value. */
-  private final Map<Integer, Long> decisionTimes = new HashMap<>();
-
   private final PaxosCallLog log;
 
-  EarlyReplies(Header header, RunIndex run, PaxosCallLog log) {
+  EarlyReplies(Header header, PaxosCallLog log) {
     this.header = header;
-    this.run = run;
     this.log = log;
-  }
-
-  void on(TraceEvent event) {
-    if (event instanceof Reply reply && reply.msg() instanceof AcceptReply vote) {
-      Send send = run.request(reply).orElse(null);
-      if (vote.ok() && send != null && send.msg() instanceof AcceptArgs accept) {
-        Set<Integer> voters =
-            votes.computeIfAbsent(new Vote(accept.seq(), accept.n()), v -> new HashSet<>());
-        // A proposer may have asked itself by calling its own handler.
-        voters.addAll(List.of(reply.from(), send.from()));
-        if (voters.size() > header.peers() / 2) {
-          decisionTimes.putIfAbsent(accept.seq(), reply.t());
-        }
-      }
-    } else if (event instanceof Result result && result.fate() == Fate.CHOSEN) {
-      // A server that is alone, or calls its own handlers, needs no message for a majority.
-      decisionTimes.putIfAbsent(result.seq(), result.t());
-    }
-  }
-
-  /**
-   * Attributes the violation to the first call of done for an undecided instance. That server can't
-   * have read the decision before its peer forgot it.
-   */
-  Optional<Finding> explainEarlyDone(Finding finding, Result read) {
-    return log.dones().stream()
-        .filter(call -> call.seq() >= 0) // There are no instances below 0.
-        .filter(call -> call.id() < read.id() && isUndecided(call.seq(), call.t()))
-        .findFirst()
-        .map(
-            call ->
-                WrongReadExplainer.attributeTo(
-                    call,
-                    finding.extended(
-                        "%s called done(%d) before instance %2$d was decided. Later %s"
-                            .formatted(name(call.peer()), call.seq(), finding.text()),
-                        new Finding.Step(
-                            call.id(),
-                            "%s called done(%d) before that instance was decided"
-                                .formatted(name(call.peer()), call.seq()))),
-                    Cause.SERVER_DONE_EARLY));
   }
 
   /**
@@ -103,13 +41,13 @@ final class EarlyReplies {
       return Optional.empty(); // The server's record of the write can't be recognized.
     }
     int seq = chosen != null ? chosen.seq() : Objects.requireNonNull(start).seq();
-    if (isUndecided(seq, reply.t())) {
+    if (log.isUndecided(seq, reply.t())) {
       String text = "%s replied DONE to %s before instance %d was decided";
       text = text.formatted(name, write, seq);
       return WrongReadExplainer.withReason(finding, reply, text, Cause.ANSWERED_EARLY);
     }
     for (int before = Math.max(0, seq - MAX_EARLIER_INSTANCES); before < seq; before++) {
-      if (isUndecided(before, reply.t())) {
+      if (log.isUndecided(before, reply.t())) {
         String text = "%s replied DONE to %s in instance %d, while instance %d was still undecided";
         text = text.formatted(name, write, seq, before);
         return WrongReadExplainer.withReason(finding, reply, text, Cause.ANSWERED_EARLY);
@@ -120,10 +58,5 @@ final class EarlyReplies {
 
   private String name(int server) {
     return header.nodes().get(server).name();
-  }
-
-  private boolean isUndecided(int seq, long time) {
-    Long decisionTime = decisionTimes.get(seq);
-    return decisionTime == null || decisionTime > time;
   }
 }

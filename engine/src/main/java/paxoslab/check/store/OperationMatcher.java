@@ -1,6 +1,6 @@
 package paxoslab.check.store;
 
-import static java.util.stream.Collectors.toSet;
+import static java.util.stream.Collectors.toCollection;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +21,7 @@ import paxoslab.wire.Value;
  * these values, so an operation matches if one record, list or string holds its client, its number
  * and its key.
  */
-public final class OperationMatcher {
+final class OperationMatcher {
   private static final Pattern SEPARATORS = Pattern.compile("[\\s,;:|/#]+");
 
   private static final Pattern PUT =
@@ -35,7 +35,7 @@ public final class OperationMatcher {
   private final List<Set<String>> tokenizedStrings = new ArrayList<>();
 
   /** Indexes a value once, for many queries. */
-  public OperationMatcher(@Nullable Value value) {
+  OperationMatcher(@Nullable Value value) {
     if (value != null) {
       index(value);
     }
@@ -49,7 +49,20 @@ public final class OperationMatcher {
       }
       return;
     }
-    records.add(value.parts().flatMap(OperationMatcher::stringOrNumber).collect(toSet()));
+    // An operation may keep its ids or its arguments in nested records. Those of one type are a
+    // batch.
+    Set<Object> own =
+        value.parts().flatMap(OperationMatcher::stringOrNumber).collect(toCollection(HashSet::new));
+    List<Value> nested = value.parts().filter(Value.Struct.class::isInstance).toList();
+    if (value instanceof Value.Struct
+        && nested.stream().map(part -> ((Value.Struct) part).type()).distinct().count()
+            == nested.size()) {
+      nested.stream()
+          .flatMap(Value::parts)
+          .flatMap(OperationMatcher::stringOrNumber)
+          .forEach(own::add);
+    }
+    records.add(own);
     value.parts().forEach(this::index);
   }
 
@@ -63,13 +76,13 @@ public final class OperationMatcher {
   }
 
   /** Whether a value mentions a put, and no append. */
-  public static boolean isPut(Value value) {
+  static boolean isPut(Value value) {
     String text = value.toString();
     return PUT.matcher(text).find() && !APPEND.matcher(text).find();
   }
 
   /** The fields that identify a request: its opId, its client and its key. */
-  public static List<Object> idFields(Request<?> request) {
+  static List<Object> idFields(Request<?> request) {
     if (request instanceof AppendArgs a) {
       return List.of(a.opId(), a.clientId(), a.key());
     } else if (request instanceof PutArgs p) {
@@ -79,18 +92,21 @@ public final class OperationMatcher {
     return List.of(get.opId(), get.clientId(), get.key());
   }
 
-  /** Whether one record, list or string within a value has all these strings and numbers. */
-  public static boolean contains(@Nullable Value value, Collection<?> parts) {
-    return new OperationMatcher(value).matches(parts);
+  /** The strings and numbers in the value, as text. */
+  Stream<String> parts() {
+    return Stream.concat(records.stream(), tokenizedStrings.stream())
+        .flatMap(Set::stream)
+        .map(String::valueOf)
+        .distinct();
   }
 
-  /** As {@link #contains}, for this matcher's value. */
+  /** Whether one record, list or string within the value has all these strings and numbers. */
   boolean matches(Collection<?> parts) {
     return parts.isEmpty() || positionOf(parts) >= 0;
   }
 
   /** The position of an operation in a value that holds several; -1 if none has these parts. */
-  public int positionOf(Collection<?> parts) {
+  int positionOf(Collection<?> parts) {
     int record = firstWith(parts, records);
     if (record >= 0 || tokenizedStrings.isEmpty()) {
       return record;

@@ -1,17 +1,23 @@
 package paxoslab.check.store;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
+import paxoslab.api.AcceptReply;
 import paxoslab.api.ChooseArgs;
 import paxoslab.api.Fate;
 import paxoslab.api.PrepareArgs;
@@ -34,9 +40,7 @@ final class PaxosCallLog {
   private final List<Call> dones = new ArrayList<>();
 
   /** By instance: the event that first reports its decision. */
-  private final Map<Integer, Result> chosen = new TreeMap<>();
-
-  private final List<Result> mins = new ArrayList<>();
+  private final NavigableMap<Integer, Result> chosen = new TreeMap<>();
 
   /** By server and instance: the first event from which its peer could know the decision. */
   private final Map<List<Integer>, Integer> firstChanceToLearn = new HashMap<>();
@@ -44,9 +48,27 @@ final class PaxosCallLog {
   /** The operations in each value that servers proposed or agreed on. */
   private final Map<Value, OperationMatcher> matchers = new IdentityHashMap<>();
 
+  /** By instance and ballot: the peers that have accepted. */
+  private final Map<List<Integer>, Set<Integer>> votes = new HashMap<>();
+
+  /** By instance: the virtual time from which a majority may have accepted a value. */
+  private final Map<Integer, Long> decisionTimes = new HashMap<>();
+
+  /** The decisions by each string and number in their values; filled once the run is over. */
+  private final Map<String, List<Result>> decisionsByPart = new HashMap<>();
+
+  private final int servers;
   private final RunIndex run;
 
-  PaxosCallLog(RunIndex run) {
+  /**
+   * A call of done that covers an instance whose decision the server can't have known.
+   *
+   * @param repeatedBefore the server's previous call of done if it repeated its number, or null
+   */
+  record PrematureDone(Call call, int unknownSeq, @Nullable Call repeatedBefore) {}
+
+  PaxosCallLog(int servers, RunIndex run) {
+    this.servers = servers;
     this.run = run;
   }
 
@@ -66,38 +88,70 @@ final class PaxosCallLog {
               send -> recordChanceToLearn(delivery.to(), Messages.seq(send.msg()), delivery));
     } else if (event instanceof Result result && result.fate() == Fate.CHOSEN) {
       chosen.putIfAbsent(result.seq(), result);
-    } else if (event instanceof Result min && min.op().equals("min")) {
-      mins.add(min);
+      recordChanceToLearn(result.peer(), result.seq(), result);
+      // A server that is alone, or calls its own handlers, needs no message for a majority.
+      decisionTimes.putIfAbsent(result.seq(), result.t());
+    } else if (event instanceof Reply reply
+        && reply.msg() instanceof AcceptReply vote
+        && vote.ok()) {
+      run.request(reply).ifPresent(accept -> recordVote(accept, reply));
     }
+  }
+
+  private void recordVote(Send accept, Reply reply) {
+    int seq = Messages.seq(accept.msg());
+    Set<Integer> voters =
+        votes.computeIfAbsent(List.of(seq, Messages.ballot(accept.msg())), any -> new HashSet<>());
+    // A proposer may have asked itself by calling its own handler.
+    voters.addAll(List.of(reply.from(), accept.from()));
+    if (voters.size() > servers / 2) {
+      decisionTimes.putIfAbsent(seq, reply.t());
+    }
+  }
+
+  /** True if no majority can have accepted a value for the instance by that time. */
+  boolean isUndecided(int seq, long time) {
+    Long decisionTime = decisionTimes.get(seq);
+    return decisionTime == null || decisionTime > time;
+  }
+
+  /** The premature calls of done, in order. Instances that nobody starts may be passed over. */
+  List<PrematureDone> prematureDones() {
+    NavigableSet<Integer> used = new TreeSet<>();
+    starts.forEach(start -> used.add(start.seq()));
+    Map<Integer, Call> highestByServer = new HashMap<>();
+    Map<Integer, Call> repeatByServer = new HashMap<>();
+    List<PrematureDone> found = new ArrayList<>();
+    for (Call done : dones) {
+      Call highest = highestByServer.get(done.peer());
+      int covered = highest == null ? -1 : highest.seq();
+      if (done.seq() > covered) {
+        Call repeat = repeatByServer.remove(done.peer());
+        Stream.concat(Stream.of(done.seq()), used.subSet(covered + 1, done.seq()).stream())
+            .filter(
+                seq ->
+                    isUndecided(seq, done.t()) || done.id() < firstChanceToLearn(done.peer(), seq))
+            .findFirst()
+            .ifPresent(seq -> found.add(new PrematureDone(done, seq, repeat)));
+        highestByServer.put(done.peer(), done);
+      } else if (highest != null && done.seq() == covered) {
+        repeatByServer.put(done.peer(), done);
+      }
+    }
+    return found;
+  }
+
+  private int firstChanceToLearn(int server, int seq) {
+    return firstChanceToLearn.getOrDefault(List.of(server, seq), Integer.MAX_VALUE);
   }
 
   private void recordChanceToLearn(int server, int seq, TraceEvent event) {
     firstChanceToLearn.putIfAbsent(List.of(server, seq), event.id());
   }
 
-  /**
-   * Returns the call of {@code done} by which the server gave up an instance before it could have
-   * learned the decision. Returns null if there is none, or if its peer had not yet forgotten the
-   * instance at the time of the reply.
-   */
-  @Nullable Call doneBeforeLearning(Reply reply, int seq) {
-    int learnableFrom =
-        firstChanceToLearn.getOrDefault(List.of(reply.from(), seq), Integer.MAX_VALUE);
-    boolean hadForgotten =
-        mins.stream()
-            .filter(min -> min.peer() == reply.from() && min.id() < reply.id())
-            .anyMatch(min -> min.number() > seq);
-    if (!hadForgotten) {
-      return null;
-    }
-    return callsBefore(reply, dones, done -> done.seq() >= seq && done.id() < learnableFrom)
-        .findFirst()
-        .orElse(null);
-  }
-
   /** The first report of each decision, in the order of the instances. */
-  Collection<Result> decisions() {
-    return Collections.unmodifiableCollection(chosen.values());
+  NavigableMap<Integer, Result> decisions() {
+    return Collections.unmodifiableNavigableMap(chosen);
   }
 
   /** The decision of an instance, or null if none was known at that time. */
@@ -106,15 +160,37 @@ final class PaxosCallLog {
     return decision != null && decision.t() <= time ? decision : null;
   }
 
-  /** The servers' calls of done. */
-  List<Call> dones() {
-    return Collections.unmodifiableList(dones);
+  /** The servers' calls of start. */
+  List<Call> starts() {
+    return Collections.unmodifiableList(starts);
+  }
+
+  /** The decisions that contain an operation with these identifying fields, the lowest first. */
+  Stream<Result> decisionsWith(List<Object> idFields) {
+    if (decisionsByPart.isEmpty()) {
+      for (Result decision : chosen.values()) {
+        matcher(decision.value())
+            .parts()
+            .forEach(
+                part ->
+                    decisionsByPart.computeIfAbsent(part, any -> new ArrayList<>()).add(decision));
+      }
+    }
+    return idFields.stream()
+        .map(field -> decisionsByPart.getOrDefault(String.valueOf(field), List.of()))
+        .min(Comparator.comparingInt(List::size))
+        .orElseThrow()
+        .stream()
+        .filter(decision -> containsOperation(decision.value(), idFields));
+  }
+
+  OperationMatcher matcher(@Nullable Value value) {
+    return matchers.computeIfAbsent(value, OperationMatcher::new);
   }
 
   /** True if a proposed or chosen value contains the operation with these identifying fields. */
   boolean containsOperation(@Nullable Value value, List<Object> idFields) {
-    return value != null
-        && matchers.computeIfAbsent(value, OperationMatcher::new).matches(idFields);
+    return matcher(value).matches(idFields);
   }
 
   /** The last call of start by which a server proposed an operation before it replied, or null. */

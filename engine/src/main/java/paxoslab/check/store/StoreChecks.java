@@ -9,21 +9,26 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.KvResult;
+import paxoslab.check.store.PaxosCallLog.PrematureDone;
 import paxoslab.history.ClientOperation;
 import paxoslab.history.ClientResultChecks;
 import paxoslab.history.KeyValueStore;
 import paxoslab.history.KeyValueStore.Op;
 import paxoslab.history.KeyVerdict;
+import paxoslab.history.Model;
 import paxoslab.history.Operation;
+import paxoslab.history.OperationText;
 import paxoslab.history.SearchLimits;
 import paxoslab.rules.Cause;
 import paxoslab.rules.StoreRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
+import paxoslab.trace.Summary;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
@@ -43,7 +48,7 @@ import paxoslab.wire.Value;
  * mistakes that {@link WrongReadExplainer} and {@link EarlyReplies} recognize.
  */
 public final class StoreChecks extends ClientResultChecks {
-  private final int servers;
+
   private final Consumer<Finding> sink;
   private final List<ClientOperation> completed = new ArrayList<>();
 
@@ -71,9 +76,8 @@ public final class StoreChecks extends ClientResultChecks {
         StoreRules.KV_ONCE,
         StoreRules.KV_LINEARIZABLE,
         SearchLimits.DEFAULT.withMeter(meter));
-    this.servers = header.peers();
-    this.log = new PaxosCallLog(run);
-    this.earlyReplies = new EarlyReplies(header, run, log);
+    this.log = new PaxosCallLog(header.peers(), run);
+    this.earlyReplies = new EarlyReplies(header, log);
     this.index = new StoreOperationIndex(log);
     this.explainer = new WrongReadExplainer(this, index, log);
     this.sink = sink;
@@ -86,7 +90,7 @@ public final class StoreChecks extends ClientResultChecks {
 
   public void on(TraceEvent event) {
     log.on(event);
-    earlyReplies.on(event);
+
     ClientOperation finished = add(event); // Non-null if the event completes an operation.
     if (finished != null) {
       completed.add(finished);
@@ -98,32 +102,10 @@ public final class StoreChecks extends ClientResultChecks {
     }
   }
 
-  /**
-   * Reads a finished run without reporting violations, so that {@link #decisionsOf} can be called.
-   */
-  public static StoreChecks forFinishedRun(Header header, List<TraceEvent> run) {
-    StoreChecks store = new StoreChecks(header, new RunIndex(run), finding -> {}, work -> {});
-    run.forEach(store::on);
-    store.indexOperations();
-    return store;
-  }
-
-  /** The first report of each instance that chose the operation which begins at a call. */
-  public List<Result> decisionsOf(TraceEvent call) {
-    return operations().stream()
-        .filter(operation -> operation.call().equals(call))
-        .flatMap(operation -> index.decisionsOf(operation).stream())
-        .toList();
-  }
-
-  private void indexOperations() {
-    completed.forEach(index::add);
-    operations().stream().filter(operation -> !operation.isComplete()).forEach(index::add);
-  }
-
   /** Checks that the results are linearizable. Call it after the last event. */
   public void end() {
-    indexOperations();
+    completed.forEach(index::add);
+    operations().stream().filter(operation -> !operation.isComplete()).forEach(index::add);
     // Look for a repeated append only if a result is wrong, because a string may also appear twice
     // in a correct one: "a", "b" and "ab" make "abab".
     checkResults().map(wrong -> findRepeatedAppend().orElse(wrong)).ifPresent(sink);
@@ -132,8 +114,12 @@ public final class StoreChecks extends ClientResultChecks {
   /** Converts an operation for the linearizability check, as it stood at the given event. */
   @Override
   protected Operation historyEntry(ClientOperation operation, int event) {
+    return historyEntry(header, operation, event);
+  }
+
+  static Operation historyEntry(Header header, ClientOperation operation, int event) {
     boolean isPending = !operation.isCompleteBy(event);
-    int clientIndex = operation.call().peer() - servers;
+    int clientIndex = operation.call().peer() - header.peers();
     return KeyValueStore.operation(
             clientIndex,
             kindOf(operation),
@@ -193,7 +179,7 @@ public final class StoreChecks extends ClientResultChecks {
         .because(sends.isEmpty() ? Cause.NOBODY_ASKED.id() : null);
   }
 
-  private static boolean isDoneReply(Reply reply) {
+  static boolean isDoneReply(Reply reply) {
     return Messages.result(reply.msg()) == KvResult.DONE;
   }
 
@@ -213,7 +199,8 @@ public final class StoreChecks extends ClientResultChecks {
             && occursTwice(stringValue(write), stringValue(read))
             && index.hasUniqueValue(write)) {
           return Optional.of(
-              repetitionViolation(write, read, "contains that write more than once"));
+              repetitionViolation(
+                  write, read, "It contains %s more than once".formatted(describe(write))));
         }
       }
     }
@@ -275,12 +262,108 @@ public final class StoreChecks extends ClientResultChecks {
   }
 
   /**
-   * Adds to a violation the first cause that applies. The bug may also be in the reply to an
-   * earlier operation on the key, which only this get exposes.
+   * The value that the log's order gives, or else the one after a valid order of the earlier
+   * operations. Either counts only if the history would be linearizable with it.
+   */
+  @Override
+  protected ExpectedResults expectedResults(
+      KeyVerdict.NotLinearizable failure, ClientOperation get) {
+    StringBuilder inOrder = new StringBuilder();
+    for (Operation earlier : failure.prefix()) {
+      Model.Effect effect = KeyValueStore.MODEL.effect(earlier);
+      if (effect == Model.Effect.RESETS) {
+        inOrder.setLength(0);
+      }
+      inOrder.append(effect == Model.Effect.READS ? "" : KeyValueStore.text(earlier));
+    }
+    Optional<String> inLog = ChosenWrites.before(get, index).map(ChosenWrites::expectedValue);
+    boolean isSequential = hasSequentialWrites(get);
+    if (!isSequential && inLog.equals(Optional.of(stringValue(get)))) {
+      return ExpectedResults.UNKNOWN; // An earlier get may have been the wrong one.
+    }
+    return Stream.concat(inLog.stream(), Stream.of(inOrder.toString()))
+        .distinct()
+        .filter(value -> isCorrectValue(get, value))
+        .findFirst()
+        .map(
+            value ->
+                new ExpectedResults(
+                    List.of(
+                        OperationText.contrastedWith(new Value.Text(value), get.result().value())),
+                    inLog.equals(Optional.of(value)) || isSequential))
+        .orElse(ExpectedResults.UNKNOWN);
+  }
+
+  private boolean isCorrectValue(ClientOperation get, String value) {
+    return isLinearizableWithResult(get, get, new Value.Text(value));
+  }
+
+  /** True if no two of the get and the earlier writes to its key overlap in time. */
+  private boolean hasSequentialWrites(ClientOperation get) {
+    List<ClientOperation> inOrder =
+        index.onSameKey(get).stream()
+            .filter(
+                other -> other == get || (!isRead(other) && other.call().id() < get.result().id()))
+            .sorted(Comparator.comparingInt(other -> other.call().id()))
+            .toList();
+    return IntStream.range(1, inOrder.size())
+        .allMatch(i -> inOrder.get(i - 1).isCompleteBy(inOrder.get(i).call().id()));
+  }
+
+  /**
+   * States the returned and the expected value, and then the first cause that applies. Without a
+   * cause, the log's own facts follow.
    */
   @Override
   protected Finding addCause(Finding finding, ClientOperation wrongRead) {
-    Finding violation = withLastWrite(finding, wrongRead);
+    String result = describeResult(wrongRead);
+    // Without an expected value, only the history shows why this one is wrong.
+    Finding stated =
+        knowsExpectedResult(wrongRead)
+            ? finding.saying(result + ".").with(Summary.NONE).headed(result)
+            : finding;
+    Finding violation = withLastWrite(stated, wrongRead);
+    StoreFacts facts = new StoreFacts(header, index);
+    List<ClientOperation> suspects = new ArrayList<>(List.of(wrongRead));
+    index.onSameKey(wrongRead).stream()
+        .filter(other -> finding.evidence().contains(other.call().id()))
+        .forEach(suspects::add);
+    return facts
+        .blameReusedId(violation, suspects)
+        .orElseGet(() -> addServersCause(violation, wrongRead, facts));
+  }
+
+  private Finding addServersCause(Finding violation, ClientOperation wrongRead, StoreFacts facts) {
+    List<PrematureDone> dones =
+        log.prematureDones().stream().filter(done -> done.call().id() < violation.at()).toList();
+    Optional<Finding> doneTooHigh =
+        dones.stream()
+            .filter(done -> done.unknownSeq() == done.call().seq())
+            .findFirst()
+            .flatMap(
+                done ->
+                    WrongReadExplainer.withReason(
+                        violation, done.call(), facts.describe(done), Cause.SERVER_DONE_EARLY));
+    Finding withSkip =
+        dones.isEmpty()
+            ? violation
+            : violation
+                .followedBy(facts.describe(dones.get(0)))
+                .alsoShownBy(Stream.of(dones.get(0).call().id()));
+    return explainer
+        .explainAlteredReply(violation, wrongRead)
+        .or(() -> doneTooHigh)
+        .or(() -> findWrongReply(withSkip, wrongRead))
+        .orElseGet(
+            () ->
+                ChosenWrites.before(wrongRead, index)
+                    .filter(writes -> isCorrectValue(wrongRead, writes.expectedValue()))
+                    .map(writes -> facts.addDecisiveWrite(withSkip, wrongRead, writes))
+                    .orElse(withSkip));
+  }
+
+  /** The bug may also be in the reply to an earlier operation, which only this get exposes. */
+  private Optional<Finding> findWrongReply(Finding violation, ClientOperation wrongRead) {
     int resultId = wrongRead.result().id();
     List<ClientOperation> others =
         index.onSameKey(wrongRead).stream()
@@ -294,13 +377,10 @@ public final class StoreChecks extends ClientResultChecks {
     List<ClientOperation> readsInEvidence =
         others.stream()
             .filter(other -> isRead(other) && other.isCompleteBy(resultId))
-            .filter(read -> finding.evidence().contains(read.result().id()))
+            .filter(read -> violation.evidence().contains(read.result().id()))
             .toList();
     return explainer
-        .explainAlteredReply(violation, wrongRead)
-        .or(() -> earlyReplies.explainEarlyDone(violation, wrongRead.result()))
-        .or(() -> explainer.explainUnlearnedWrite(violation, wrongRead, others))
-        .or(() -> explainer.explainMixUp(violation, wrongRead))
+        .explainMixUp(violation, wrongRead)
         .or(() -> firstCause(completedWrites, write -> explainer.explainMixUp(violation, write)))
         .or(() -> firstCause(completedWrites, write -> explainEarlyReply(violation, write)))
         .or(() -> explainer.explainMissingWrite(violation, wrongRead, others))
@@ -308,8 +388,7 @@ public final class StoreChecks extends ClientResultChecks {
             () ->
                 firstCause(
                     readsInEvidence,
-                    read -> explainer.explainMissingWrite(violation, read, others)))
-        .orElse(violation);
+                    read -> explainer.explainMissingWrite(violation, read, others)));
   }
 
   private static Optional<Finding> firstCause(

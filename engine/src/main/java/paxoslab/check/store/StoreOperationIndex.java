@@ -1,12 +1,21 @@
 package paxoslab.check.store;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import paxoslab.check.store.OperationProgress.Stage;
+import paxoslab.history.ClientLog;
 import paxoslab.history.ClientOperation;
+import paxoslab.trace.Header;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
 
 /**
@@ -16,8 +25,13 @@ import paxoslab.trace.TraceEvent.Result;
  *
  * <p>Lookups are cached, so use this class only once the run is over.
  */
-final class StoreOperationIndex {
-  private final PaxosCallLog log;
+public final class StoreOperationIndex {
+  final PaxosCallLog log;
+  private final List<ClientOperation> operations = new ArrayList<>();
+
+  /** By the opId and the client id of their first request. */
+  private final Map<List<Object>, List<ClientOperation>> byOpId = new HashMap<>();
+
   private final Map<String, List<ClientOperation>> byKey = new LinkedHashMap<>();
   private final Map<ClientOperation, List<Result>> decisionsByOperation = new HashMap<>();
 
@@ -25,28 +39,54 @@ final class StoreOperationIndex {
     this.log = log;
   }
 
+  /** Indexes a run that is over or paused. */
+  public static StoreOperationIndex of(Header header, List<TraceEvent> events) {
+    PaxosCallLog log = new PaxosCallLog(header.peers(), new RunIndex(events));
+    events.forEach(log::on);
+    StoreOperationIndex index = new StoreOperationIndex(log);
+    ClientLog.operationsIn(events).forEach(index::add);
+    return index;
+  }
+
+  public List<ClientOperation> operations() {
+    return Collections.unmodifiableList(operations);
+  }
+
+  /** The operation that a client is waiting for. */
+  public Optional<ClientOperation> pendingOperationOf(int client) {
+    return operations.stream()
+        .filter(operation -> operation.call().peer() == client && !operation.isComplete())
+        .reduce((earlier, later) -> later);
+  }
+
+  /** The first report of each decision, by instance. */
+  public NavigableMap<Integer, Result> decisions() {
+    return log.decisions();
+  }
+
   void add(ClientOperation operation) {
+    operations.add(operation);
+    if (!operation.sends().isEmpty()) {
+      byOpId
+          .computeIfAbsent(idFields(operation).subList(0, 2), any -> new ArrayList<>())
+          .add(operation);
+    }
     byKey.computeIfAbsent(StoreChecks.key(operation), key -> new ArrayList<>()).add(operation);
   }
 
   /** Returns all operations on this operation's key, including itself. */
-  List<ClientOperation> onSameKey(ClientOperation operation) {
+  public List<ClientOperation> onSameKey(ClientOperation operation) {
     return byKey.getOrDefault(StoreChecks.key(operation), List.of());
   }
 
   /** Returns the decision of each instance that chose this operation, the lowest instance first. */
-  List<Result> decisionsOf(ClientOperation operation) {
+  public List<Result> decisionsOf(ClientOperation operation) {
     return decisionsByOperation.computeIfAbsent(operation, this::findDecisions);
   }
 
   private List<Result> findDecisions(ClientOperation operation) {
     if (!hasDuplicateId(operation)) {
-      List<Result> matchedById =
-          decisionsWithAny(
-              operation.sends().stream()
-                  .map(send -> OperationMatcher.idFields(send.msg()))
-                  .distinct()
-                  .toList());
+      List<Result> matchedById = decisionsWithAny(allIdFields(operation));
       if (!matchedById.isEmpty()) {
         return matchedById;
       }
@@ -59,13 +99,76 @@ final class StoreOperationIndex {
         List.of(List.of(StoreChecks.key(operation), StoreChecks.stringValue(operation))));
   }
 
-  private List<Result> decisionsWithAny(List<List<Object>> fieldLists) {
-    return log.decisions().stream()
-        .filter(
-            decision ->
-                fieldLists.stream()
-                    .anyMatch(fields -> log.containsOperation(decision.value(), fields)))
+  private static List<List<Object>> allIdFields(ClientOperation operation) {
+    return operation.sends().stream()
+        .map(send -> OperationMatcher.idFields(send.msg()))
+        .distinct()
         .toList();
+  }
+
+  private List<Result> decisionsWithAny(List<List<Object>> fieldLists) {
+    return fieldLists.stream()
+        .flatMap(log::decisionsWith)
+        .distinct()
+        .sorted(Comparator.comparingInt(Result::seq))
+        .toList();
+  }
+
+  /** The operation's position in a decision, which may be a batch; -1 if its ids aren't there. */
+  int positionIn(Result decision, ClientOperation operation) {
+    return operation.sends().isEmpty()
+        ? -1
+        : log.matcher(decision.value()).positionOf(idFields(operation));
+  }
+
+  /** How far an operation has come. */
+  public OperationProgress progressOf(ClientOperation operation) {
+    List<List<Object>> ids = allIdFields(operation);
+    List<Call> laterStarts =
+        log.starts().stream().filter(start -> start.id() > operation.call().id()).toList();
+    List<Call> proposals =
+        laterStarts.stream()
+            .filter(start -> ids.stream().anyMatch(id -> log.containsOperation(start.value(), id)))
+            .toList();
+    Stage stage;
+    if (!decisionsOf(operation).isEmpty()) {
+      stage = Stage.CHOSEN;
+    } else if (operation.arrivals().isEmpty()) {
+      stage = Stage.UNDELIVERED;
+    } else if (hasDuplicateId(operation)) {
+      stage = Stage.UNKNOWN;
+    } else if (proposals.isEmpty()) {
+      stage = laterStarts.isEmpty() || isRecognizable(operation) ? Stage.UNPROPOSED : Stage.UNKNOWN;
+    } else {
+      boolean mayBeChosen =
+          proposals.stream()
+              .anyMatch(
+                  start ->
+                      !decisions().containsKey(start.seq())
+                          && !log.isUndecided(start.seq(), Long.MAX_VALUE));
+      stage = mayBeChosen ? Stage.UNLEARNED : Stage.UNCHOSEN;
+    }
+    return new OperationProgress(
+        operation,
+        stage,
+        decisionsOf(operation),
+        proposals.isEmpty() ? null : proposals.get(proposals.size() - 1));
+  }
+
+  /** True if the ids of another operation of this type are found in the log. */
+  private boolean isRecognizable(ClientOperation operation) {
+    return operations.stream()
+        .filter(other -> other.call().op().equals(operation.call().op()))
+        .anyMatch(other -> !decisionsWithAny(allIdFields(other)).isEmpty());
+  }
+
+  /** The other operations whose first request has the same client id and opId. */
+  List<ClientOperation> withSameOpId(ClientOperation operation) {
+    return operation.sends().isEmpty()
+        ? List.of()
+        : byOpId.getOrDefault(idFields(operation).subList(0, 2), List.of()).stream()
+            .filter(other -> other != operation)
+            .toList();
   }
 
   /**
@@ -80,10 +183,8 @@ final class StoreOperationIndex {
 
   /** True if another operation has the same ids and key, so that a proposal could be either one. */
   boolean hasDuplicateId(ClientOperation operation) {
-    return !operation.sends().isEmpty()
-        && onSameKey(operation).stream()
-            .filter(other -> other != operation && !other.sends().isEmpty())
-            .anyMatch(other -> idFields(other).equals(idFields(operation)));
+    return withSameOpId(operation).stream()
+        .anyMatch(other -> idFields(other).equals(idFields(operation)));
   }
 
   /**

@@ -22,9 +22,9 @@ import paxoslab.wire.Value;
  * {@code done} for the instances that it has applied. This class compares those calls with the
  * decisions and replies.
  *
- * <p>Each {@code explain} method tests for one family of bugs. It returns the violation with the
- * cause put first, as in "s1 answered c0's get(k) op 2, but instance 4 had chosen c1's get(k) op 2.
- * Then …", or empty if the run doesn't show that bug. The parameter {@code others} holds the other
+ * <p>Each {@code explain} method tests for one family of bugs. It returns the violation with a
+ * further sentence, such as "s1 answered c0's get(k) op 2, but instance 4 had chosen c1's get(k) op
+ * 2", or empty if the run doesn't show that bug. The parameter {@code others} holds the other
  * operations on the key that were called before the wrong get completed.
  *
  * <p>A {@link Finding} is immutable: {@code at} returns a copy with another event and blamed node,
@@ -109,31 +109,6 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
             .distinct()
             .sorted()
             .toList());
-  }
-
-  /** Explains the violation if the get's server called done for a write that it had not learned. */
-  Optional<Finding> explainUnlearnedWrite(
-      Finding finding, ClientOperation get, List<ClientOperation> others) {
-    Reply reply = StoreChecks.completingReply(get);
-    if (reply == null) {
-      return Optional.empty();
-    }
-    for (ClientOperation write : others) {
-      if (StoreChecks.isRead(write) || write.sends().isEmpty()) {
-        continue;
-      }
-      Result decision = decisionsKnownAt(reply, write).stream().findFirst().orElse(null);
-      Call done = decision == null ? null : log.doneBeforeLearning(reply, decision.seq());
-      if (decision != null && done != null) {
-        String text =
-            "%s called done(%d) before it had learned the operation chosen in instance %d: %s";
-        text =
-            text.formatted(
-                store.serverName(reply), done.seq(), decision.seq(), store.describeWithOpId(write));
-        return withReason(finding, done, text, Cause.SERVER_DONE_EARLY, decision);
-      }
-    }
-    return Optional.empty();
   }
 
   /** Returns the decisions for an operation that some peer had reported by the time of a reply. */
@@ -323,32 +298,23 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
     return texts.stream().filter(text -> text.endsWith(suffix)).findFirst().orElse(null);
   }
 
-  /** Prefixes the violation with its reason, and adds the event that shows this reason. */
+  /** Appends the reason to the violation, and adds the event that shows this reason. */
   static Optional<Finding> withReason(
       Finding finding,
       TraceEvent causeEvent,
       String reason,
       Cause cause,
       TraceEvent... moreEvidence) {
-    String text = "%s. Then %s".formatted(reason, finding.text());
-    return Optional.of(
-        attributeTo(
-            causeEvent,
-            finding.extended(text, new Finding.Step(causeEvent.id(), reason)).headed(reason),
-            cause,
-            moreEvidence));
-  }
-
-  /** Points the violation at the peer and the line of the event that shows its cause. */
-  static Finding attributeTo(
-      TraceEvent causeEvent, Finding finding, Cause cause, TraceEvent... moreEvidence) {
+    Finding explained =
+        finding.withSteps(new Finding.Step(causeEvent.id(), reason)).followedBy(reason);
     List<Integer> evidence =
         finding.evidenceWith(
             Stream.concat(Stream.of(causeEvent), Stream.of(moreEvidence)).map(TraceEvent::id));
-    return finding
-        .at(finding.at(), causeEvent.peer())
-        .shownBy(evidence, causeEvent.at())
-        .because(cause.id())
-        .marking(List.of(causeEvent.id(), finding.at()));
+    return Optional.of(
+        explained
+            .at(finding.at(), causeEvent.peer())
+            .shownBy(evidence, causeEvent.at())
+            .because(cause.id())
+            .marking(List.of(causeEvent.id(), finding.at())));
   }
 }

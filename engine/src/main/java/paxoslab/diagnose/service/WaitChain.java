@@ -120,7 +120,10 @@ public final class WaitChain {
     String headline;
     if (rejects) {
       long micros = handlingMicros(call);
-      headline = nodes.name(server) + " rejects " + request;
+      headline =
+          nodes.name(server)
+              + (nodes.isPaxosStore() ? " replies RETRY to " : " rejects ")
+              + request;
       headline += micros == 0 ? " immediately" : " after waiting " + VirtualTime.format(micros);
     } else {
       headline =
@@ -224,11 +227,11 @@ public final class WaitChain {
     peerCalls.forEach(call -> lastByMethod.put(call.op(), call));
     evidence.addAll(lastByMethod.values());
     Call start = lastByMethod.get("start");
-    if (start != null) {
+    if (start != null && VirtualTime.isLongAgo(start.t(), operation.nowMicros())) {
       sentences.add(
           "%s has proposed nothing since start(%d) at %s"
               .formatted(nodes.name(server), start.seq(), VirtualTime.format(start.t())));
-    } else if (nodes.isPaxosStore()) {
+    } else if (start == null && nodes.isPaxosStore()) {
       sentences.add(nodes.name(server) + " has never called start");
     }
     for (StalledTask task : tasks) {

@@ -71,7 +71,11 @@ final class PeerDisk implements Disk {
   @Override
   @SuppressWarnings("unchecked")
   public <T> T read(String name, T otherwise) {
-    dropLine();
+    if (node.probes.followsReads()) {
+      node.effects.add(new Effect.DiskRead(folder + name, line()));
+    } else {
+      dropLine();
+    }
     node.effects.usage.countReads(1);
     Value value = contents.get(folder + name);
     return value == null ? otherwise : (T) Objects.requireNonNull(node.marshal.toObject(value));

@@ -20,6 +20,8 @@ final class Probes {
   /** The first instance for which the server's calls of status are recorded as effects. */
   private int firstFollowedSeq = Integer.MAX_VALUE;
 
+  private boolean followsReads;
+
   /** Set once the present turn was cut short. */
   private Effect.@Nullable Stopped stoppedAt;
 
@@ -40,6 +42,8 @@ final class Probes {
       probe = new Probe(Probe.Kind.INVERT, invert.condition());
     } else if (stimulus instanceof Stimulus.Deny deny) {
       probe = new Probe(Probe.Kind.DENY, deny.answer());
+    } else if (stimulus instanceof Stimulus.FollowReads) {
+      followsReads = true;
     } else if (stimulus instanceof Stimulus.Follow follow) {
       firstFollowedSeq = follow.seq();
     } else if (stimulus instanceof Stimulus.Seek seek) {
@@ -53,6 +57,10 @@ final class Probes {
 
   boolean follows(int seq) {
     return seq >= firstFollowedSeq;
+  }
+
+  boolean followsReads() {
+    return followsReads;
   }
 
   boolean hasStopped() {

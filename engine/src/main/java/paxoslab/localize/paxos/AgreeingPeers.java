@@ -23,6 +23,7 @@ import paxoslab.host.IsolatedPeer.Turn;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.PeerReplay;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
@@ -49,7 +50,7 @@ final class AgreeingPeers implements Iterator<Turn> {
   private final List<List<Effect>> effects;
   private final List<Turn> recorded;
   private final String key;
-  private final Map<Integer, Value> decisions;
+  private final Map<Integer, Result> decisions;
 
   /** The simulated inputs that are still to be supplied, by time. */
   private final PriorityQueue<Turn> agenda =
@@ -79,7 +80,7 @@ final class AgreeingPeers implements Iterator<Turn> {
       List<List<Effect>> effects,
       List<Turn> recorded,
       String key,
-      Map<Integer, Value> decisions) {
+      Map<Integer, Result> decisions) {
     this.server = server;
     this.effects = effects;
     this.recorded = recorded;
@@ -133,6 +134,8 @@ final class AgreeingPeers implements Iterator<Turn> {
   private void reactTo(Effect effect) {
     if (effect instanceof Effect.SetTimer set) {
       schedule(set.micros(), new Stimulus.TimerFired(set.timer()));
+    } else if (effect instanceof Effect.DiskSync sync) {
+      schedule(REPLY_MICROS, new Stimulus.TimerFired(sync.timer()));
     } else if (effect instanceof Effect.SendRequest call && call.to() == server) {
       int delivery = FIRST_SELF_DELIVERY_ID + selfCalls.size();
       selfCalls.put(delivery, call.call());
@@ -154,7 +157,8 @@ final class AgreeingPeers implements Iterator<Turn> {
 
   private Record okReply(Request<?> request) {
     if (request instanceof PrepareArgs prepare) {
-      Value chosen = decisions.get(prepare.seq());
+      Result decision = decisions.get(prepare.seq());
+      Value chosen = decision == null ? null : decision.value();
       int ballot = chosen == null ? TraceEvent.NONE : Math.max(0, prepare.n() - 1);
       return new PrepareReply(true, prepare.n(), ballot, chosen);
     }

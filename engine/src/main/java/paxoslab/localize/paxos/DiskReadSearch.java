@@ -1,11 +1,15 @@
 package paxoslab.localize.paxos;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
@@ -15,69 +19,112 @@ import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.FailedRun;
 import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Cause;
+import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Place;
 import paxoslab.wire.Value;
 
 /**
- * Finds the line at which a restarted Paxos peer reads a disk record whose content it then fails to
- * remember, such as a vote or the argument of a {@code done} call. If the record holds the lost
- * data, the read is more likely to be wrong than the write.
+ * The records that the blamed node read from its disk after its last restart. A trace has no reads,
+ * so they come from a replay.
  *
- * <p>A trace doesn't record reads, so the replay changes the record's type to make the reading line
- * fail.
+ * @param reads by record, its first read, unless the node had changed the record since the restart
  */
-public record DiskReadSearch(FailedRun run) {
-  /**
-   * Returns the violation with the reading line, or with a remark that the peer never uses the
-   * record. Empty if the record doesn't hold the lost data.
-   */
-  public Optional<Finding> explain() {
-    PeerReplay peer = run.blamedNodeReplay();
+public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> reads) {
+  /** The most missing records that are tested as the reason for a lower {@code min()}. */
+  private static final int MAX_MISSING = 5;
+
+  /** A read, and the event that began its turn. */
+  record Read(int event, @Nullable String line) {}
+
+  /** Empty unless the node restarted from its disk after the violation's evidence begins. */
+  public static Optional<DiskReadSearch> of(FailedRun run) {
+    Finding finding = run.finding;
     // A missed deadline's event may precede the restart.
-    int end = run.finding.evidence().stream().reduce(run.finding.at(), Math::max);
-    int lastTurn = peer.turnBefore(end + 1);
-    int restartTurn =
-        IntStream.rangeClosed(0, lastTurn)
-            .filter(turn -> peer.inputOf(turn).stimulus() instanceof Stimulus.Restart)
-            .max()
-            .orElse(-1);
-    if (restartTurn < 0) {
-      return Optional.empty();
-    }
-    Stimulus.Restart restartStimulus = (Stimulus.Restart) peer.inputOf(restartTurn).stimulus();
-    return evidence(Disk.class, restartTurn)
-        .filter(write -> write.op() == TraceEvent.DiskOp.WRITE)
-        .flatMap(write -> Stream.ofNullable(write.name()))
-        .findFirst()
-        .filter(
-            name ->
-                restartStimulus.disk().containsKey(name)
-                    && holdsLostData(restartStimulus.disk().get(name), restartTurn))
-        .flatMap(name -> locateRead(name, restartStimulus, restartTurn, lastTurn));
+    int end = finding.evidence().stream().reduce(finding.at(), Math::max) + 1;
+    int begin = finding.evidence().stream().reduce(finding.at(), Math::min);
+    return run.index
+        .eventsBefore(end, Restart.class)
+        .filter(restart -> restart.peer() == finding.peer() && !restart.memory())
+        .filter(restart -> restart.id() >= begin)
+        .reduce((earlier, later) -> later)
+        .map(restart -> new DiskReadSearch(run, restart, replayReads(run, restart, end)));
   }
 
-  /** The blamed peer's evidence events before a {@linkplain paxoslab.host.Host turn}. */
-  private <T extends TraceEvent> Stream<T> evidence(Class<T> type, int turn) {
+  private static Map<String, Read> replayReads(FailedRun run, Restart restart, int end) {
+    PeerReplay node = run.blamedNodeReplay();
+    int restartTurn = node.turnStartedBy(restart.id());
+    int lastTurn = node.turnBefore(end);
+    List<List<Effect>> effects =
+        node.replay(node.turnsWithChange(new Stimulus.FollowReads(), restartTurn, lastTurn));
+    Map<String, Read> reads = new LinkedHashMap<>();
+    Set<String> changed = new HashSet<>();
+    for (int turn = restartTurn; turn <= lastTurn; turn++) {
+      for (Effect effect : effects.get(turn + 1)) { // The inserted turn shifts the others by one.
+        if (effect instanceof Effect.DiskWrite write) {
+          changed.add(write.name());
+        } else if (effect instanceof Effect.DiskRead read && !changed.contains(read.name())) {
+          reads.putIfAbsent(read.name(), new Read(node.inputOf(turn).event(), read.at()));
+        }
+      }
+    }
+    return reads;
+  }
+
+  /** Returns the violation with the names of the records, which the report lists. */
+  public Finding addReadsTo(Finding finding) {
+    return finding.with(
+        finding
+            .facts()
+            .withRecovery(new Facts.Recovery(restart.id(), List.copyOf(reads.keySet()))));
+  }
+
+  /**
+   * Explains why a Paxos peer lacks a vote or a done number, although the record in the evidence
+   * holds it. Empty if that record doesn't hold it.
+   */
+  public Optional<Finding> explain() {
+    Map<String, Value> disk = restartStimulus().disk();
+    Optional<Result> min =
+        evidenceBeforeRestart(Result.class).filter(result -> result.op().equals("min")).findFirst();
+    return min.flatMap(this::findUnwrittenDoneNumber)
+        .or(
+            () ->
+                evidenceBeforeRestart(Disk.class)
+                    .filter(write -> write.op() == TraceEvent.DiskOp.WRITE)
+                    .flatMap(write -> Stream.ofNullable(write.name()))
+                    .findFirst()
+                    .filter(name -> disk.containsKey(name) && holdsLostData(disk.get(name), min))
+                    .map(name -> reads.containsKey(name) ? blameRead(name) : describeUnread(name)));
+  }
+
+  private int restartTurn() {
+    return run.blamedNodeReplay().turnStartedBy(restart.id());
+  }
+
+  private Stimulus.Restart restartStimulus() {
+    return (Stimulus.Restart) run.blamedNodeReplay().inputOf(restartTurn()).stimulus();
+  }
+
+  private <T extends TraceEvent> Stream<T> evidenceBeforeRestart(Class<T> type) {
     return run.index
-        .eventsBefore(run.blamedNodeReplay().inputOf(turn).event(), type)
-        .filter(event -> event.peer() == run.finding.peer())
+        .eventsBefore(restart.id(), type)
+        .filter(event -> event.peer() == restart.peer())
         .filter(event -> run.finding.evidence().contains(event.id()));
   }
 
-  private boolean holdsLostData(Value record, int restartTurn) {
-    Optional<Result> min =
-        evidence(Result.class, restartTurn).filter(result -> result.op().equals("min")).findFirst();
+  private boolean holdsLostData(Value record, Optional<Result> min) {
     if (min.isPresent()) {
       return record.contains(new Value.Scalar(min.get().number() - 1));
     }
     Request<?> request =
-        evidence(Reply.class, restartTurn)
+        evidenceBeforeRestart(Reply.class)
             .reduce((earlier, later) -> later)
             .flatMap(run.index::request)
             .map(TraceEvent.Send::msg)
@@ -91,53 +138,88 @@ public record DiskReadSearch(FailedRun run) {
         && (!(request instanceof AcceptArgs accept) || record.contains((Value) accept.v()));
   }
 
-  private Optional<Finding> locateRead(
-      String name, Stimulus.Restart restartStimulus, int restartTurn, int lastTurn) {
-    Map<String, Value> disk = new HashMap<>(restartStimulus.disk());
-    disk.put(name, new Value.Scalar(true));
-    List<IsolatedPeer.Turn> replay = run.blamedNodeReplay().turnsUpTo(lastTurn);
-    long now = replay.get(restartTurn).nowMicros();
-    replay.set(
-        restartTurn,
-        new IsolatedPeer.Turn(now, new Stimulus.Restart(disk, restartStimulus.watched())));
-    List<List<Effect>> turns = run.blamedNodeReplay().replayUntilFault(replay);
-    if (turns.equals(
-        run.blamedNodeReplay().replayUntilFault(run.blamedNodeReplay().turnsUpTo(lastTurn)))) {
-      return Optional.of(
-          describeUnusedRecord(name, run.blamedNodeReplay().inputOf(restartTurn).event()));
-    }
-    int event = run.blamedNodeReplay().inputOf(turns.size() - 1).event();
-    return turns.get(turns.size() - 1).stream()
-        .flatMap(effect -> effect instanceof Effect.Fault f ? f.stack().stream() : Stream.empty())
+  /** Finds a missing record with which the peer's {@code min()} would have survived the crash. */
+  private Optional<Finding> findUnwrittenDoneNumber(Result min) {
+    Set<String> written = new HashSet<>();
+    run.index
+        .eventsBefore(restart.id(), Disk.class)
+        .filter(disk -> disk.peer() == restart.peer())
+        .forEach(disk -> written.add(disk.name()));
+    return reads.keySet().stream()
+        .filter(name -> !written.contains(name))
+        .limit(MAX_MISSING)
+        .filter(name -> restoresMinWith(name, min.number()) && !restoresMinWith(null, min.number()))
         .findFirst()
-        .filter(line -> event != TraceEvent.NONE)
-        .map(line -> blameRead(name, event, Place.withoutMethod(line)));
+        .map(name -> describeUnwritten(name, min));
   }
 
-  private Finding blameRead(String name, int event, String line) {
-    String step = "%s read %s from its disk".formatted(run.index.name(run.finding.peer()), name);
-    return run.finding
-        .withSteps(new Finding.Step(event, step).blamed(true))
-        .shownBy(FailedRun.mergeEventIds(run.finding.evidence(), event), run.finding.where())
-        .blaming(line);
+  private boolean restoresMinWith(@Nullable String doneRecord, int min) {
+    Map<String, Value> disk = new HashMap<>(restartStimulus().disk());
+    if (doneRecord != null) {
+      disk.put(doneRecord, new Value.Scalar(min - 1));
+    }
+    List<IsolatedPeer.Turn> turns = run.blamedNodeReplay().turnsUpTo(restartTurn() - 1);
+    int first = turns.size();
+    turns.add(new IsolatedPeer.Turn(restart.t(), new Stimulus.Restart(disk, List.of())));
+    turns.add(new IsolatedPeer.Turn(restart.t(), new Stimulus.Ask(Stimulus.Scope.EVERYTHING)));
+    return run.blamedNodeReplay().replayUntilFault(turns).stream()
+        .skip(first)
+        .flatMap(List::stream)
+        .anyMatch(
+            e -> e instanceof Effect.NumberIs is && is.op().equals("min") && is.number() >= min);
   }
 
-  /**
-   * Reports that the peer ignored the record. A missing read has no line, so the report shows the
-   * line of the violating event.
-   */
-  private Finding describeUnusedRecord(String name, int restartEvent) {
-    String peer = run.index.name(run.finding.peer());
+  /** The records that the peer did write are correct, so they leave the evidence. */
+  private Finding describeUnwritten(String name, Result min) {
+    Finding finding = run.finding;
+    List<Integer> writes = evidenceBeforeRestart(Disk.class).map(Disk::id).toList();
+    String fact = "%s read %s after its restart, but had never written it".formatted(peer(), name);
+    List<Finding.Step> steps = new ArrayList<>(finding.steps());
+    steps.removeIf(step -> writes.contains(step.event()));
+    steps.add(
+        new Finding.Step(
+                restart.id(), "%s read %s, which it had never written".formatted(peer(), name))
+            .blamed(true));
     String text =
-        "The record %s survived the crash, but %s did not read it back, or ignored it: a replay with other data in that record behaves the same"
-            .formatted(name, peer);
-    String step = "%s restarted, and did not use %s on its disk".formatted(peer, name);
+        "%s. So its min() fell below %d. Then %s".formatted(fact, min.number(), finding.symptom());
+    List<Integer> evidence = new ArrayList<>(finding.evidenceWith(Stream.of(restart.id())));
+    evidence.removeAll(writes);
+    return finding
+        .saying(text, steps)
+        .shownBy(evidence, lineOfRead(name))
+        .blaming(lineOfRead(name))
+        .because(Cause.UNWRITTEN.id());
+  }
+
+  private @Nullable String lineOfRead(String name) {
+    return Optional.ofNullable(reads.get(name))
+        .map(Read::line)
+        .map(Place::withoutMethod)
+        .orElse(null);
+  }
+
+  /** The record holds the lost data, so the read is more likely to be wrong than the write. */
+  private Finding blameRead(String name) {
+    int event = reads.getOrDefault(name, new Read(restart.id(), null)).event();
+    int shownAt = event == TraceEvent.NONE ? restart.id() : event;
+    String step = "%s read %s from its disk".formatted(peer(), name);
     return run.finding
-        .withSteps(new Finding.Step(restartEvent, step))
-        .followedBy(text)
-        .shownBy(
-            FailedRun.mergeEventIds(run.finding.evidence(), restartEvent),
-            run.index.event(run.finding.at()).map(TraceEvent::at).orElse(null))
+        .withSteps(new Finding.Step(shownAt, step).blamed(true))
+        .alsoShownBy(Stream.of(shownAt))
+        .blaming(lineOfRead(name));
+  }
+
+  /** A missing read has no line, so the report shows the line of the violating event. */
+  private Finding describeUnread(String name) {
+    String fact = "%s did not read %s after its restart".formatted(peer(), name);
+    return run.finding
+        .withSteps(new Finding.Step(restart.id(), fact))
+        .followedBy("That record survived the crash, but " + fact)
+        .shownBy(run.finding.evidenceWith(Stream.of(restart.id())), run.violatingEvent.at())
         .because(Cause.RECORD_UNREAD.id());
+  }
+
+  private String peer() {
+    return run.index.name(restart.peer());
   }
 }

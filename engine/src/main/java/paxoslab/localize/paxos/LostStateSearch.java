@@ -88,7 +88,7 @@ public final class LostStateSearch {
     Reply earlierVote = isWrongRejection() ? null : contradictedVote(wrongReply).orElse(null);
     int replyTurn = peer.turnStartedBy(wrongReply.cause());
     // Search from the vote that the reply contradicts, or else from the peer's creation.
-    int firstTurn = earlierVote == null ? 0 : peer.turnStartedBy(earlierVote.cause());
+    int firstTurn = earlierVote == null ? 0 : peer.turnBefore(earlierVote.id());
     if (probe == null || firstTurn < 0 || firstTurn >= replyTurn) {
       return Optional.empty();
     }
@@ -328,17 +328,36 @@ public final class LostStateSearch {
       return new LossText(caption + eventReference(event), caption);
     } else if (loss.cause() == Cause.STATE_UNSTORED) {
       return new LossText(
-          "In a replay, it already replies this way right after event %d".formatted(event),
-          "In a replay, %s already gives the wrong reply right after this step".formatted(name));
+          "It would have replied the same right after event %d".formatted(event),
+          "%s would have given the wrong reply right after this step".formatted(name));
     } else if (isWrongRejection()) {
       return new LossText(
-          "In a replay, %s begins to reject that request at event %d, %s"
-              .formatted(name, event, when),
-          "In a replay, %s begins to reject that request at this step, %s".formatted(name, when));
+          "%s would have rejected that request from event %d on, %s".formatted(name, event, when),
+          "%s would have rejected that request from this step on, %s".formatted(name, when));
     }
-    return new LossText(
-        "It lost that state " + when + eventReference(event),
-        "%s lost that state %s".formatted(name, when));
+    return describeLowerPromise(event)
+        .map(fall -> new LossText(fall + eventReference(event), fall))
+        .orElse(
+            new LossText(
+                "It lost that state " + when + eventReference(event),
+                "%s lost that state %s".formatted(name, when)));
+  }
+
+  /** Describes the event if the acceptor promises a lower ballot there than in its earlier vote. */
+  private Optional<String> describeLowerPromise(int event) {
+    if (!(run.violatingEvent instanceof Reply wrongReply)
+        || !(index.event(event).orElse(null) instanceof Reply reply && Messages.isYes(reply.msg()))
+        || !(index.request(reply).orElseThrow().msg() instanceof PrepareArgs lower)) {
+      return Optional.empty();
+    }
+    return contradictedVote(wrongReply)
+        .flatMap(index::request)
+        .map(TraceEvent.Send::msg)
+        .filter(vote -> Messages.seq(vote) == lower.seq() && Messages.ballot(vote) > lower.n())
+        .map(
+            vote ->
+                "%s's promise fell from %d to %d"
+                    .formatted(index.name(reply.from()), Messages.ballot(vote), lower.n()));
   }
 
   private static String eventReference(int event) {
@@ -346,12 +365,17 @@ public final class LostStateSearch {
   }
 
   /**
-   * The id of the reply to a delivery, if it was sent in the same turn. The report has one row for
-   * both, under that id.
+   * The id of the reply that follows a delivery or a sync, if it was sent in the same turn. The
+   * report has one row for both, under that id.
    */
   private Optional<Integer> immediateReplyTo(int delivery) {
-    return index
-        .replyToDelivery(delivery)
+    boolean isSync = index.event(delivery).orElse(null) instanceof TraceEvent.Disk;
+    return (isSync
+            ? index
+                .eventsBefore(finding.at(), Reply.class)
+                .filter(reply -> reply.id() > delivery && reply.peer() == finding.peer())
+                .findFirst()
+            : index.replyToDelivery(delivery))
         .map(TraceEvent::id)
         .filter(id -> id < finding.at() && peer.turnBefore(id) == peer.turnStartedBy(delivery));
   }

@@ -1,11 +1,13 @@
 package paxoslab.localize.paxos;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
+import paxoslab.check.store.ChosenWrites;
+import paxoslab.check.store.ChosenWrites.Write;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.diagnose.StoreText;
 import paxoslab.diagnose.TraceIndex;
@@ -13,16 +15,12 @@ import paxoslab.host.Effect;
 import paxoslab.host.Effect.PeerCalled;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
-import paxoslab.localize.paxos.ChosenOperations.Write;
 import paxoslab.localize.replay.FailedRun;
 import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Result;
-import paxoslab.wire.Brief;
 import paxoslab.wire.Place;
-import paxoslab.wire.Value;
 
 /**
  * Finds the line at which a server of the Paxos-based key-value store applied a chosen write
@@ -39,8 +37,8 @@ import paxoslab.wire.Value;
  *   <li>It applied the write with the wrong effect.
  * </ol>
  *
- * <p>The expected values come from the log of decisions, {@code get.chosen()}. A write is
- * <i>miscounted</i> if its text occurs too often or too seldom in the server's value.
+ * <p>The expected values come from the log of decisions. A write is <i>miscounted</i> if its text
+ * occurs too often or too seldom in the server's value.
  *
  * @param get the get that returned a wrong value
  * @param suspect the write that may have been misapplied
@@ -50,6 +48,7 @@ import paxoslab.wire.Value;
 public record MisappliedOperation(
     TraceIndex index,
     WrongGet get,
+    ChosenWrites log,
     Write suspect,
     PeerReplay server,
     List<List<PeerCalled>> reads) {
@@ -77,15 +76,15 @@ public record MisappliedOperation(
   private static Optional<Finding> locate(FailedRun run, WrongGet get) {
     Finding finding = run.finding;
     PeerReplay server = run.replay(get.reply().from());
-    ChosenOperations chosen = get.chosen();
-    if (!chosen.knowsValue() || get.returned().equals(chosen.expectedValue())) {
+    ChosenWrites chosen = ChosenWrites.before(get.operation(), get.store()).orElse(null);
+    if (chosen == null || get.returned().equals(chosen.expectedValue())) {
       return Optional.empty();
     }
     List<List<PeerCalled>> reads =
         new ServerReplay(server).statusCallsByTurn(server.turnBefore(get.reply().id()));
     for (Write write : chosen.writesOccurringTooOften(get.returned())) {
       Optional<Finding> found =
-          new MisappliedOperation(run.index, get, write, server, reads)
+          new MisappliedOperation(run.index, get, chosen, write, server, reads)
               .explainAppliedTwice(finding);
       if (found.isPresent()) {
         return found;
@@ -93,14 +92,15 @@ public record MisappliedOperation(
     }
     for (Write write : chosen.suspectWrites(get.returned(), finding.evidence())) {
       Optional<Finding> found =
-          new MisappliedOperation(run.index, get, write, server, reads)
+          new MisappliedOperation(run.index, get, chosen, write, server, reads)
               .explainSkippedOrDuplicate(finding);
       if (found.isPresent()) {
         return found;
       }
     }
     for (Write write : chosen.effectiveWrites().stream().limit(MAX_WRITES).toList()) {
-      MisappliedOperation search = new MisappliedOperation(run.index, get, write, server, reads);
+      MisappliedOperation search =
+          new MisappliedOperation(run.index, get, chosen, write, server, reads);
       if (search.isValueWrongAfterWrite()) {
         return search.explainWrongEffect(finding);
       }
@@ -131,7 +131,7 @@ public record MisappliedOperation(
    * duplicate. Blames a condition whose inversion brings the value closer to the correct one.
    */
   private Optional<Finding> explainMishandledDecision(Finding finding, int turn) {
-    if (get.chosen().valueAfter(suspect.seq()).equals(valueAfter(turn))) {
+    if (log.valueAfter(suspect.seq()).equals(valueAfter(turn))) {
       return Optional.empty(); // Its store was correct then, and went wrong later.
     }
     int error = occurrenceError(server.turnsUpTo(turn));
@@ -162,30 +162,11 @@ public record MisappliedOperation(
   private Finding describeMishandledDecision(Finding finding, int turn, String line) {
     Cause cause = suspect.isRepeated() ? Cause.APPLIED_AGAIN : Cause.WRITE_LEFT_OUT;
     Finding blamed = withLine(finding, readStep(turn, suspect.seq()), line, cause);
-    if (isAlreadyExplained(finding)) {
-      return blamed;
-    }
-    String template =
-        suspect.isRepeated()
-            ? "%s applied %s again in instance %d"
-            : "In a replay, %s's value lacks %s after it has read that decision in instance %d";
-    return blamed.followedBy(template.formatted(serverName(), describeSuspect(), suspect.seq()));
-  }
-
-  /** True if the violation already has a cause whose evidence includes this write's decision. */
-  private boolean isAlreadyExplained(Finding finding) {
-    return finding.cause() != null
-        && finding.evidence().stream()
-            .flatMap(id -> index.event(id).stream())
-            .anyMatch(
-                event ->
-                    event instanceof Result result
-                        && !result.isStores()
-                        && result.seq() == suspect.seq());
-  }
-
-  private String describeSuspect() {
-    return StoreText.request(suspect.operation().sends().get(0).msg());
+    String write = StoreText.request(suspect.operation().sends().get(0).msg());
+    return suspect.isRepeated()
+        ? blamed.followedBy(
+            "%s applied %s again in instance %d".formatted(serverName(), write, suspect.seq()))
+        : blamed;
   }
 
   /** Detects a write that was chosen once, but whose decision the server read and applied again. */
@@ -203,7 +184,7 @@ public record MisappliedOperation(
     String line =
         reads.get(turn).stream().filter(this::readsSuspectsDecision).findFirst().orElseThrow().at();
     String text =
-        "%s had read the decision of instance %d more than once, at %s"
+        "%s's status(%d) returned CHOSEN more than once, at %s"
             .formatted(serverName(), suspect.seq(), line);
     return withLine(finding, readStep(turn, suspect.seq()), line, Cause.APPLIED_TWICE)
         .followedBy(text);
@@ -221,12 +202,12 @@ public record MisappliedOperation(
     }
     String value = valueAfter(turn);
     // The value may already include later writes that the server proposed itself.
-    String expected = get.chosen().valueAfter(suspect.seq());
+    String expected = log.valueAfter(suspect.seq());
     if (value == null || value.startsWith(expected)) {
       return false;
     }
     boolean beginsWithLaterWrite =
-        get.chosen().effectiveWrites().stream()
+        log.effectiveWrites().stream()
             .filter(later -> later.seq() > suspect.seq())
             .map(later -> StoreChecks.stringValue(later.operation()))
             .anyMatch(text -> !text.isEmpty() && value.startsWith(text));
@@ -236,23 +217,10 @@ public record MisappliedOperation(
   /** Handles a write that was applied with the wrong effect, so that no condition is to blame. */
   private Optional<Finding> explainWrongEffect(Finding finding) {
     int turn = firstTurnReadingDecision(suspect.seq());
-    Value actual = new Value.Text(Objects.requireNonNull(valueAfter(turn)));
-    Value expected = new Value.Text(get.chosen().valueAfter(suspect.seq()));
-    // Abbreviate each value so that its difference from the other stays visible.
-    String actualText = Brief.beside(actual, expected);
-    String expectedText = Brief.beside(expected, actual);
-    String text =
-        "In a replay, a get at %s returns %s instead of %s once %1$s has read the decision on %s."
-            + " In the run, %s";
-    // This replaces the violation's text, and quotes the original (its symptom) at the end.
-    Finding described =
-        finding.saying(
-            text.formatted(
-                serverName(), actualText, expectedText, describeSuspect(), finding.symptom()));
+
     return lineOfWrite(turn)
         .map(
-            line ->
-                withLine(described, readStep(turn, suspect.seq()), line, Cause.WRITE_MISAPPLIED));
+            line -> withLine(finding, readStep(turn, suspect.seq()), line, Cause.WRITE_MISAPPLIED));
   }
 
   /**
@@ -260,7 +228,7 @@ public record MisappliedOperation(
    * status} call that doesn't also run when the server applies the get.
    */
   private Optional<String> lineOfWrite(int turn) {
-    int getTurn = firstTurnReadingDecision(get.chosen().instanceOf(get.operation()));
+    int getTurn = firstTurnReadingDecision(log.getInstance());
     if (getTurn <= turn || getTurn > MAX_TURN) {
       return Optional.empty();
     }
@@ -312,7 +280,7 @@ public record MisappliedOperation(
    * began the turn.
    */
   private Finding.Step readStep(int turn, int seq) {
-    String text = "%s read the decision of instance %d".formatted(serverName(), seq);
+    String text = "%s's status(%d) returned CHOSEN".formatted(serverName(), seq);
     return new Finding.Step(server.inputOf(turn).event(), text);
   }
 
@@ -326,11 +294,10 @@ public record MisappliedOperation(
             .at(finding.at(), get.reply().from())
             .withSteps(step.blamed(true))
             .because(cause.id());
+    List<Integer> evidence = finding.evidenceWith(Stream.of(suspect.operation().call().id()));
     return step.event() == TraceEvent.NONE
-        ? explained.shownBy(finding.evidence(), line).withNote(line, step.text())
-        : explained
-            .shownBy(FailedRun.mergeEventIds(finding.evidence(), step.event()), line)
-            .blaming(line);
+        ? explained.shownBy(evidence, line).withNote(line, step.text())
+        : explained.shownBy(FailedRun.mergeEventIds(evidence, step.event()), line).blaming(line);
   }
 
   private String serverName() {
@@ -348,7 +315,7 @@ public record MisappliedOperation(
    */
   private int occurrenceError(List<IsolatedPeer.Turn> turns) {
     String value = valueAfter(turns);
-    return value == null ? UNKNOWN : get.chosen().occurrenceError(suspect, value);
+    return value == null ? UNKNOWN : Math.abs(log.extraOccurrences(suspect, value));
   }
 
   private @Nullable String valueAfter(int turn) {
@@ -357,7 +324,7 @@ public record MisappliedOperation(
 
   private @Nullable String valueAfter(List<IsolatedPeer.Turn> turns) {
     return new ServerReplay(server)
-        .valueOf(get.key(), turns, get.chosen().decisionsUpTo(suspect.seq()));
+        .valueOf(get.key(), turns, get.store().decisions().headMap(suspect.seq(), true));
   }
 
   private boolean readsSuspectAs(PeerCalled read, Fate fate) {

@@ -103,7 +103,7 @@ public final class WrongDecisionSearch {
     }
     return withEvidence(finding, peer.inputOf(restartTurn).event())
         .followedBy(
-            "In a replay without %s's restart, that doesn't happen"
+            "That would not have happened without %s's restart"
                 .formatted(run.index.name(status.peer())))
         .because(Cause.RESTORED_WRONG.id());
   }

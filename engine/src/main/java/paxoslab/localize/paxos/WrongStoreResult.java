@@ -6,9 +6,7 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.api.KvResult;
-import paxoslab.check.store.OperationMatcher;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.diagnose.StoreText;
 import paxoslab.diagnose.TraceIndex;
@@ -19,7 +17,6 @@ import paxoslab.localize.replay.FailedRun;
 import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
-import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
@@ -136,99 +133,33 @@ public final class WrongStoreResult {
 
   private Optional<Finding> findUnchosen(WrongGet get) {
     Stream<ClientOperation> missingWrites =
-        get.allOperations().stream()
+        get.store().onSameKey(get.operation()).stream()
             .filter(operation -> !StoreChecks.isRead(operation))
-            .filter(write -> StoreChecks.key(write).equals(get.key()))
             .filter(write -> write.isCompleteBy(get.operation().call().id()))
             .filter(write -> !get.returned().contains(StoreChecks.stringValue(write)))
             .sorted(Comparator.comparing(write -> -write.result().id()));
-    // If none of a client's operations is recognized in the log, a missing one proves nothing.
     return Stream.concat(Stream.of(get.operation()), missingWrites)
-        .filter(
-            operation ->
-                !get.chosen().contains(operation)
-                    && get.chosen().recognizesClient(operation.call().peer()))
+        .filter(operation -> get.store().progressOf(operation).isNeverChosen())
         .findFirst()
-        .flatMap(operation -> explainUnchosen(operation, get));
+        .map(StoreChecks::completingReply)
+        .flatMap(done -> conditionThatAllowsDone(done).map(line -> blameUnchosenDone(done, line)));
   }
 
-  /**
-   * Blames the client if it reused the operation's opId, and otherwise the server that replied
-   * DONE.
-   */
-  private Optional<Finding> explainUnchosen(ClientOperation operation, WrongGet get) {
-    Reply done = StoreChecks.completingReply(operation);
-    if (done == null) {
-      return Optional.empty();
-    }
+  private Finding blameUnchosenDone(Reply done, String line) {
     Send request = index.request(done).orElseThrow();
-    String server = index.name(done.from());
-    String operationText = index.name(request.from()) + "'s " + StoreText.request(request.msg());
-    Optional<Send> withSameOpId =
-        get.allOperations().stream()
-            .filter(other -> !other.call().equals(operation.call()))
-            .flatMap(other -> other.sends().stream().limit(1))
-            .filter(send -> send.id() < finding.at() && hasSameClientAndOpId(send, request))
-            .min(Comparator.comparingInt(send -> Math.abs(send.id() - request.id())));
-    if (withSameOpId.isPresent()) {
-      Send other = withSameOpId.get();
-      return Optional.of(
-          other.id() < request.id()
-              ? describeReusedOpId(other, request)
-              : describeReusedOpId(request, other));
-    }
-    if (!get.chosen().lacks(operation)) {
-      return Optional.empty(); // A decision matches it ambiguously, so it may have been chosen.
-    }
-    return conditionThatAllowsDone(done)
-        .map(
-            line ->
-                blame(
-                        "%s replied DONE to %s, although no reported decision contains it. Then %s"
-                            .formatted(server, operationText, finding.symptom()),
-                        done,
-                        Cause.WRITE_LEFT_OUT,
-                        Place.withoutMethod(line),
-                        request)
-                    .withNote(line, ALLOWS_DONE));
-  }
-
-  private Finding describeReusedOpId(Send earlier, Send later) {
-    String headline =
-        "%s gave %s and %s the same opId"
+    String text =
+        "%s replied DONE to %s's %s, which was never chosen"
             .formatted(
-                index.name(later.from()),
-                StoreText.request(earlier.msg()),
-                StoreText.request(later.msg()));
-    String text = headline + ". Then " + finding.symptom();
-    return blame(text, later, Cause.NUMBER_REUSED, later.at(), earlier)
-        .headed(headline, index.name(later.from()) + " gave two operations the same opId");
-  }
-
-  private static boolean hasSameClientAndOpId(Send request, Send other) {
-    // The first two parts of a request are its opId and its client id.
-    return request.from() == other.from()
-        && OperationMatcher.idFields(request.msg())
-            .subList(0, 2)
-            .equals(OperationMatcher.idFields(other.msg()).subList(0, 2));
-  }
-
-  /**
-   * Returns the violation with a new text, cause and line. It blames the node of {@code
-   * blamedEvent} and highlights that event. Both events join the evidence.
-   */
-  private Finding blame(
-      String text,
-      TraceEvent blamedEvent,
-      Cause cause,
-      @Nullable String line,
-      TraceEvent relatedEvent) {
+                index.name(done.from()),
+                index.name(request.from()),
+                StoreText.request(request.msg()));
     return finding
-        .saying(text)
-        .at(finding.at(), blamedEvent.peer())
+        .followedBy(text)
+        .at(finding.at(), done.from())
         .shownBy(
-            FailedRun.mergeEventIds(finding.evidence(), blamedEvent.id(), relatedEvent.id()), line)
-        .because(cause.id())
-        .marking(List.of(blamedEvent.id(), finding.at()));
+            finding.evidenceWith(Stream.of(done.id(), request.id())), Place.withoutMethod(line))
+        .because(Cause.WRITE_LEFT_OUT.id())
+        .marking(List.of(done.id(), finding.at()))
+        .withNote(line, ALLOWS_DONE);
   }
 }

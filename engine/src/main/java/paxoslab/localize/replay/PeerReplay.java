@@ -52,6 +52,9 @@ public final class PeerReplay {
   /** The most lines that are examined individually in one turn. */
   private static final int MAX_LINES = 200;
 
+  /** The most syncs that a probe request may wait for. */
+  private static final int MAX_PROBE_SYNCS = 4;
+
   private final ReplayableRun run;
   private final int peer;
 
@@ -101,12 +104,37 @@ public final class PeerReplay {
     List<IsolatedPeer.Turn> turns = new ArrayList<>(before);
     turns.add(
         new IsolatedPeer.Turn(nowMicros, new Stimulus.Deliver(PROBE_DELIVERY_ID, probe.request())));
-    return lastTurnEffects(turns).stream()
+    int probeTurn = turns.size() - 1;
+    // A peer with a disk replies only once the syncs that the probe causes have ended.
+    List<List<Effect>> effects =
+        run.replayAlone(
+            peer,
+            past ->
+                Stream.concat(
+                        turns.stream(),
+                        IntStream.range(0, MAX_PROBE_SYNCS)
+                            .boxed()
+                            .flatMap(any -> endOfLastSync(past, nowMicros).stream()))
+                    .iterator());
+    return effects.stream()
+        .skip(probeTurn)
+        .flatMap(List::stream)
         .anyMatch(
             effect ->
                 effect instanceof Effect.SendReply reply
                     && reply.delivery() == PROBE_DELIVERY_ID
                     && probe.replyMatcher().test(reply.reply()));
+  }
+
+  private static Optional<IsolatedPeer.Turn> endOfLastSync(
+      List<List<Effect>> past, long nowMicros) {
+    return past.get(past.size() - 1).stream()
+        .filter(Effect.DiskSync.class::isInstance)
+        .findFirst()
+        .map(
+            sync ->
+                new IsolatedPeer.Turn(
+                    nowMicros, new Stimulus.TimerFired(((Effect.DiskSync) sync).timer())));
   }
 
   /**

@@ -43,8 +43,8 @@ class StoreChecksTest {
               assertThat(finding.evidence()).contains(0, first, second, got);
               assertThat(finding.text())
                   .isEqualTo(
-                      "Results are as if c0's append(k, \"(a)\") took effect more than once: c1's get(k) contains"
-                          + " that write more than once. c0 sent append(k, \"(a)\") 2 times.");
+                      "c1's get(k) returned \"(a)(a)\", expected \"(a)\"."
+                          + " It contains c0's append(k, \"(a)\") more than once. c0 sent append(k, \"(a)\") 2 times.");
             });
   }
 
@@ -96,8 +96,8 @@ class StoreChecksTest {
             finding -> {
               assertThat(finding.text())
                   .isEqualTo(
-                      "Results are as if c0's append(k, \"(a)\") took effect more than once: c1's get(k) returned"
-                          + " \"new(a)\". c0 sent append(k, \"(a)\") once, and the network delivered it"
+                      "c1's get(k) returned \"new(a)\", expected \"new\". Executing c0's append(k, \"(a)\")"
+                          + " more than once would give that result. c0 sent append(k, \"(a)\") once, and the network delivered it"
                           + " 2 times; it was chosen in instances 0 and 2. Before that get,"
                           + " c0's put(k, \"new\") had completed.");
               assertThat(finding.evidence()).contains(first, second);
@@ -266,9 +266,8 @@ class StoreChecksTest {
               assertThat(finding.peer()).isEqualTo(C1);
               assertThat(finding.where()).isEqualTo("KvServer.java:70");
               assertThat(finding.evidence()).contains(0, 1, reply, got);
-              assertThat(finding.text())
-                  .startsWith("get(k) returned \"\"")
-                  .contains("put(k, \"new\") had completed");
+              assertThat(finding.text()).startsWith("c1's get(k) returned \"\", expected \"new\"");
+              assertThat(finding.facts().expected()).containsExactly("\"new\"");
             });
   }
 

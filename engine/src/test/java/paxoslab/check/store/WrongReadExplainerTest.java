@@ -47,7 +47,7 @@ class WrongReadExplainerTest {
 
     expect(
         "answers-another",
-        "s1 answered c1's get(k) op 2, but instance 1 had chosen c0's append(k, \"(b)\") op 2. Then",
+        "s1 answered c1's get(k) op 2, but instance 1 had chosen c0's append(k, \"(b)\") op 2.",
         "Apply.java:9");
   }
 
@@ -62,7 +62,7 @@ class WrongReadExplainerTest {
     answers(asked, 1, new GetReply(KvResult.DONE, ""));
 
     expect(null, "get(k) returned", "KvServer.java:5");
-    assertThat(history()).containsSubsequence("instance 2", "c1's get", "instance 4", "again");
+    assertThat(history()).containsSubsequence("instance 2", "get", "instance 4", "again");
   }
 
   @Test
@@ -77,7 +77,7 @@ class WrongReadExplainerTest {
     expect(
         "append-as-put",
         "To execute c1's append(k, \"(b)\") op 1, s1 proposed a put of \"(b)\", which overwrote"
-            + " \"(a)\". Then",
+            + " \"(a)\".",
         "KvServer.java:5");
   }
 
@@ -89,7 +89,7 @@ class WrongReadExplainerTest {
     expect(
         "write-lost",
         "s0 called done(0), but its reply to the get doesn't reflect the operation chosen in"
-            + " instance 0: c0's append(k, \"(a)\") op 1. Then",
+            + " instance 0: c0's append(k, \"(a)\") op 1.",
         "Apply.java:9");
   }
 
@@ -106,8 +106,7 @@ class WrongReadExplainerTest {
 
     expect(
         "server-done-early",
-        "s1 called done(0) before it had learned the operation chosen in instance 0: c0's append(k,"
-            + " \"(a)\") op 1. Then",
+        "s1 called done(0) without knowing the decision of instance 0",
         "Apply.java:9");
   }
 
@@ -164,7 +163,7 @@ class WrongReadExplainerTest {
     expect(
         "local-read",
         "s1 answered c1's get(k) op 1 immediately, without the operation chosen in"
-            + " instance 0: c0's append(k, \"(a)\") op 1. Then",
+            + " instance 0: c0's append(k, \"(a)\") op 1.",
         "KvServer.java:5");
   }
 
@@ -197,7 +196,7 @@ class WrongReadExplainerTest {
     expect(
         "local-read",
         "s1 answered c0's get(k) op 2 immediately, without the operation chosen in"
-            + " instance 1: c0's append(k, \"(a)\") op 1. Then get(k) returned \"(p)(a)\"",
+            + " instance 1: c0's append(k, \"(a)\") op 1.",
         "KvServer.java:5");
   }
 
@@ -214,7 +213,7 @@ class WrongReadExplainerTest {
     expect(
         "read-too-soon",
         "s1's reply to c1's get(k) op 1, which was chosen in instance 1, doesn't reflect the"
-            + " operation chosen in instance 0: c0's append(k, \"(a)\") op 1. Then",
+            + " operation chosen in instance 0: c0's append(k, \"(a)\") op 1.",
         "KvServer.java:5");
   }
 
@@ -237,8 +236,7 @@ class WrongReadExplainerTest {
     events.remove(id() - 1);
     add(TraceEvent.Result.ofStore(id(), now, C0, "get", 0, new Value.Text(""), NONE));
 
-    expect(
-        "done-ignored", "s0 replied \"(a)\" to c0's get(k) op 2. Then get(k) returned \"\"", null);
+    expect("done-ignored", "s0 replied \"(a)\" to c0's get(k) op 2.", null);
   }
 
   @Test
@@ -247,7 +245,7 @@ class WrongReadExplainerTest {
     answers(calls(C1, new AppendArgs("k", "(b)", "c0", 1), 0), 0, new AppendReply(KvResult.DONE));
     get(C0, 2, "(a)", 0, 1);
 
-    expect(null, "get(k) returned", "KvServer.java:5");
+    expect("number-reused", "have the same clientId and opId", null);
   }
 
   @Test
@@ -284,7 +282,7 @@ class WrongReadExplainerTest {
         .singleElement()
         .satisfies(
             finding -> {
-              assertThat(finding.text()).startsWith(text);
+              assertThat(finding.text()).matches("(c\\d's )?get\\(k\\) returned .*").contains(text);
               assertThat(finding.cause()).isEqualTo(cause);
               assertThat(finding.where()).isEqualTo(where);
             });

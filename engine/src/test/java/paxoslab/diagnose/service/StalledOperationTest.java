@@ -17,6 +17,9 @@ import paxoslab.api.AppendArgs;
 import paxoslab.api.AppendReply;
 import paxoslab.api.Fate;
 import paxoslab.api.KvResult;
+import paxoslab.check.store.OperationProgress;
+import paxoslab.check.store.OperationProgress.Stage;
+import paxoslab.check.store.StoreOperationIndex;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.TaskSnapshot;
@@ -54,28 +57,25 @@ class StalledOperationTest {
   }
 
   @Test
-  void operationProposedInManyInstancesIsDiagnosed() {
+  void progressFollowsAnOperationThroughTheLog() {
     calls();
-    for (int seq = 0; seq < 20; seq++) {
-      asks(seq % 3);
-      start(seq % 3, seq, "append k a c0 1");
-      after(500);
-      assertThat(RepeatedProposals.detect(events, HEADER).map(Diagnosis::cause))
-          .isNotEqualTo(Optional.of(Cause.PROPOSED_IN_MANY));
-    }
-    chosen(2, 0, "append k a c0 1");
-    asks(1);
-    start(1, 20, "append k a c0 1");
+    assertThat(progress().stage()).isEqualTo(Stage.UNDELIVERED);
+    asks(0);
+    assertThat(progress().stage()).isEqualTo(Stage.UNPROPOSED);
+    start(0, 0, "an encoding without ids");
+    assertThat(progress().stage()).isEqualTo(Stage.UNKNOWN);
+    start(0, 1, "append k a c0 1");
+    assertThat(progress().stage()).isEqualTo(Stage.UNCHOSEN);
+    chosen(2, 1, "append k a c0 1");
+    chosen(2, 3, "append k a c0 1");
 
-    assertThat(RepeatedProposals.detect(events, HEADER))
-        .hasValueSatisfying(
-            why -> {
-              assertThat(why.text())
-                  .isEqualTo(
-                      "the servers have proposed c0's append(k, \"a\") op 1 in at least 21 instances; at least 1 had"
-                          + " chosen it when s1 proposed it once more in instance 20");
-              assertThat(why.evidence()).hasSize(3).endsWith(events.size() - 1);
-            });
+    assertThat(progress().stage()).isEqualTo(Stage.CHOSEN);
+    assertThat(progress().decisions()).extracting(TraceEvent.Result::seq).containsExactly(1, 3);
+  }
+
+  private OperationProgress progress() {
+    StoreOperationIndex store = StoreOperationIndex.of(HEADER, events);
+    return store.progressOf(store.pendingOperationOf(C0).orElseThrow());
   }
 
   @Test

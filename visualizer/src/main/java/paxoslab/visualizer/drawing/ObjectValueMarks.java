@@ -97,7 +97,7 @@ final class ObjectValueMarks extends DiagramPainter {
     } else if (history.repeatedWrite().isPresent()
         || Operations.of(timeline).all().stream()
             .noneMatch(operation -> operation.isWrong(timeline))) {
-      return "implied " + name;
+      return "computed " + name;
     }
     // Concurrent operations may allow other values as well.
     boolean isUnique = history.isSequential(timeline) || violation.facts().expected().size() == 1;

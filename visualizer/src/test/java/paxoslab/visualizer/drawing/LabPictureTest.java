@@ -158,7 +158,7 @@ class LabPictureTest {
         .as("where the duplicate arrives")
         .isEqualTo(run.lastOfStep(13));
     assertThat(texts(draw(run)))
-        .contains("implied value", "13", "14", "opId 1")
+        .contains("computed value", "13", "14", "opId 1")
         .anyMatch(text -> text.startsWith("as if add(5) "))
         .doesNotContain("should be");
     assertThat(texts(draw(run, 12))).doesNotContain("13", "14");

@@ -73,7 +73,7 @@ public final class ServerStores {
 
   /** A word for the values, which a buggy server may not have. Nobody expects a repeated write. */
   public String origin() {
-    return repeatedWrites.isEmpty() ? "expected" : "implied";
+    return repeatedWrites.isEmpty() ? "expected" : "computed";
   }
 
   /** The indexes of the events at which a server learns a decision, with their messages. */

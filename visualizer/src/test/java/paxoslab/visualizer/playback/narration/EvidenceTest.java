@@ -197,11 +197,10 @@ class EvidenceTest {
     Map<String, String> verdicts =
         Map.of(
             "docs/gallery/03-why-promises", "Two values were reported as chosen",
-            "docs/gallery/16-stale-get", "c1 read \"\", which isn't linearizable",
+            "docs/gallery/16-stale-get", "c1 read \"\" instead of \"a\"",
             "docs/gallery/18-early-reply", "p1 didn't report what it had accepted",
             "labs/backup/gallery/split-brain", "Stale read: c0 got 5 instead of 6",
-            "labs/counter/gallery/late-copy",
-                "Results are as if c0's add(5) took effect more than once");
+            "labs/counter/gallery/late-copy", "c1 got 14 instead of 9");
     for (Map.Entry<String, String> expected : verdicts.entrySet()) {
       Path file = ProjectRoot.ofProcess().resolve(expected.getKey() + ".jsonl");
       Trace trace = TraceFile.open(file).trace();

@@ -1,21 +1,21 @@
-package paxoslab.localize.paxos;
+package paxoslab.check.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.trace.TraceEvent.NONE;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.AppendArgs;
 import paxoslab.api.Fate;
 import paxoslab.api.GetArgs;
 import paxoslab.api.Request;
-import paxoslab.history.ClientLog;
-import paxoslab.history.ClientOperation;
+import paxoslab.check.TraceBuilder;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
-class ChosenOperationsTest {
+class ChosenWritesTest {
   private final List<TraceEvent> events = new ArrayList<>();
 
   @Test
@@ -24,13 +24,7 @@ class ChosenOperationsTest {
     call(2, "append", "(b)", new AppendArgs("k", "(b)", "c1", 1));
     call(3, "get", "", new GetArgs("k", "c2", 1));
     choose(0, "c1", "c0", "c2");
-    List<ClientOperation> all = ClientLog.operationsIn(events);
-
-    ChosenOperations chosen = new ChosenOperations(all.get(2), all, events);
-
-    assertThat(all).allMatch(chosen::contains);
-    assertThat(chosen.knowsValue()).isTrue();
-    assertThat(chosen.expectedValue()).isEqualTo("(b)(a)");
+    assertThat(writesBeforeLastOperation().map(ChosenWrites::expectedValue)).contains("(b)(a)");
   }
 
   @Test
@@ -41,12 +35,25 @@ class ChosenOperationsTest {
     choose(0, "same");
     choose(1, "same");
     choose(2, "c2");
-    List<ClientOperation> all = ClientLog.operationsIn(events);
+    assertThat(writesBeforeLastOperation()).isEmpty();
+  }
 
-    ChosenOperations chosen = new ChosenOperations(all.get(2), all, events);
+  @Test
+  void operationWhoseIdsAreInANestedRecordIsRecognized() {
+    Value id = ((Value.Struct) batch("c0")).fields().get(0).value();
+    Value put =
+        new Value.Struct(
+            "Put",
+            List.of(new Value.Field("id", id), new Value.Field("key", new Value.Text("other"))));
 
-    assertThat(chosen.knowsValue()).isFalse();
-    assertThat(all).noneMatch(chosen::lacks);
+    assertThat(new OperationMatcher(put).matches(List.of(1L, "c0", "other"))).isTrue();
+    assertThat(new OperationMatcher(batch("c0", "c1")).matches(List.of("c0", "c1"))).isFalse();
+  }
+
+  private Optional<ChosenWrites> writesBeforeLastOperation() {
+    StoreOperationIndex index =
+        StoreOperationIndex.of(TraceBuilder.peers(1).trace().header(), events);
+    return ChosenWrites.before(index.operations().get(index.operations().size() - 1), index);
   }
 
   private void choose(int seq, String... clients) {
