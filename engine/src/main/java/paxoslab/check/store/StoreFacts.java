@@ -16,6 +16,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
@@ -125,10 +126,13 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
   }
 
   private static String describeAnswers(OperationProgress progress) {
+    List<Reply> replies = progress.operation().replies();
     if (StoreChecks.completingReply(progress.operation()) != null) {
       return ", and its client got DONE";
-    } else if (progress.operation().replies().stream().anyMatch(StoreChecks::isDoneReply)) {
-      return ", but each DONE was late or lost";
+    } else if (replies.stream().anyMatch(StoreChecks::isDoneReply)) {
+      return StoreChecks.isDoneReply(replies.get(replies.size() - 1))
+          ? ", but each DONE was late or lost"
+          : ", but got RETRY after a late or lost DONE";
     }
     return progress.stage() == Stage.CHOSEN || progress.stage() == Stage.UNKNOWN
         ? ", and never answered"
