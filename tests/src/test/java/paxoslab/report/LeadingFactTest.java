@@ -177,6 +177,16 @@ class LeadingFactTest {
   }
 
   @Test
+  void exceptionAfterARestartListsTheRecordThatWasMissing() {
+    edit("env.disk().read(name, null);", "env.disk().read(name + \"x\", null);");
+
+    assertThat(rows(problem("D", "P01"), "read, but missing.*"))
+        .singleElement()
+        .asString()
+        .contains("inst0x");
+  }
+
+  @Test
   void wrongSenderIsTheCauseOfALowMin() {
     edit("new SeqArgs(me, d)", "new SeqArgs(0, d)");
 

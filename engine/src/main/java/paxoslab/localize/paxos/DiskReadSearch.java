@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
+import paxoslab.diagnose.LineLabel;
 import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.FailedRun;
 import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Cause;
+import paxoslab.rules.HostRules;
 import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -46,6 +48,10 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
   /** Empty unless the node restarted from its disk after the violation's evidence begins. */
   public static Optional<DiskReadSearch> of(FailedRun run) {
     Finding finding = run.finding;
+    if (LineLabel.isTaskViolation(finding)
+        && !finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id())) {
+      return Optional.empty(); // A replay would repeat an endless loop, or fill the memory again.
+    }
     // A missed deadline's event may precede the restart.
     int end = finding.evidence().stream().reduce(finding.at(), Math::max) + 1;
     int begin = finding.evidence().stream().reduce(finding.at(), Math::min);
@@ -54,6 +60,7 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
         .filter(restart -> restart.peer() == finding.peer() && !restart.memory())
         .filter(restart -> restart.id() >= begin)
         .reduce((earlier, later) -> later)
+        .filter(restart -> run.blamedNodeReplay().turnStartedBy(restart.id()) >= 0) // Not scripted.
         .map(restart -> new DiskReadSearch(run, restart, replayReads(run, restart, end)));
   }
 
