@@ -2,15 +2,16 @@ package paxoslab.junit;
 
 import java.lang.reflect.Method;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.api.KvClient;
 import paxoslab.api.SeqArgs;
 import paxoslab.rules.Rules;
 import paxoslab.rules.StoreRules;
-import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
 /**
@@ -20,6 +21,11 @@ import paxoslab.trace.TraceEvent;
 public final class Store extends Service<KvClient> {
   static final List<Method> OPERATIONS =
       Stream.of(KvClient.class.getMethods()).sorted(Comparator.comparing(Method::getName)).toList();
+
+  /** What {@link #doneNumber} has found in the first {@link #eventsRead} events. */
+  private final Map<Integer, Integer> doneByServer = new HashMap<>();
+
+  private int eventsRead;
 
   Store(Cluster cluster) {
     super(cluster, StoreRules.KV_PROGRESS.id(), null, node -> new Client(cluster, node));
@@ -113,11 +119,14 @@ public final class Store extends Service<KvClient> {
 
   /** The highest number that a server has passed to its peer's {@code done}, or -1. */
   public int doneNumber(int server) {
-    return RunIndex.eventsOfType(supervisor.events(), TraceEvent.Call.class)
-        .filter(call -> call.peer() == server && call.op().equals("done"))
-        .mapToInt(TraceEvent.Call::seq)
-        .max()
-        .orElse(-1);
+    // A test polls this while a server lags, so each event is read only once.
+    List<TraceEvent> events = supervisor.events();
+    for (; eventsRead < events.size(); eventsRead++) {
+      if (events.get(eventsRead) instanceof TraceEvent.Call call && call.op().equals("done")) {
+        doneByServer.merge(call.peer(), call.seq(), Math::max);
+      }
+    }
+    return doneByServer.getOrDefault(server, -1);
   }
 
   /** Starts tracking the strings of at least 10,000 characters that servers receive. */
