@@ -8,9 +8,26 @@ public final class ExplanationBudget {
   /** About twice the cost of a lab's tests. */
   private static final long TOTAL = 2_000_000;
 
+  /** Describing an event takes about this fraction of the time to simulate it. */
+  private static final int DESCRIPTIONS_PER_RUN = 8;
+
+  /** A run of up to this many events is described in milliseconds, and so even without budget. */
+  private static final int MAX_ALWAYS_DESCRIBED = 10_000;
+
   private long remaining = TOTAL;
 
-  /** Charges for a run, or for another pass over its events. */
+  /** Charges for describing a failed test's run; false, without a charge, if that must wait. */
+  public boolean tryToDescribe(LessonResult failed) {
+    int events = failed.told().orElseThrow().length();
+    long cost = Effort.runCost(failed.lesson(), events) / DESCRIPTIONS_PER_RUN;
+    if (cost > remaining && events > MAX_ALWAYS_DESCRIBED) {
+      return false;
+    }
+    charge(cost);
+    return true;
+  }
+
+  /** Charges for a run. */
   public void charge(LessonMethod test, SeedRun run) {
     charge(Effort.runCost(test, run.events()));
   }

@@ -21,6 +21,7 @@ import paxoslab.report.Grading;
 import paxoslab.report.Grading.LabLimit;
 import paxoslab.report.Report;
 import paxoslab.report.WhyFile;
+import paxoslab.runner.ExplanationBudget;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.RunOptions;
@@ -71,13 +72,23 @@ final class RoundRecord implements AutoCloseable {
   }
 
   /** Adds a result, and returns its description if it is the round's {@link FirstFailure}. */
-  synchronized Optional<String> add(LessonResult result) {
+  synchronized Optional<String> add(LessonResult result, ExplanationBudget budget) {
     results.add(Grader.withNewMistake(result, seenBugs));
     if (!result.passed()) {
       // The events of its runs are available only now.
-      hintsByTestId.put(result.lesson().id(), report.steps(result));
+      hintsByTestId.put(
+          result.lesson().id(),
+          budget.tryToDescribe(result) ? report.steps(result) : postponed(result));
     }
     return Optional.of(firstFailure.announce(result, report)).filter(text -> !text.isEmpty());
+  }
+
+  private List<String> postponed(LessonResult failed) {
+    String command = report.again().only(failed.lesson().id());
+    return List.of(
+        "This test's run is long, so it is explained only when the test runs alone:\n  "
+            + command
+            + "\n");
   }
 
   synchronized Grading grading() {

@@ -391,7 +391,8 @@ final class TestRound {
       files.saveTraces(result);
       baseComparison.add(result);
       // Present only for the round's first failure.
-      Optional<String> firstFailureText = results.add(result);
+      Optional<String> firstFailureText =
+          results.add(result, labs.labOf(result.lesson()).explanations);
       peerOutput.add(result);
       narratedResult = shouldNarrate(result) ? result : null;
       anyTestFailed |= !result.passed();

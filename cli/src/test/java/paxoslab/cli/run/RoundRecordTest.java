@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +26,15 @@ import paxoslab.report.RunAgain;
 import paxoslab.report.Tiny;
 import paxoslab.report.TraceFolder;
 import paxoslab.report.WhyFile;
+import paxoslab.runner.ExplanationBudget;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
+import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 
 /** The user presses Ctrl-C while tests are running, and then runs {@code ./lab why}. */
 class RoundRecordTest {
@@ -70,7 +75,7 @@ class RoundRecordTest {
   void afterAnInterruptWhyExplainsTheTestsThatRan() {
     LessonResult failed = runFailingTest();
     try (RoundRecord report = newRecord()) {
-      report.add(failed);
+      report.add(failed, new ExplanationBudget());
       report.interrupted();
     }
     assertThat(err.toString()).contains("interrupted after 1 of 104 tests; ./lab why reports");
@@ -91,13 +96,41 @@ class RoundRecordTest {
       assertThat(lab.run("why", "1")).isEqualTo(ExitStatus.CANNOT_RUN);
       assertThat(lab.err()).contains("still running");
 
-      report.add(runFailingTest());
+      report.add(runFailingTest(), new ExplanationBudget());
       report.saveInterim();
 
       assertThat(lab.run("why", "1")).isZero();
       assertThat(lab.out()).contains("still running", "What broke");
       assertThat(report.grading().isComplete()).isFalse();
     }
+  }
+
+  @Test
+  void longRunBeyondTheBudgetIsLeftToACommandThatWhyNames() throws IOException {
+    LessonResult failed = runFailingTest();
+    Trace run = failed.told().orElseThrow();
+    List<TraceEvent> events = new ArrayList<>(run.events());
+    while (events.size() < 20_000) {
+      events.add(new TraceEvent.Note(events.size(), events.get(events.size() - 1).t(), "idle"));
+    }
+    SeedRun longRun =
+        new SeedRun(
+            new Trace(run.header(), run.choices(), events, run.findings()), events.size(), 0);
+    ExplanationBudget budget = new ExplanationBudget();
+    while (!budget.isSpent()) {
+      budget.charge(failed.lesson(), longRun);
+    }
+    try (RoundRecord report = newRecord()) {
+      report.add(new LessonResult(failed.lesson(), List.of(longRun)), budget);
+      report.saveFinal();
+    }
+
+    assertThat(lab.run("why", failed.lesson().id())).isZero();
+    assertThat(lab.out())
+        .contains("./lab test --only " + failed.lesson().id())
+        .doesNotContain("What broke");
+    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out()).contains("What broke");
   }
 
   @Test
@@ -113,7 +146,7 @@ class RoundRecordTest {
   @Test
   void interruptAfterCloseWritesNothing() throws IOException {
     RoundRecord report = newRecord();
-    report.add(runFailingTest());
+    report.add(runFailingTest(), new ExplanationBudget());
     report.close();
     report.interrupted();
     assertThat(file.fullReport()).hasValue("");
