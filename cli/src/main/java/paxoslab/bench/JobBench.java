@@ -33,8 +33,11 @@ public final class JobBench {
     this.command = List.copyOf(command);
   }
 
-  public List<Figure> measure() throws IOException, InterruptedException {
-    Stopwatch watch = new Stopwatch();
+  /**
+   * Runs the command, which must end with this status, and returns the CPU-seconds of its
+   * processes.
+   */
+  double run(int expectedStatus) throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(command)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -48,10 +51,16 @@ public final class JobBench {
       process.descendants().forEach(ProcessHandle::destroy);
       process.destroy();
     }
-    if (process.exitValue() != 0) {
-      throw new IllegalStateException("the grading ended with status " + process.exitValue());
+    if (process.exitValue() != expectedStatus) {
+      throw new IllegalStateException(
+          "%s ended with status %d".formatted(String.join(" ", command), process.exitValue()));
     }
-    double cpuSeconds = cpuTimeByPid.values().stream().mapToLong(Duration::toNanos).sum() / 1e9;
+    return cpuTimeByPid.values().stream().mapToLong(Duration::toNanos).sum() / 1e9;
+  }
+
+  public List<Figure> measure() throws IOException, InterruptedException {
+    Stopwatch watch = new Stopwatch();
+    double cpuSeconds = run(/* expectedStatus= */ 0);
     double wall = watch.wallSeconds();
     String job = "a submission graded with ./lab grade, all its processes";
     String memory = "memory of its processes together, at most";

@@ -20,6 +20,7 @@ import paxoslab.bench.JobBench;
 import paxoslab.bench.LabBench;
 import paxoslab.bench.RunBench;
 import paxoslab.bench.ScheduleBench;
+import paxoslab.bench.SeededBugBench;
 import paxoslab.bench.WatchBench;
 import paxoslab.bench.Workload;
 import paxoslab.child.SandboxPolicy;
@@ -52,6 +53,7 @@ import picocli.CommandLine.Option;
       "  ./lab bench                  a minute, up to 100,000 instances",
       "  ./lab bench --only grading   what it costs to grade one submission",
       "  ./lab bench --only raft      runs per second in the Raft lab's tests",
+      "  ./lab bench --only slowest   ten slow seeded bugs, against the reference",
       "  ./lab bench --only watch     from a save to the verdict (needs ps)",
       "  ./lab bench --only run       real processes, and etcd if it is installed",
       "  ./lab bench --only debugger  recording a node's variables, and stepping",
@@ -67,6 +69,7 @@ final class BenchCommand extends LabCommand {
   private static final String RAFT_REFERENCE = "labs/raft/reference";
   private static final String POLLING_SOLUTION = "tests/src/test/bench/beginner";
   private static final String WATCH = "watch";
+  private static final String SLOW_BUGS = "the slowest bugs";
   private static final int ROUNDS = 200;
   private static final int FEW_ROUNDS = 10;
   private static final int SEEDS = 8;
@@ -163,6 +166,9 @@ final class BenchCommand extends LabCommand {
       if (!only.isEmpty() && WATCH.contains(only)) {
         benches.put(WATCH, this::watch); // It takes minutes, so only on request.
       }
+      if (!only.isEmpty() && SLOW_BUGS.contains(only)) {
+        benches.put(SLOW_BUGS, this::slowBugs);
+      }
     }
     benches.put("calls", () -> HarnessBench.calls(pool));
     benches.put("histories", new HistoryBench()::measure);
@@ -197,6 +203,13 @@ final class BenchCommand extends LabCommand {
           new WatchBench(program, name, solution, quick ? FEW_ROUNDS : ROUNDS).measure());
     }
     return figures;
+  }
+
+  private List<Figure> slowBugs() throws IOException, InterruptedException {
+    List<String> program = new ArrayList<>(WorkerCommands.javaCommand(surroundings(), "-Xmx2g"));
+    program.add(1, "-Xss4m"); // As the launcher.
+    return new SeededBugBench(program, FaultsCommand.catalogue(root()).resolve("slowest.txt"))
+        .measure();
   }
 
   private interface Measuring {
