@@ -278,7 +278,11 @@ public final class StoreChecks extends ClientResultChecks {
     }
     Optional<String> inLog = ChosenWrites.before(get, index).map(ChosenWrites::expectedValue);
     boolean isSequential = hasSequentialWrites(get);
-    if (!isSequential && inLog.equals(Optional.of(stringValue(get)))) {
+    long getsInProof =
+        failure.subHistory().stream()
+            .filter(entry -> KeyValueStore.MODEL.effect(entry) == Model.Effect.READS)
+            .count();
+    if (!isSequential && getsInProof > 1 && inLog.equals(Optional.of(stringValue(get)))) {
       return ExpectedResults.UNKNOWN; // An earlier get may have been the wrong one.
     }
     return Stream.concat(inLog.stream(), Stream.of(inOrder.toString()))
