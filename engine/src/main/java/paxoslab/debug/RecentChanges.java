@@ -108,13 +108,15 @@ public record RecentChanges(int event, List<VariableChange> changes) {
     return changes;
   }
 
-  /** Takes every field's last change, then the one before it, and so on while there is room. */
+  /** Takes the last two changes of one field after another, and older ones if there is room. */
   private static List<VariableChange> lastOfEach(
       List<List<VariableChange>> histories, int maxChanges) {
     Set<VariableChange> taken = new LinkedHashSet<>();
-    for (int age = 1; age <= maxChanges; age++) {
+    for (int perField = 2; perField <= Math.max(2, maxChanges); perField++) {
       for (List<VariableChange> history : histories) {
-        if (age <= history.size() && taken.size() < maxChanges) {
+        for (int age = 1;
+            age <= Math.min(perField, history.size()) && taken.size() < maxChanges;
+            age++) {
           taken.add(history.get(history.size() - age));
         }
       }

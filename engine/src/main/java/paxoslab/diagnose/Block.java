@@ -57,14 +57,15 @@ record Block(Explanation told) {
         ? broke
         : broke
             + paragraph("The rule", told.isAssertion() ? "" : told.rule())
-            + paragraph(told.label().text, told.where())
-            + (withQuotes ? told.quotes().text() : "")
-            + paragraph("", told.isSymptom ? SYMPTOM : "");
+            + (told.isSymptom ? paragraph("", SYMPTOM) : line(withQuotes));
+  }
+
+  private String line(boolean withQuotes) {
+    return paragraph(told.label().text, told.where()) + (withQuotes ? told.quotes().text() : "");
   }
 
   private String quotes() {
-    String quotes = told.quotes().text();
-    return quotes.isEmpty() ? "" : paragraph(told.label().text, told.where()) + quotes;
+    return told.isSymptom || told.quotes().text().isEmpty() ? "" : line(/* withQuotes= */ true);
   }
 
   private String run(int shownTasks) {

@@ -181,7 +181,7 @@ public final class Explanation {
   }
 
   SourceQuotes quotes() {
-    return new SourceQuotes(reported(), words, code);
+    return new SourceQuotes(finding, words, code);
   }
 
   /** Adds the lines that say how to watch the run. */
@@ -254,11 +254,6 @@ public final class Explanation {
     return seenFromOutside && lacksCause(finding);
   }
 
-  /** The violation as it is reported. A symptom has no line, because that line is correct. */
-  private Finding reported() {
-    return isSymptom ? finding.withoutLines() : finding;
-  }
-
   private static boolean lacksCause(Finding finding) {
     // A chain of waits shows where a server is held up, but not why.
     boolean endsAtServer =
@@ -268,7 +263,7 @@ public final class Explanation {
   }
 
   LineLabel label() {
-    return LineLabel.choose(reported(), index);
+    return LineLabel.choose(finding, index);
   }
 
   private static String cite(RuleEntry rule) {
@@ -278,7 +273,7 @@ public final class Explanation {
 
   /** The student's line and the event, or empty. */
   public String where() {
-    return new ViolationLocationText(reported(), index).text();
+    return new ViolationLocationText(finding, index).text();
   }
 
   /** The whole run, or the events that prove the finding, in order; the last is where it shows. */

@@ -202,8 +202,7 @@ final class OperationHistory {
               .collect(Collectors.joining(", "));
       String when =
           sends.size() > 1
-              ? " (%d times, last sent at event %d)"
-                  .formatted(sends.size(), sends.get(sends.size() - 1).id())
+              ? " (%d times)".formatted(sends.size())
               : run.eventsOfRequest(first, Reply.class)
                   .findFirst()
                   .map(reply -> " (event " + reply.id() + ")")

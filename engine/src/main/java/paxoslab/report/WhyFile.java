@@ -219,7 +219,11 @@ public record WhyFile(Path file) {
       List<String> testIds = List.of(bug.testIds.split(" "));
       boolean matchesNumber = query.equals(String.valueOf(i + 1));
       if (matchesNumber || testIds.contains(testId)) {
-        String heading = "Problem %d fails %s\n".formatted(i + 1, ScoredBug.formatTestIds(testIds));
+        // The explanation itself names one test.
+        String heading =
+            testIds.size() == 1
+                ? ""
+                : "Problem %d fails %s\n".formatted(i + 1, ScoredBug.formatTestIds(testIds));
         SavedExplanation explanation = matchesNumber ? bug : content.explanationOfTest(testId);
         return Optional.of(advanceHints(content, heading, explanation, failingStep));
       }

@@ -59,7 +59,7 @@ class WhyFileTest {
     write(Hints.FULL);
 
     assertThat(next("2").orElseThrow())
-        .startsWith("Problem 2 fails A02\n")
+        .startsWith("A02 ")
         .contains("p1 changes.", "The rule", "Ask yourself", "Shortest run")
         .doesNotContain("next hint");
     assertThat(next("A02")).isEqualTo(next("2"));

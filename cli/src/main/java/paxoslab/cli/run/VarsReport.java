@@ -138,15 +138,22 @@ final class VarsReport {
     boolean isEdited =
         debugger.notices().stream()
             .anyMatch(notice -> notice.kind() == DebugNotice.Kind.CHANGED_CODE);
-    FailingStep step = failure == null || isEdited ? null : stepThatShows(failure);
-    if (step == null) {
+    if (failure == null || isEdited) {
       return "";
     }
-    Recording recording = debugger.record(step.at().node());
+    // A stalled node needs no failing step, which a long run's trace may lack.
+    Position at =
+        failure.isStall() && failure.peer() >= 0
+            ? new Position(failure.peer(), lastEvent(), /* line= */ null)
+            : Optional.ofNullable(stepThatShows(failure)).map(FailingStep::at).orElse(null);
+    if (at == null) {
+      return "";
+    }
+    Recording recording = debugger.record(at.node());
     RecentChanges recent =
         madeNoProgress()
             ? RecentChanges.ofWaitingCode(recording, debugger.failingLine().orElse(null), maxRows)
-            : RecentChanges.ofStep(recording, step.at(), maxRows);
+            : RecentChanges.ofStep(recording, at, maxRows);
     return recent.changes().isEmpty()
         ? ""
         : "  Last changes of the fields that %s read in its step of event %d\n%s"

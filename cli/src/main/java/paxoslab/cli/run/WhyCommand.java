@@ -27,6 +27,7 @@ import paxoslab.solution.SolutionName;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
+import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
@@ -125,7 +126,8 @@ public final class WhyCommand extends LabCommand {
    */
   private String describeFailingStep(String explanation, Path file) {
     try {
-      Trace trace = upToTheViolation(TraceReader.read(file).trace());
+      Trace whole = TraceReader.read(file).trace();
+      Trace trace = !showCode && stallsEarly(whole) ? beginning(whole) : upToTheViolation(whole);
       int rows = rowsForChanges(explanation, trace);
       if (!showCode && rows <= 0) {
         return "";
@@ -176,7 +178,20 @@ public final class WhyCommand extends LabCommand {
             .map(failure -> failure.evidence().stream().reduce(failure.at(), Math::max))
             .filter(lastCitedEvent -> lastCitedEvent < MAX_REPLAYED_EVENTS)
             .isPresent();
-    return violationIsEarly && run.length() > MAX_REPLAYED_EVENTS
+    return violationIsEarly ? beginning(run) : run;
+  }
+
+  /** True if the wait that never ends begins within the events that are replayed. */
+  private static boolean stallsEarly(Trace run) {
+    return run.failure()
+        .filter(Finding::isStall)
+        .flatMap(failure -> failure.evidence().stream().min(Integer::compare))
+        .filter(firstCitedEvent -> firstCitedEvent < MAX_REPLAYED_EVENTS)
+        .isPresent();
+  }
+
+  private static Trace beginning(Trace run) {
+    return run.length() > MAX_REPLAYED_EVENTS
         ? new Trace(
             run.header(),
             run.choices(),

@@ -58,7 +58,7 @@ class ExtraSearchTest {
     assertThat(played(wrong, LessonMethod.of(counter).get(0), 20))
         .contains("extra random runs violated a rule. That costs no points.")
         .contains("What broke", "./lab view", "swarm")
-        .doesNotContain("0 of 1 tests");
+        .doesNotContain("0 of 1 tests", "Your test");
   }
 
   @Tag("ci")

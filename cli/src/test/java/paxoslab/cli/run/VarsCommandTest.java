@@ -155,6 +155,29 @@ class VarsCommandTest {
   }
 
   @Test
+  @Tag("ci")
+  void varsOpensTheQuotedStepAndWhyShowsThatTwoHandlersAdvanced() throws IOException {
+    Path buggy = ProjectRoot.ofProcess().resolve("tests/src/test/buggy");
+    for (String file :
+        List.of(
+            "b-append-overwrites-on-disk/PaxosPeer.java",
+            "b-append-overwrites-on-disk/KvStoreClient.java",
+            "b-double-advance/KvServer.java")) {
+      Path source = buggy.resolve(file);
+      lab.solution(
+          SolutionFinder.SKELETON_SOURCES,
+          Map.of(source.getFileName().toString(), Files.readString(source)));
+    }
+    assertThat(lab.run("test", "--only", "L03", "--seed", "1")).isOne();
+
+    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out()).containsPattern("(?s)(next \\d+ → \\d+ +KvServer.java:33.*){2}");
+    assertThat(lab.out().lines()).hasSizeLessThanOrEqualTo(Explanation.MAX_LINES);
+    assertThat(lab.run("vars", "target/lab/L03-1.jsonl")).isZero();
+    assertThat(lab.out()).containsPattern("(?m)^> +27 ");
+  }
+
+  @Test
   void whyListsWhoSetTheFlagThatAWaitingLoopReads() throws IOException {
     writeWithEnv(
         """
