@@ -280,7 +280,7 @@ class StudentLoopTest {
     assertThat(lab.err()).contains("\n   A01");
     assertThat(lab.out()).contains("\n1  A04", "\n2  A01");
     run("why 1");
-    assertThat(lab.out()).contains("fails A04");
+    assertThat(lab.out()).startsWith("A04 ");
   }
 
   @Test

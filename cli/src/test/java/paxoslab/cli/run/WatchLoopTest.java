@@ -180,10 +180,10 @@ class WatchLoopTest {
     watch("A01");
 
     assertThat(student.screen(1)).contains("FAIL  A03");
-    assertThat(student.screen(2)).contains("fails A03");
+    assertThat(student.screen(2)).containsPattern("A03 .* seed ");
     assertThat(student.screen(3)).contains("Fields of");
     assertThat(student.screen(4)).contains("same trace");
-    assertThat(student.screen(6)).contains("fails A01");
+    assertThat(student.screen(6)).containsPattern("A01 .* seed ");
   }
 
   @Test
