@@ -1,6 +1,5 @@
 package paxoslab.report;
 
-
 /**
  * Fits reports to a terminal of 80 columns by 24 rows, so that what broke, and where, is still
  * visible when a command ends.
