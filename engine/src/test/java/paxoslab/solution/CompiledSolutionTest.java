@@ -80,11 +80,14 @@ class CompiledSolutionTest {
   }
 
   @Test
-  void releasedClassesWithStaticStateAreNot() {
+  void releasedClassesWithChangedStaticStateAreNot() {
     assertThat(COUNTER.refusals()).isNotEmpty();
-    Solution.LoadedPeer first = COUNTER.load();
-    first.release();
-    assertThat(COUNTER.load().loader()).isNotSameAs(first.loader());
+    Peers.Loaded first = Peers.load(COUNTER);
+    first.call("next");
+    first.peer().release();
+    Peers.Loaded second = Peers.load(COUNTER);
+    assertThat(second.peer().loader()).isNotSameAs(first.peer().loader());
+    assertThat(second.call("next")).isEqualTo(1);
   }
 
   @Test

@@ -194,9 +194,9 @@ class HarmlessConstantsTest {
             """
     enum E { A, B }
     class Box { int count; }
-            class NeverUsed {}
-            class Holder { NeverUsed field; }
-            class Code {
+    class NeverUsed {}
+    class Holder { NeverUsed field; }
+    class Code {
       static final Object HELD = %s;
       static Object held() { return HELD; }
       static Object use() { new Holder(); Object HELD = held(); return %s; }
