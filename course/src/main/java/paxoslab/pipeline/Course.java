@@ -100,8 +100,22 @@ public record Course(
     return InspectedSubmission.inspectAll(detectors, submissions);
   }
 
+  /**
+   * Prepares a worksheet for saving. It throws now, before any grading, if the worksheet has no
+   * column for a single lab, or no maximum for a column that would be filled in.
+   */
+  Worksheet accept(Worksheet sheet, CourseFacts facts) {
+    Worksheet selected = hasTotal() ? sheet : withColumn(sheet);
+    if (hasTotal() && !sheet.isFromMoodle()) {
+      planner(facts).plan(List.of(sheet)).forEach(upload -> upload.sheet().requireMaximum());
+    } else {
+      selected.requireMaximum();
+    }
+    return selected;
+  }
+
   /** Selects the column of the only lab. A stage's isn't the one that is named after its lab. */
-  Worksheet withColumn(Worksheet sheet) {
+  private Worksheet withColumn(Worksheet sheet) {
     CourseLab lab = labs.get(0);
     return sheet.forAssignment(
         rubric.assignment(), lab.rubric().stages().isEmpty() ? lab.name() : null);
@@ -120,9 +134,12 @@ public record Course(
           .map(sheet -> new Upload(withColumn(sheet), List.of(CourseLab.SINGLE_LAB_KEY)))
           .toList();
     }
+    return planner(facts).plan(sheets);
+  }
 
+  private UploadPlanner planner(CourseFacts facts) {
     BigDecimal maxTotal = BigDecimal.valueOf(labs.stream().mapToInt(CourseLab::weight).sum());
-    return new UploadPlanner(facts, rubric.assignment(), rubrics(), maxTotal).plan(sheets);
+    return new UploadPlanner(facts, rubric.assignment(), rubrics(), maxTotal);
   }
 
   /**

@@ -157,10 +157,9 @@ public final class GradingPipeline implements Closeable {
       rosters.add(roster);
       datesCheck.reportUnusedColumns(roster, listener);
 
-      // The roster may be a platform's worksheet. For a single lab, select its assignment now,
-      // because that throws if the worksheet has no suitable one.
+      // The roster may be a platform's worksheet.
       Worksheet.read(file)
-          .map(sheet -> course.hasTotal() ? sheet : course.withColumn(sheet))
+          .map(sheet -> course.accept(sheet, contents.facts))
           .ifPresent(worksheets::add);
     }
     notices.addAll(

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.cli.term.PreparedWorkers;
 
 /** Statements that come in an unusual order give the same grades as in the usual one. */
@@ -59,6 +61,21 @@ class CommandOrderTest {
         "groups.csv",
         "name,canvas_user_id,sections,group_name,canvas_group_id|\"Ash, Ada\",4711,S1,Red,30");
     folder.grade(0, "--roster gradebook.csv --out r");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Points Possible,,,n/a,100|", "Points Possible,,,,100|", ""})
+  void gradebookWithoutAMaximumIsRefusedAndAWholeOneMayFollow(String maximums) throws IOException {
+    folder.upload("in/ashada_4711_9001_", 500);
+    String table = "Student,ID,Section,Part A (1),Part B (2)|%s\"Ash, Ada\",4711,S1,,";
+    folder.table("gradebook.csv", table.formatted(maximums));
+    folder.grade(2, "--lab A --in in --roster gradebook.csv --out r");
+    assertThat(root.resolve("r/canvas.csv")).doesNotExist();
+    folder.grade(2, "--roster gradebook.csv --out course");
+
+    folder.table("gradebook.csv", table.formatted("Points Possible,,,100,100|"));
+    folder.grade(0, "--lab A --in in --roster gradebook.csv --out r");
+    assertThat(root.resolve("r/canvas.csv")).content().contains("4711,S1,50");
   }
 
   @Test

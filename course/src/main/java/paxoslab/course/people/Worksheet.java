@@ -296,9 +296,20 @@ public record Worksheet(
 
   /** The platform's maximum grade; 0 if the table doesn't give it. */
   public BigDecimal maximum() {
-    String cell =
-        isFromMoodle() ? table.rows().get(0).cells().get(gradeColumn + 1) : canvasMaximumCell();
-    return number(cell).orElse(BigDecimal.ZERO);
+    return number(maximumCell()).orElse(BigDecimal.ZERO);
+  }
+
+  /** Throws unless the table gives the maximum to which its grades are scaled. */
+  public void requireMaximum() {
+    if (number(maximumCell()).isEmpty()) {
+      throw new CourseException(
+          "%s: the maximum of \"%s\" is '%s', not a number; give the table as %s exports it"
+              .formatted(table.file(), gradeColumnName(), maximumCell(), platform.title()));
+    }
+  }
+
+  private String maximumCell() {
+    return isFromMoodle() ? table.rows().get(0).cells().get(gradeColumn + 1) : canvasMaximumCell();
   }
 
   /** Canvas gives the maximums in an extra row, labelled "Points Possible". */
