@@ -29,8 +29,8 @@ class BundledCommandsTest {
   private static final Pattern LAB = Pattern.compile("(?:--lab |--part |-Dlab\\.part=)(\\w+)");
   private static final Pattern TESTS = Pattern.compile("(?:--only |-Dtest=)([\\w,]+)");
 
-  /** The mention of an option, the command for a clone, and the student's own test. */
-  private static final Pattern OF_NO_LAB = Pattern.compile("--only$|lab\\.grade|X01");
+  /** The mention of an option, the command for a clone, the student's own test, and all labs. */
+  private static final Pattern OF_NO_LAB = Pattern.compile("--only$|lab\\.grade|X01|--lab all$");
 
   @TempDir private Path root;
 
