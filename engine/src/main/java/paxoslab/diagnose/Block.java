@@ -1,8 +1,12 @@
 package paxoslab.diagnose;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
@@ -19,22 +23,68 @@ record Block(Explanation told) {
   private static final int MOST_TITLE = 56;
 
   private static final int MOST_OUTPUT = 5;
+  private static final int MIN_OUTPUT = 2;
   private static final int ROWS_PER_OUTPUT = 3;
   private static final String SYMPTOM = "Only the symptom is known, so no line is named.";
 
-  /** Omits the last tasks if the text is too long, because they matter least. */
-  String text() {
-    boolean full = told.hints == Hints.FULL;
-    for (int tasks = tasks().size(); ; tasks--) {
-      String text = breach(full) + (full ? run(tasks) + output() + question() : output()) + again();
-      if (tasks <= 1 || text.lines().count() <= told.maxLines()) {
-        return text;
-      }
-    }
+  /** What a long block leaves out, the least useful first. */
+  enum Cut {
+    EVENTS_IN_HISTORY,
+    TASKS_AFTER_TWO,
+    TASKS_AFTER_ONE,
+    THIRD_OPERATION,
+    EARLIER_OUTPUT,
+    QUESTION,
+    OTHER_SERVERS_LOGS,
+    KEY_EVENTS,
+    SECOND_OPERATION
   }
 
-  private List<String> tasks() {
-    return told.finding.facts().tasks();
+  /** The text with the cuts that it needs to fit its lines. */
+  String text() {
+    if (told.hints != Hints.FULL) {
+      return breach(false) + output(MOST_OUTPUT) + again();
+    }
+    String head = breach(true);
+    String output = output(MOST_OUTPUT);
+    String lastOutput = output.isEmpty() ? "" : output(MIN_OUTPUT);
+    String commands = again();
+    Function<Set<Cut>, String> text =
+        cuts ->
+            head
+                + run(cuts)
+                + (cuts.contains(Cut.EARLIER_OUTPUT) ? lastOutput : output)
+                + question(cuts)
+                + commands;
+    return text.apply(neededCuts(cuts -> text.apply(cuts).lines().count() <= told.maxLines()));
+  }
+
+  /** The lines with only one task, and all else. */
+  long lineCount() {
+    Set<Cut> cuts = Set.of(Cut.TASKS_AFTER_ONE);
+    return (breach(true) + run(cuts) + output(MOST_OUTPUT) + question(cuts) + again())
+        .lines()
+        .count();
+  }
+
+  private static Set<Cut> neededCuts(Predicate<Set<Cut>> fits) {
+    Set<Cut> cuts = EnumSet.noneOf(Cut.class);
+    List<Cut> latestFirst = new ArrayList<>();
+    for (Cut cut : Cut.values()) {
+      if (fits.test(cuts)) {
+        break;
+      }
+      cuts.add(cut);
+      latestFirst.add(0, cut);
+    }
+    // A large cut may have made room for smaller parts again.
+    for (Cut cut : latestFirst) {
+      cuts.remove(cut);
+      if (!fits.test(cuts)) {
+        cuts.add(cut);
+      }
+    }
+    return cuts;
   }
 
   /**
@@ -42,7 +92,11 @@ record Block(Explanation told) {
    * the line; a question; the run; how to replay it. Empty ones are left out.
    */
   List<String> steps() {
-    return Stream.of(breach(false), question(), run(tasks().size()) + quotes() + output(), again())
+    return Stream.of(
+            breach(false),
+            question(Set.of()),
+            run(Set.of()) + quotes() + output(MOST_OUTPUT),
+            again())
         .filter(s -> !s.isEmpty())
         .toList();
   }
@@ -68,8 +122,13 @@ record Block(Explanation told) {
     return told.isSymptom || told.quotes().text().isEmpty() ? "" : line(/* withQuotes= */ true);
   }
 
-  private String run(int shownTasks) {
-    List<Step> steps = told.rowsBesideHistory();
+  private String run(Set<Cut> cuts) {
+    List<String> tasks = told.finding.facts().tasks();
+    int shownTasks =
+        cuts.contains(Cut.TASKS_AFTER_ONE)
+            ? 1
+            : cuts.contains(Cut.TASKS_AFTER_TWO) ? 2 : tasks.size();
+    List<Step> steps = told.rowsBesideHistory(cuts);
     StoryTable table = new StoryTable(steps, told.pointer());
     String stars = table.hasStars() ? "; * marks the evidence" : "";
     return paragraph("Scripted", told.played())
@@ -79,11 +138,11 @@ record Block(Explanation told) {
         + paragraph("Handling", told.operations().handling())
         + lines("Quorums", told.quorums().stream().flatMap(Block::wrap))
         + lines("Budget", new BudgetTable(told.finding.facts().budget()).lines().stream())
-        + told.histories()
+        + told.histories(cuts)
         + lines(
             "Tasks",
-            tasks().stream().limit(shownTasks).flatMap(String::lines).flatMap(Block::hanging))
-        + paragraph("", shownTasks < tasks().size() ? "(./lab vars lists more tasks)" : "");
+            tasks.stream().limit(shownTasks).flatMap(String::lines).flatMap(Block::hanging))
+        + paragraph("", shownTasks < tasks.size() ? "(./lab vars lists more tasks)" : "");
   }
 
   private String runHeading(String stars, boolean hasOnlyKeyEvents) {
@@ -126,17 +185,14 @@ record Block(Explanation told) {
   }
 
   /** The last lines that the failing node logged or printed. */
-  private String output() {
+  private String output(int most) {
     List<String> all = new PrintedLines(told.trace).linesBefore(told.finding);
-    int hidden = Math.max(0, all.size() - MOST_OUTPUT);
+    int hidden = Math.max(0, all.size() - most);
     String which =
         hidden == 0
             ? ""
             : String.format(
-                Locale.ROOT,
-                "the last %d of %,d lines; a replay prints all",
-                MOST_OUTPUT,
-                all.size());
+                Locale.ROOT, "the last %d of %,d lines; a replay prints all", most, all.size());
     return all.isEmpty()
         ? ""
         : lines("Your output", Stream.of(which))
@@ -152,8 +208,8 @@ record Block(Explanation told) {
                 .collect(Collectors.joining());
   }
 
-  private String question() {
-    return paragraph("Ask yourself", told.question());
+  private String question(Set<Cut> cuts) {
+    return paragraph("Ask yourself", cuts.contains(Cut.QUESTION) ? "" : told.question());
   }
 
   private String again() {

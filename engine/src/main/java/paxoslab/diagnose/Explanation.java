@@ -55,6 +55,7 @@ public final class Explanation {
   private final List<String> quorums;
   private List<Step> story;
   private @Nullable OperationHistory operations;
+  private @Nullable String diskText;
 
   /** False if the story has only the key events. */
   boolean whole;
@@ -155,7 +156,7 @@ public final class Explanation {
     whole = true;
     return !rows.isEmpty()
         && rows.size() <= LONGEST_WHOLE_STORY
-        && withStory(rows).text().lines().count() <= maxLines() - COMMAND_LINES;
+        && new Block(withStory(rows)).lineCount() <= maxLines() - COMMAND_LINES;
   }
 
   /** Leaves room for the problem's number, and for the fields that replace a symptom's line. */
@@ -383,25 +384,32 @@ public final class Explanation {
     return operations;
   }
 
-  /** The rows of the story; none if they are key events that the history has too. */
-  List<Step> rowsBesideHistory() {
+  /** The rows of the story, without the key events that the history has too. */
+  List<Step> rowsBesideHistory(Set<Block.Cut> cuts) {
     List<Step> rows = story();
+    if (whole) {
+      return rows;
+    }
+    List<Step> uncovered = rows.stream().filter(row -> !operations().covers(row.id())).toList();
     boolean addsNothing =
-        !whole
-            && rows.stream().anyMatch(row -> operations().covers(row.id()))
-            && rows.stream()
-                .allMatch(
-                    row ->
-                        operations().covers(row.id())
-                            || index.event(row.id()).orElse(null) instanceof TraceEvent.Timer);
-    return addsNothing ? List.of() : rows;
+        uncovered.size() < rows.size()
+            && uncovered.stream()
+                .allMatch(row -> index.event(row.id()).orElse(null) instanceof TraceEvent.Timer);
+    if (addsNothing || cuts.contains(Block.Cut.KEY_EVENTS)) {
+      return List.of();
+    }
+    return cuts.contains(Block.Cut.EVENTS_IN_HISTORY) ? uncovered : rows;
   }
 
   /** The histories of the clients' operations and of the disk record in the evidence. */
-  String histories() {
-    return operations().text()
-        + new DiskRecordHistory(evidence, past(), index).text()
-        + RecoveryText.of(finding, past(), index);
+  String histories(Set<Block.Cut> cuts) {
+    if (diskText == null) {
+      List<TraceEvent> past = past();
+      diskText =
+          new DiskRecordHistory(evidence, past, index).text()
+              + RecoveryText.of(finding, past, index);
+    }
+    return operations().text(cuts) + diskText;
   }
 
   /** The servers that run none of the student's code, or empty. */

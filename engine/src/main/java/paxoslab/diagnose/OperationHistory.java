@@ -3,6 +3,7 @@ package paxoslab.diagnose;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -39,7 +40,7 @@ import paxoslab.wire.Value;
  */
 final class OperationHistory {
   private static final int MAX_OPERATIONS = 3;
-  private static final int MAX_REQUEST_ROWS = 8;
+  private static final int MAX_REQUEST_ROWS = 6;
   private static final int MAX_LISTED = 3;
 
   private final Finding finding;
@@ -52,10 +53,14 @@ final class OperationHistory {
   private final RunIndex run;
   private final List<ClientOperation> operations;
 
-  /** The operations in the evidence; the violation's own comes last. */
+  /** The operations in the evidence, the most relevant last. */
   private final List<ClientOperation> involved;
 
   private final @Nullable StoreOperationIndex store;
+
+  // A long block asks for its text several times, and each of these reads the whole run.
+  private final Map<ClientOperation, String> textByOperation = new HashMap<>();
+  private final Map<Integer, ServerLog> logByServer = new HashMap<>();
 
   private record Row(int event, String text) {}
 
@@ -74,12 +79,20 @@ final class OperationHistory {
         operations.stream()
             .filter(operation -> evidence.stream().anyMatch(event -> belongs(event, operation)))
             .sorted(
-                Comparator.comparing(
-                    operation ->
-                        run.event(finding.at())
-                            .filter(event -> belongs(event, operation))
-                            .isPresent()))
+                Comparator.comparing(this::isRepeatedWrite)
+                    .thenComparing(this::showsViolation)
+                    .thenComparing(operation -> store != null && !StoreChecks.isRead(operation)))
             .toList();
+  }
+
+  private boolean isRepeatedWrite(ClientOperation operation) {
+    return store != null
+        && !StoreChecks.isRead(operation)
+        && store.decisionsOf(operation).size() > 1;
+  }
+
+  private boolean showsViolation(ClientOperation operation) {
+    return run.event(finding.at()).filter(event -> belongs(event, operation)).isPresent();
   }
 
   private boolean belongs(TraceEvent event, ClientOperation operation) {
@@ -89,14 +102,17 @@ final class OperationHistory {
   }
 
   /** A lab's invariant has its own steps, in which a client's request may be only a detail. */
-  private List<ClientOperation> shown() {
+  private List<ClientOperation> shown(int most) {
     boolean isAboutOperations =
         finding.law() == null
             || evidence.stream()
                 .anyMatch(event -> event instanceof TraceEvent.Call || event instanceof Result);
-    return isAboutOperations
-        ? involved.subList(Math.max(0, involved.size() - MAX_OPERATIONS), involved.size())
-        : List.of();
+    return involved.stream()
+        .skip(Math.max(0, involved.size() - (isAboutOperations ? most : 0)))
+        .sorted(
+            Comparator.comparing(this::showsViolation)
+                .thenComparing(operation -> operation.call().id()))
+        .toList();
   }
 
   /** The arrival of the request whose handler threw an exception or broke a rule of the API. */
@@ -131,7 +147,8 @@ final class OperationHistory {
     return run.event(eventId)
         .filter(
             event ->
-                shown().stream().anyMatch(operation -> belongs(event, operation) || isInLog(event)))
+                shown(MAX_OPERATIONS).stream()
+                    .anyMatch(operation -> belongs(event, operation) || isInLog(event)))
         .isPresent();
   }
 
@@ -141,20 +158,27 @@ final class OperationHistory {
             || (event instanceof TraceEvent.Call call && call.op().equals("done")));
   }
 
-  String text() {
+  String text(Set<Block.Cut> cuts) {
+    List<ClientOperation> shown =
+        shown(
+            cuts.contains(Block.Cut.SECOND_OPERATION)
+                ? 1
+                : cuts.contains(Block.Cut.THIRD_OPERATION) ? 2 : MAX_OPERATIONS);
     StringBuilder text = new StringBuilder();
-    for (ClientOperation operation : shown()) {
-      List<Row> rows = requestRows(operation);
-      rows.addAll(outcomeRows(operation));
-      rows.sort(Comparator.comparingInt(Row::event));
-      List<Step> steps =
-          rows.stream().map(row -> new Step(row.event, "", row.text, "", "", false)).toList();
-      text.append(
-              Block.paragraph(
-                  "History", name(operation) + ", called at event " + operation.call().id()))
-          .append(new StoryTable(steps, "").text());
-    }
-    return text + (store == null || shown().isEmpty() ? "" : log(store));
+    shown.forEach(
+        operation -> text.append(textByOperation.computeIfAbsent(operation, this::history)));
+    return text + (store == null || shown.isEmpty() ? "" : log(store, cuts));
+  }
+
+  private String history(ClientOperation operation) {
+    List<Row> rows = requestRows(operation);
+    rows.addAll(outcomeRows(operation));
+    rows.sort(Comparator.comparingInt(Row::event));
+    List<Step> steps =
+        rows.stream().map(row -> new Step(row.event, "", row.text, "", "", false)).toList();
+    return Block.paragraph(
+            "History", name(operation) + ", called at event " + operation.call().id())
+        + new StoryTable(steps, "").text();
   }
 
   private String name(ClientOperation operation) {
@@ -310,15 +334,19 @@ final class OperationHistory {
   }
 
   /** How far each server in the evidence has come, and the instances that the evidence names. */
-  private String log(StoreOperationIndex store) {
+  private String log(StoreOperationIndex store, Set<Block.Cut> cuts) {
     Set<Integer> servers = new TreeSet<>(List.of(finding.peer()));
     evidence.forEach(event -> servers.add(event.peer()));
     servers.removeIf(node -> node < 0 || node >= words.index.servers());
+    if (cuts.contains(Block.Cut.OTHER_SERVERS_LOGS) && servers.contains(finding.peer())) {
+      servers.retainAll(List.of(finding.peer()));
+    }
     int end = past.get(past.size() - 1).id() + 1;
     List<String> summaries = new ArrayList<>();
     Set<Integer> firstNotDone = new TreeSet<>();
     for (int server : servers.stream().limit(MAX_LISTED).toList()) {
-      ServerLog log = ServerLog.of(server, words.index, end);
+      ServerLog log =
+          logByServer.computeIfAbsent(server, any -> ServerLog.of(server, words.index, end));
       summaries.add(words.index.name(server) + " " + log.describe());
       firstNotDone.add(log.firstNotDone());
     }

@@ -14,6 +14,8 @@ import paxoslab.util.Phrases;
 
 /** The account of a run with the names of those who take part. */
 public final class TraceIndex extends RunIndex {
+  private static final int MAX_LISTED_CLIENTS = 4;
+
   final Header header;
   private final Trace trace;
   private @Nullable ReplicatedCommands commands;
@@ -83,7 +85,11 @@ public final class TraceIndex extends RunIndex {
         free.add(name(node));
       }
     }
-    String except = free.isEmpty() ? "" : ", except for " + Phrases.joinWithAnd(free);
+    String unaffected =
+        free.size() > MAX_LISTED_CLIENTS
+            ? "the other " + free.size() + " clients"
+            : Phrases.joinWithAnd(free);
+    String except = free.isEmpty() ? "" : ", except for " + unaffected;
     NetworkCut all =
         cut instanceof NetworkCut.Sides sides ? sides.withIsolatedServers(servers) : cut;
     return "the network is partitioned: " + groups(all) + except;
