@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.LineNote;
 
 /**
  * Explains why a run doesn't make the progress that a test waits for.
@@ -19,7 +18,6 @@ import paxoslab.wire.LineNote;
  * @param where the responsible line of the student's code, or null if it is unknown
  * @param steps the explanation as steps for a diagram; empty if there is only the text
  * @param headline a short title, or null to use the standard title of the cause
- * @param notes the reasons for quoting lines at which no event of the evidence happened
  */
 public record Diagnosis(
     Cause cause,
@@ -28,24 +26,18 @@ public record Diagnosis(
     List<Integer> evidence,
     @Nullable String where,
     List<Finding.Step> steps,
-    @Nullable String headline,
-    List<LineNote> notes) {
+    @Nullable String headline) {
   public Diagnosis(
       Cause cause, String text, int peer, List<Integer> evidence, @Nullable String where) {
-    this(cause, text, peer, evidence, where, List.of(), null, List.of());
+    this(cause, text, peer, evidence, where, List.of(), null);
   }
 
   public Diagnosis withSteps(Finding.Step... proof) {
-    return new Diagnosis(cause, text, peer, evidence, where, List.of(proof), headline, notes);
+    return new Diagnosis(cause, text, peer, evidence, where, List.of(proof), headline);
   }
 
   public Diagnosis withHeadline(String newHeadline) {
-    return new Diagnosis(cause, text, peer, evidence, where, steps, newHeadline, notes);
-  }
-
-  public Diagnosis withNotes(List<LineNote> newNotes) {
-    return new Diagnosis(
-        cause, text, peer, evidence, where, steps, headline, List.copyOf(newNotes));
+    return new Diagnosis(cause, text, peer, evidence, where, steps, newHeadline);
   }
 
   /** Creates a diagnosis from events in any order, ignoring duplicates. */

@@ -153,12 +153,11 @@ public record StalledTask(
         : new WaitText(nodeName, task).sentence();
   }
 
-  /** The lines of the {@link #sentence}. */
-  public List<LineNote> notes(String nodeName) {
+  /** The line of the {@link #sentence}. */
+  public LineNote note(String nodeName) {
     return task == null
-        ? List.of(
-            new LineNote(String.valueOf(lastCall().at()), nodeName + " made its last such call"))
-        : new WaitText(nodeName, task).notes();
+        ? new LineNote(String.valueOf(lastCall().at()), nodeName + " made its last such call")
+        : new WaitText(nodeName, task).note();
   }
 
   /**

@@ -1,6 +1,5 @@
 package paxoslab.diagnose;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import paxoslab.host.TaskSnapshot;
@@ -42,14 +41,9 @@ public record WaitText(String node, TaskSnapshot task) {
         : sentence() + " (since " + since + ")";
   }
 
-  /** The line of the wait, followed by its caller. */
-  public List<LineNote> notes() {
-    List<LineNote> notes = new ArrayList<>();
-    notes.add(new LineNote(task.stack().get(0), subject() + " " + action()));
-    if (task.stack().size() > 1) {
-      notes.add(new LineNote(task.stack().get(1), "this call hasn't returned"));
-    }
-    return notes;
+  /** The line of the wait. */
+  public LineNote note() {
+    return new LineNote(task.stack().get(0), subject() + " " + action());
   }
 
   private String subject() {

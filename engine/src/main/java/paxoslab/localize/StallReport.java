@@ -300,7 +300,7 @@ final class StallReport {
     }
     StalledTask task = tasks.get(0);
     result = result.shownBy(result.evidence(), lineToReport(task, result.where()));
-    result = result.withNotes(task.notes(run.name(node)).subList(0, 1));
+    result = result.withNotes(List.of(task.note(run.name(node))));
     return sleepsTooLong(task) ? blameSleep(result, task) : result;
   }
 
@@ -314,7 +314,7 @@ final class StallReport {
           latestMicros = task.since();
           result =
               duel.shownBy(duel.evidence(), task.stack().get(0))
-                  .withNotes(new WaitText(run.name(peer), task).notes());
+                  .withNotes(List.of(new WaitText(run.name(peer), task).note()));
         }
       }
     }

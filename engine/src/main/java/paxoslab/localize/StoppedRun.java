@@ -247,7 +247,6 @@ final class StoppedRun {
         explained
             .at(event, diagnosis.peer())
             .shownBy(evidence, diagnosis.where())
-            .withNotes(diagnosis.notes())
             .because(diagnosis.cause().id());
     String headline = diagnosis.headline();
     return headline == null ? explained : explained.headed(headline);

@@ -67,7 +67,6 @@ final class Account {
         .saying(violation.text(), allSteps)
         .at(proof.isEmpty() ? violation.at() : proof.get(proof.size() - 1), diagnosis.peer())
         .shownBy(violation.evidenceWith(proof.stream()), diagnosis.where())
-        .withNotes(diagnosis.notes())
         .because(diagnosis.cause().id());
   }
 }

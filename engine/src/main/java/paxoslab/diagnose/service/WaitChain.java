@@ -5,10 +5,10 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.CallOutcome;
 import paxoslab.diagnose.CallOutcome.Kind;
 import paxoslab.diagnose.Diagnosis;
@@ -23,7 +23,6 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
-import paxoslab.wire.LineNote;
 import paxoslab.wire.Messages;
 
 /**
@@ -43,11 +42,11 @@ public final class WaitChain {
   private final List<String> sentences = new ArrayList<>();
   private final List<TraceEvent> evidence = new ArrayList<>();
 
-  /** The lines of the links, from the last link to the first. */
-  private final List<LineNote> notes = new ArrayList<>();
-
   private final Set<Integer> visitedServers = new HashSet<>();
   private int lastServer = TraceEvent.NONE;
+
+  /** Where the last link waits or replied. It is only the symptom, so no report quotes it. */
+  private @Nullable String line;
 
   private WaitChain(StalledOperation operation, StalledNodes nodes) {
     this.operation = operation;
@@ -142,10 +141,9 @@ public final class WaitChain {
             rejects ? Cause.SERVER_REFUSES : Cause.SERVER_SILENT,
             String.join(". ", sentences),
             lastServer,
-            notes.isEmpty() ? null : notes.get(0).line(),
+            line,
             evidence.stream())
-        .withHeadline(headline)
-        .withNotes(notes);
+        .withHeadline(headline);
   }
 
   /** Nothing shows which of several servers that reject at once should have served the client. */
@@ -173,17 +171,13 @@ public final class WaitChain {
     addEvidence(call);
     Reply reply = call.reply();
     if (reply != null && reply.at() != null && call.kind() == Kind.REJECTED) {
-      notes.add(
-          0,
-          new LineNote(
-              reply.at(), "%s rejected, event %d".formatted(nodes.name(server), reply.id())));
+      line = reply.at();
     }
     TaskSnapshot handler = findHandler(call).orElse(null);
     if (handler != null) {
-      WaitText wait = new WaitText(nodes.name(server), handler);
-      notes.addAll(0, wait.notes());
+      line = handler.stack().get(0);
       if (call.kind() != Kind.REJECTED) {
-        sentences.add(wait.sentence());
+        sentences.add(new WaitText(nodes.name(server), handler).sentence());
       }
       if (followFailingCalls(nodes.withCalls(server, List.of(handler), send -> false), 1)) {
         return;
@@ -194,7 +188,7 @@ public final class WaitChain {
     if (followInstance(server) || followFailingCalls(tasks, MIN_FAILED_CALLS)) {
       return;
     } else if (reply != null) {
-      showIdleServer(server, tasks);
+      showIdleServer(server);
     } else if (handler != null && handler.state() == State.FUTURE) {
       showLongestWait(server, handler);
     }
@@ -211,12 +205,11 @@ public final class WaitChain {
     if (longest != null) {
       WaitText wait = new WaitText(nodes.name(server), longest);
       sentences.add("Of its other tasks, this has waited longest: " + wait.sentenceWithTime());
-      notes.add(Math.min(1, notes.size()), wait.notes().get(0));
     }
   }
 
   /** The chain ends at a server that replies, but gets no further. Shows what else it does. */
-  private void showIdleServer(int server, List<StalledTask> tasks) {
+  private void showIdleServer(int server) {
     List<Call> peerCalls =
         nodes
             .index
@@ -233,19 +226,6 @@ public final class WaitChain {
               .formatted(nodes.name(server), start.seq(), VirtualTime.format(start.t())));
     } else if (start == null && nodes.isPaxosStore()) {
       sentences.add(nodes.name(server) + " has never called start");
-    }
-    for (StalledTask task : tasks) {
-      TaskSnapshot snapshot = task.task();
-      // A task that ended after successful calls has done its work, such as an announcement.
-      boolean isDone =
-          snapshot != null
-              && snapshot.state() == State.ENDED
-              && !task.calls().isEmpty()
-              && task.hasOnlySucceeded();
-      if (snapshot != null && snapshot.handles() == null && !isDone) {
-        notes.add(Math.min(1, notes.size()), task.notes(nodes.name(server)).get(0));
-        return;
-      }
     }
   }
 
@@ -322,11 +302,6 @@ public final class WaitChain {
       sentences.add(
           "%s rejected %s's last %s%s".formatted(receiver, caller, requests, consequence));
       addEvidence(call);
-      String rejectingLine = Objects.requireNonNull(call.reply()).at();
-      if (rejectingLine != null) {
-        notes.add(
-            0, new LineNote(rejectingLine, "%s rejected %s's request".formatted(receiver, caller)));
-      }
       addTask(task);
       return;
     }
@@ -357,7 +332,7 @@ public final class WaitChain {
     if (!sentences.contains(task.sentence(name))) {
       sentences.add(task.sentence(name));
     }
-    notes.add(0, task.notes(name).get(0));
+    line = task.note(name).line();
   }
 
   private void addEvidence(CallOutcome call) {
