@@ -87,6 +87,7 @@ final class LessonRun implements ReplayableRun {
   private @Nullable ObjIntConsumer<RecordedStimulus> listener;
   private final List<Stimulus> mutations = new ArrayList<>();
   private LongConsumer effortMeter = cost -> {};
+  private boolean skipsLongStalls;
 
   // Observations, which are available after the run.
   private @Nullable LessonInvocation invocation;
@@ -145,6 +146,11 @@ final class LessonRun implements ReplayableRun {
   LessonRun withEffortMeter(LongConsumer meter) {
     effortMeter = meter;
     return this;
+  }
+
+  /** As {@link Supervisor#skipLongStalls}. */
+  void skipLongStalls() {
+    skipsLongStalls = true;
   }
 
   @Override
@@ -226,6 +232,9 @@ final class LessonRun implements ReplayableRun {
     try (World world =
         new World(stage, hosts, serverCount, choices, supervisor, /* picker= */ null)) {
       supervisor.watch(world);
+      if (skipsLongStalls) {
+        supervisor.skipLongStalls();
+      }
       if (lesson.points() == 0) {
         // Conflicting env.claim calls are the student's own check, so they must never cost points.
         supervisor.failOnClaims();

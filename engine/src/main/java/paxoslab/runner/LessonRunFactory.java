@@ -1,6 +1,7 @@
 package paxoslab.runner;
 
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import paxoslab.explore.RunResult;
@@ -11,6 +12,7 @@ import paxoslab.host.HostFactory;
 import paxoslab.host.local.LocalHosts;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
+import paxoslab.scenario.Supervisor;
 import paxoslab.sim.Choices;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
@@ -20,9 +22,19 @@ import paxoslab.trace.Trace;
  * Creates the test runs of one solution.
  *
  * @param checkpoint called before each run; it may throw to cancel the work
+ * @param inspectsLongStalls whether a scored run may still {@linkplain Supervisor#skipLongStalls
+ *     search for the cause} of a long stall
  */
 record LessonRunFactory(
-    Solution solution, CarrierPool pool, HostFactory factory, Runnable checkpoint) {
+    Solution solution,
+    CarrierPool pool,
+    HostFactory factory,
+    Runnable checkpoint,
+    BooleanSupplier inspectsLongStalls) {
+  LessonRunFactory(Solution solution, CarrierPool pool, HostFactory factory, Runnable checkpoint) {
+    this(solution, pool, factory, checkpoint, () -> true);
+  }
+
   /** A complete run with random choices, which may take {@link Choices#SLOW_LOOPS}. */
   LessonRun newSeededRun(LessonMethod lesson, long seed, boolean maySlowLoops, ClassCopy copy) {
     return create(lesson, seed, Choices.seeded(seed, maySlowLoops), Integer.MAX_VALUE, copy);
@@ -31,6 +43,9 @@ record LessonRunFactory(
   /** Creates a {@link #newSeededRun} run and executes it. */
   MeasuredRun executeSeeded(LessonMethod lesson, long seed, boolean maySlowLoops) {
     LessonRun run = newSeededRun(lesson, seed, maySlowLoops, ClassCopy.ANY);
+    if (!inspectsLongStalls.getAsBoolean()) {
+      run.skipLongStalls();
+    }
     return new MeasuredRun(run.execute(), run.hasWorked(), run.isRandomized());
   }
 

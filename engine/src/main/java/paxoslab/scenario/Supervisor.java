@@ -45,6 +45,9 @@ public final class Supervisor implements Consumer<TraceEvent> {
   /** A run with more events fails: the longest run of a correct peer has 300,000. */
   private static final int LONGEST_RUN = 1_000_000;
 
+  /** The search for a stall's cause takes half as long as its run, which matters above this. */
+  public static final int MAX_SHORT_STALL_EVENTS = 30_000;
+
   private final Header header;
   private final List<TraceEvent> events = new ArrayList<>();
   private final List<Finding> findings = new ArrayList<>();
@@ -66,6 +69,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private boolean faultReported;
   private boolean failsOnClaims;
   private boolean warnsIfUndecided;
+  private boolean skipsLongStalls;
 
   /** The condition that the test waited for in vain, or null. */
   private @Nullable WaitCondition missed;
@@ -135,6 +139,21 @@ public final class Supervisor implements Consumer<TraceEvent> {
   /** From now on a history that is too hard to check is only a warning. */
   public void warnIfUndecided() {
     warnsIfUndecided = true;
+  }
+
+  /**
+   * From now on a long run in which a client waits in vain fails without a search for the cause.
+   * With clients, that search can't change the violated rule.
+   */
+  public void skipLongStalls() {
+    skipsLongStalls = true;
+  }
+
+  private boolean isStallSkipped() {
+    return skipsLongStalls
+        && missed != null
+        && world().nodes() > world().peers()
+        && world().length() > MAX_SHORT_STALL_EVENTS;
   }
 
   /** What the test looked at last. */
@@ -397,16 +416,19 @@ public final class Supervisor implements Consumer<TraceEvent> {
       late = late.headed(awaited.missing());
     }
     missed = awaited;
+    late = late.with(late.facts().withWaited(micros));
+    if (isStallSkipped()) {
+      return late.followedByAside("Run this test alone to have the cause searched for");
+    }
     return inspector()
-        .explain(
-            late.with(late.facts().withWaited(micros)),
-            awaited.instance(),
-            awaited.node(),
-            busy ? began : TraceEvent.NONE);
+        .explain(late, awaited.instance(), awaited.node(), busy ? began : TraceEvent.NONE);
   }
 
   /** Adds to a violation that is a stall what the nodes' tasks wait for now. */
   public Finding withTasks(Finding finding) {
+    if (isStallSkipped()) {
+      return finding;
+    }
     return missed == null
         ? inspector().withTasks(finding, TraceEvent.NONE, TraceEvent.NONE)
         : inspector().withTasks(finding, missed.instance(), missed.node());

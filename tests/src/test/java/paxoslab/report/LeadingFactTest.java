@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,12 +14,14 @@ import paxoslab.check.store.OperationProgress.Stage;
 import paxoslab.check.store.StoreOperationIndex;
 import paxoslab.config.ProjectRoot;
 import paxoslab.diagnose.Explanation;
-import paxoslab.diagnose.Heading;
+import paxoslab.diagnose.Hints;
 import paxoslab.history.ClientOperation;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
+import paxoslab.rules.StoreRules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.RunOptions;
+import paxoslab.runner.SeedRun;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Finding;
@@ -86,6 +89,29 @@ class LeadingFactTest {
   }
 
   @Test
+  void putThatIsRetriedWithANewOpIdBlamesTheClient() {
+    edit(
+        "Optional<PutReply> r = env.call(servers.get(cur), args)",
+        "Optional<PutReply> r = env.call(servers.get(cur), new PutArgs(key, value, clientId, ++opId))");
+
+    Finding finding = shortenedProblem("B", "M04").finding();
+
+    assertThat(finding.cause()).isEqualTo(Cause.RENUMBERED.id());
+    assertThat(code(finding)).contains("++opId");
+  }
+
+  @Test
+  void explanationWithSeveralOperationsFitsItsLinesAndKeepsTheRepeatedWrite() {
+    edit("l.id() >= op.id()) return;", "l.id() == op.id()) return;");
+    edit("l.id() >= op.id()) return l.id() == op.id() ? l : null;", "l.id() == op.id()) return l;");
+
+    Mistake problem = shortenedProblem("B", "M04");
+
+    assertThat(fullText(problem).lines()).hasSizeLessThan(Explanation.MAX_LINES);
+    assertThat(rows(problem, " *\\d+ +chosen in instances .*")).hasSize(1);
+  }
+
+  @Test
   void instanceThatTwoHandlersAdvancePastIsShownByTheCallsOfDone() {
     edit("Status s = paxos.status(next);", "int seq = next;\n Status s = paxos.status(seq);");
     edit("paxos.done(next);", "env.sleep(Duration.ofMillis(1));\n paxos.done(seq);");
@@ -115,6 +141,21 @@ class LeadingFactTest {
     int times = progress(problem).decisions().size();
     assertThat(times).isGreaterThan(20);
     assertThat(problem.finding().text()).startsWith("c0's get(a) was chosen " + times + " times");
+  }
+
+  @Test
+  void longStallsOfLaterTestsJoinTheFirstProblemWithoutASearch() {
+    edit("last.put(op.client(),", "last.put(op.key(),");
+
+    Grading grading =
+        grader().score(tests("B", "M02", "M03", "M04", "M09"), GradingListener.SILENT);
+
+    assertThat(grading.results())
+        .map(result -> result.firstFailure().flatMap(SeedRun::failure).orElseThrow())
+        .allMatch(stall -> stall.rule().equals(StoreRules.KV_PROGRESS.id()))
+        .map(stall -> stall.cause() != null)
+        .containsExactly(true, true, true, false);
+    assertThat(grading.mistakes()).singleElement().matches(bug -> bug.finding().cause() != null);
   }
 
   @Test
@@ -239,9 +280,13 @@ class LeadingFactTest {
   }
 
   /** The report's lines that match a pattern after their indentation. */
-  private static List<String> rows(Mistake problem, String pattern) {
-    String report =
-        Explanation.of(problem.finding(), problem.told(), new Heading("", "", "", 1)).text();
-    return report.lines().filter(line -> line.matches(" {2,8}" + pattern)).toList();
+  private List<String> rows(Mistake problem, String pattern) {
+    return fullText(problem).lines().filter(line -> line.matches(" {2,8}" + pattern)).toList();
+  }
+
+  private String fullText(Mistake problem) {
+    return new FailureBlock(
+            new RunAgain(ROOT, ROOT, "skeleton"), Hints.FULL, new CodeLines(sources))
+        .text(problem, Optional.of(Path.of("run.jsonl")));
   }
 }

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -46,7 +45,7 @@ final class PaxosCallLog {
   private final Map<List<Integer>, Integer> firstChanceToLearn = new HashMap<>();
 
   /** The operations in each value that servers proposed or agreed on. */
-  private final Map<Value, OperationMatcher> matchers = new IdentityHashMap<>();
+  private final Map<Value, OperationMatcher> matchers = new HashMap<>();
 
   /** By instance and ballot: the peers that have accepted. */
   private final Map<List<Integer>, Set<Integer>> votes = new HashMap<>();

@@ -181,8 +181,25 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
                     operation, write.seq(), Brief.withoutFieldNames(write.decision().value()));
     Finding extended =
         finding.followedBy(text).alsoShownBy(Stream.of(write.operation().call().id()));
+    if (!write.isRepeated()) {
+      return extended;
+    }
     // The search for the line tries cited decisions first, and only a repeat is a suspect.
-    return write.isRepeated() ? extended.alsoShownBy(Stream.of(write.decision().id())) : extended;
+    Finding repeated = extended.alsoShownBy(Stream.of(write.decision().id()));
+    return index
+        .renumberedRequest(write.operation(), write.decision())
+        .map(request -> blameNewId(repeated, request))
+        .orElse(repeated);
+  }
+
+  private Finding blameNewId(Finding finding, Send retry) {
+    return finding
+        .followedBy(
+            "%s had sent it again with another opId, %s"
+                .formatted(name(retry), OperationMatcher.idFields(retry.msg()).get(0)))
+        .at(finding.at(), retry.from())
+        .shownBy(finding.evidenceWith(Stream.of(retry.id())), retry.at())
+        .because(Cause.RENUMBERED.id());
   }
 
   /**

@@ -17,6 +17,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Send;
 
 /**
  * Indexes the operations of a store's clients by key, and finds the Paxos instances that chose each
@@ -112,6 +113,18 @@ public final class StoreOperationIndex {
         .distinct()
         .sorted(Comparator.comparingInt(Result::seq))
         .toList();
+  }
+
+  /** The request that a later instance chose, if its ids aren't those in the first instance. */
+  Optional<Send> renumberedRequest(ClientOperation operation, Result laterDecision) {
+    Result first = decisionsOf(operation).get(0);
+    return operation.sends().stream()
+        .filter(send -> contains(laterDecision, send) && !contains(first, send))
+        .findFirst();
+  }
+
+  private boolean contains(Result decision, Send request) {
+    return log.containsOperation(decision.value(), OperationMatcher.idFields(request.msg()));
   }
 
   /** The operation's position in a decision, which may be a batch; -1 if its ids aren't there. */
