@@ -75,14 +75,26 @@ final class Marshal {
   @SuppressWarnings("unchecked")
   private static <M> M copyOfStore(M message) {
     if (message instanceof GetArgs g) {
-      return (M) new GetArgs(text(g.key()), text(g.clientId()), g.opId());
+      return (M)
+          new GetArgs(
+              text(message, "key", g.key()), text(message, "clientId", g.clientId()), g.opId());
     } else if (message instanceof PutArgs p) {
-      return (M) new PutArgs(text(p.key()), text(p.value()), text(p.clientId()), p.opId());
+      return (M)
+          new PutArgs(
+              text(message, "key", p.key()),
+              text(message, "value", p.value()),
+              text(message, "clientId", p.clientId()),
+              p.opId());
     } else if (message instanceof AppendArgs a) {
-      return (M) new AppendArgs(text(a.key()), text(a.value()), text(a.clientId()), a.opId());
+      return (M)
+          new AppendArgs(
+              text(message, "key", a.key()),
+              text(message, "value", a.value()),
+              text(message, "clientId", a.clientId()),
+              a.opId());
     } else if (message instanceof GetReply g) {
       boolean done = result(g.result()) == KvResult.DONE;
-      return (M) new GetReply(g.result(), done ? text(g.value()) : "");
+      return (M) new GetReply(g.result(), done ? text(message, "value", g.value()) : "");
     } else if (message instanceof PutReply p) {
       return (M) new PutReply(result(p.result()));
     } else if (message instanceof AppendReply a) {
@@ -91,11 +103,12 @@ final class Marshal {
     return message;
   }
 
-  private static String text(String text) {
+  private static String text(Object message, String field, String text) {
     // Null if the student left it out, whatever the annotations of the API say.
     if (Objects.isNull(text)) {
       throw new Encoder.NullValueException(
-          "a key, value or client id is null; an empty string is \"\"");
+          "the %s in %s is null; an empty string is \"\""
+              .formatted(field, message.getClass().getSimpleName()));
     }
     Encoder.requireShort(text.length(), "a text");
     return new String(text);
