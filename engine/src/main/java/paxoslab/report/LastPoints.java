@@ -62,6 +62,7 @@ public record LastPoints(Path file) {
   private static String describeDrop(Map<String, Integer> before, Grading grading) {
     Set<String> worsenedTests = new HashSet<>();
     int pointsLost = 0;
+    int pointsGained = 0;
     for (LessonResult result : grading.results()) {
       Integer previous = before.get(key(result));
       if (previous == null) {
@@ -72,10 +73,12 @@ public record LastPoints(Path file) {
         continue; // The test still passes, so the course has lowered its points.
       } else if (fell) {
         worsenedTests.add(result.lesson().id());
+        pointsLost += previous - result.earned();
+      } else {
+        pointsGained += result.earned() - previous;
       }
-      pointsLost += previous - result.earned();
     }
-    return pointsLost <= 0 ? "" : formatDrop(pointsLost, worsenedTests, grading);
+    return pointsLost <= pointsGained ? "" : formatDrop(pointsLost, worsenedTests, grading);
   }
 
   private static String formatDrop(int pointsLost, Set<String> worsenedTests, Grading grading) {
@@ -91,7 +94,7 @@ public record LastPoints(Path file) {
       }
     }
     String text =
-        ("%s fewer than last time: %s. Look at your last change first: it broke something, or your"
+        ("Some tests earn %s fewer than last time: %s. Look at your last change first: it broke something, or your"
                 + " code now gets as far as an older bug (handout §8.1).")
             .formatted(Phrases.count(pointsLost, "point"), String.join(", ", reasons));
     return String.join("\n", LineWrap.wrap(text, Report.WIDTH)) + "\n";

@@ -361,11 +361,17 @@ public record Report(
   public String total(String name, Grading grading) {
     String points = points(grading.earned(), grading.points());
     String lessons = "%d of %d tests passed".formatted(grading.passed(), grading.results().size());
-    SafetyVerdict safety = grading.safety();
-    boolean isUnsafe = safety.isUnsafe() && grading.points() > 0;
-    return "\n"
-        + highlighted(line(name, lessons, points), grading)
-        + (isUnsafe ? palette.bad(LineWrap.hangingIndent(0, safety.describe())) + "\n" : "");
+    Map<String, Grading> labs = grading.byLab();
+    StringBuilder total =
+        new StringBuilder("\n" + highlighted(line(name, lessons, points), grading));
+    labs.forEach(
+        (lab, graded) -> {
+          if (graded.safety().isUnsafe() && graded.points() > 0) {
+            String verdict = (labs.size() == 1 ? "" : lab + ". ") + graded.safety().describe();
+            total.append(palette.bad(LineWrap.hangingIndent(0, verdict))).append('\n');
+          }
+        });
+    return total.toString();
   }
 
   /** The reason why one lesson failed: in full, or in one line if there is no more to say. */

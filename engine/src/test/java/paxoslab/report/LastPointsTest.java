@@ -32,9 +32,9 @@ class LastPointsTest {
     assertThat(last.update(Runs.grading(Runs.passed(A01), Runs.failed(B01, BROKEN))))
         .isEqualTo(
             """
-            5 points fewer than last time: B01 now fails by problem 1. Look at your last
-            change first: it broke something, or your code now gets as far as an older bug
-            (handout §8.1).
+            Some tests earn 5 points fewer than last time: B01 now fails by problem 1. Look
+            at your last change first: it broke something, or your code now gets as far as
+            an older bug (handout §8.1).
             """);
     assertThat(last.update(Runs.grading(Runs.passed(A01), Runs.failed(B01, BROKEN)))).isEmpty();
   }
@@ -47,7 +47,17 @@ class LastPointsTest {
     assertThat(
             last.update(
                 Runs.grading(Runs.passed(A01), Runs.failed(B01, BROKEN), Runs.failed(B02, BROKEN))))
-        .startsWith("10 points fewer than last time: B01 B02 now fail by problem 1.");
+        .contains("10 points", "B01 B02");
+  }
+
+  @Test
+  void pointsThatOtherTestsRegainAreNotSubtractedFromTheDrop() throws IOException {
+    last.update(Runs.grading(Runs.failed(A01, BROKEN), Runs.passed(B01), Runs.passed(B02)));
+
+    assertThat(
+            last.update(
+                Runs.grading(Runs.passed(A01), Runs.failed(B01, BROKEN), Runs.failed(B02, BROKEN))))
+        .contains("10 points", "B01 B02");
   }
 
   @Test

@@ -242,6 +242,18 @@ class ReportTest {
   }
 
   @Test
+  void limitInATotalOfSeveralLabsNamesTheUnsafeLab() {
+    LessonResult unsafe =
+        failed(lesson("K01", "One client", 2), finding("agreement", "two values", "P.java:1"));
+    Grading grading =
+        grading(passed(lesson("A01", "One proposer", 1)), unsafe)
+            .withUnsafeLimits(
+                test -> new Grading.LabLimit(test.id().equals("A01") ? "Part A" : "Part B", 70));
+
+    assertThat(report.total("Total", grading)).contains("Part B").doesNotContain("Part A");
+  }
+
+  @Test
   void aCauseAndWhatFollowsFromItAreOneMistake() {
     Finding cause = finding("exception-escaped", "the cause", "P.java:1");
     Finding effect = late("decides-after-heal", "late", null, cause.rule());
