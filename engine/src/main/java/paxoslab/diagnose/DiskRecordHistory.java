@@ -46,7 +46,7 @@ record DiskRecordHistory(List<TraceEvent> evidence, List<TraceEvent> past, Trace
             .filter(disk -> disk.op() == DiskOp.LOST)
             .map(Disk::cause)
             .collect(Collectors.toSet());
-    List<String> rows = new ArrayList<>();
+    List<TraceEvent> shown = new ArrayList<>();
     for (int i = 0; i < changesAndCrashes.size(); i++) {
       TraceEvent event = changesAndCrashes.get(i);
       // A long history shows only the last of consecutive crashes. It also omits a write that is
@@ -58,10 +58,20 @@ record DiskRecordHistory(List<TraceEvent> evidence, List<TraceEvent> past, Trace
       if (changesAndCrashes.size() <= Block.MOST_HISTORY
           || !superseded
           || evidence.contains(event)) {
-        String description =
-            event instanceof Disk disk ? describeChange(disk, nodeEvents, lostWrites) : "crash";
-        rows.add("%-5d %s".formatted(event.id(), description));
+        shown.add(event);
       }
+    }
+    // If these are still too many, the oldest go that the report doesn't cite.
+    shown.removeAll(
+        shown.stream()
+            .filter(event -> !evidence.contains(event))
+            .limit(Math.max(0, shown.size() - Block.MOST_HISTORY))
+            .toList());
+    List<String> rows = new ArrayList<>();
+    for (TraceEvent event : shown) {
+      String description =
+          event instanceof Disk disk ? describeChange(disk, nodeEvents, lostWrites) : "crash";
+      rows.add("%-5d %s".formatted(event.id(), description));
     }
     String omissionNote =
         rows.size() < changesAndCrashes.size()

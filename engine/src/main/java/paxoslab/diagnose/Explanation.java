@@ -159,9 +159,13 @@ public final class Explanation {
         && new Block(withStory(rows)).lineCount() <= maxLines() - COMMAND_LINES;
   }
 
-  /** Leaves room for the problem's number, and for the fields that replace a symptom's line. */
+  /**
+   * Leaves room for the problem's number, and for the fields unless a proof or the run says more.
+   */
   int maxLines() {
-    return MAX_LINES - 1 - (isSymptom ? 1 + MIN_CHANGES : 0);
+    return MAX_LINES
+        - 1
+        - (isSymptom || !(whole || finding.origin().proved()) ? 1 + MIN_CHANGES : 0);
   }
 
   Explanation withStory(List<Step> steps) {

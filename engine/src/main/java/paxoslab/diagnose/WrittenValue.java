@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
@@ -67,11 +68,9 @@ final class WrittenValue {
       return text(field);
     }
     Value rest = new Value.Sequence(items.subList(commonPrefix, items.size()));
-    String first =
-        commonPrefix == 1 ? "its first item" : "its first %d items".formatted(commonPrefix);
     return commonPrefix == items.size()
-        ? field.name() + " cut to " + first
-        : text(new Value.Field(field.name(), rest)) + " after " + first;
+        ? field.name() + " cut to " + Phrases.count(commonPrefix, "item")
+        : text(new Value.Field(field.name() + " ending in", rest));
   }
 
   private static String text(Value.Field field) {

@@ -218,6 +218,15 @@ class LeadingFactTest {
   }
 
   @Test
+  void recordThatWasOverwrittenBeforeTheRestartIsSaidToBe() {
+    edit("env.disk().write(\"inst\" + seq,", "env.disk().write(\"inst\" + 0,");
+
+    Mistake problem = problem("D", "P10");
+
+    assertThat(problem.finding().text()).contains("overwrote");
+  }
+
+  @Test
   void exceptionAfterARestartListsTheRecordThatWasMissing() {
     edit("env.disk().read(name, null);", "env.disk().read(name + \"x\", null);");
 

@@ -55,7 +55,7 @@ final class PromiseHonest extends Monitor {
                 + (owed.ballot() < 0 ? nothing(handling) : pair(owed.ballot(), owed.value(), va));
     String text =
         onlyBallot
-            ? "%s reported accepted ballot %d without a value when it promised ballot %d for instance %d."
+            ? "%s reported accepted ballot %d without a value when it promised ballot %d for instance %d. It had acknowledged no accept."
                 .formatted(who, na, handling.ballot(), handling.seq())
             : "%s %s for instance %d, but reported %s when it promised ballot %d%s."
                 .formatted(who, had, handling.seq(), reported, handling.ballot(), learned);

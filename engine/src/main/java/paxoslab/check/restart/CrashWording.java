@@ -2,6 +2,7 @@ package paxoslab.check.restart;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
@@ -132,6 +133,18 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
     return extend(finding, text, List.of(step), finding.where(), deletion.id());
   }
 
+  /** Names the later write that the node's last restart found instead; empty if there is none. */
+  private String describeOverwrite(Finding finding, Disk write) {
+    return disks
+        .writesBetween(write.peer(), write.id(), disks.latestRestart(finding, restart))
+        .stream()
+        .filter(later -> Objects.equals(later.name(), write.name()) && !disks.isLost(later))
+        .reduce((earlier, later) -> later)
+        .filter(last -> last.op() == DiskOp.WRITE && !Objects.equals(last.value(), write.value()))
+        .map(last -> ". It overwrote that record at event " + last.id())
+        .orElse("");
+  }
+
   /** Shows a write that survived the crash, so that it must be incomplete or never read back. */
   Finding describeSurvivingWrite(Finding finding, Disk write) {
     int crashId = disks.crashBefore(restart);
@@ -143,7 +156,8 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
     String record = disks.isOnlyRecord(write) ? "to its disk" : "the record " + write.name();
     String text =
         "%s %s. Before it %s, it had written %s (%s)"
-            .formatted(nodeName(), crashes, action, record, Brief.allParts(write.value()));
+                .formatted(nodeName(), crashes, action, record, Brief.allParts(write.value()))
+            + describeOverwrite(finding, write);
     List<Step> steps =
         List.of(
             new Step(

@@ -397,6 +397,6 @@ class AcceptorChecksTest {
     assertThat(run.broken()).containsExactly("promise-honest");
     assertThat(run.findings().get(0).text())
         .isEqualTo(
-            "p1 reported accepted ballot 5 without a value when it promised ballot 6 for instance 0.");
+            "p1 reported accepted ballot 5 without a value when it promised ballot 6 for instance 0. It had acknowledged no accept.");
   }
 }

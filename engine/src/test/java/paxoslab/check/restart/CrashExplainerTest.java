@@ -115,7 +115,8 @@ class CrashExplainerTest {
     assertThat(found.text())
         .isEqualTo(
             "p1 reported accepted ballot 3 without a value when it promised ballot 5 for"
-                + " instance 0. p1 had crashed while it handled accept 3, after it wrote"
+                + " instance 0. It had acknowledged no accept."
+                + " p1 had crashed while it handled accept 3, after it wrote"
                 + " ballots/0 = \"record\".");
     assertThat(found.evidence()).contains(write);
     assertThat(found.cause()).isEqualTo(Cause.HALF_WRITTEN.id());
