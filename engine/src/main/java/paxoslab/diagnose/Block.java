@@ -25,7 +25,7 @@ record Block(Explanation told) {
   private static final int MOST_OUTPUT = 5;
   private static final int MIN_OUTPUT = 2;
   private static final int ROWS_PER_OUTPUT = 3;
-  private static final String SYMPTOM = "Only the symptom is known, so no line is named.";
+  private static final String SYMPTOM = "Only the symptom is known, so no line is blamed.";
 
   /** What a long block leaves out, the least useful first. */
   enum Cut {

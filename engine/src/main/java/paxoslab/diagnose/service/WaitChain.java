@@ -185,26 +185,8 @@ public final class WaitChain {
     }
     List<StalledTask> tasks =
         nodes.withCalls(server, nodes.tasks(server), send -> send.at() != null);
-    if (followInstance(server) || followFailingCalls(tasks, MIN_FAILED_CALLS)) {
-      return;
-    } else if (reply != null) {
+    if (!followInstance(server) && !followFailingCalls(tasks, MIN_FAILED_CALLS) && reply != null) {
       showIdleServer(server);
-    } else if (handler != null && handler.state() == State.FUTURE) {
-      showLongestWait(server, handler);
-    }
-  }
-
-  /** The chain ends at a future, which one of the server's other tasks may have to complete. */
-  private void showLongestWait(int server, TaskSnapshot handler) {
-    TaskSnapshot longest =
-        nodes.tasks(server).stream()
-            .filter(task -> task.state() != State.ENDED)
-            .filter(task -> !task.stack().get(0).equals(handler.stack().get(0)))
-            .min(Comparator.comparingLong(TaskSnapshot::firstWait))
-            .orElse(null);
-    if (longest != null) {
-      WaitText wait = new WaitText(nodes.name(server), longest);
-      sentences.add("Of its other tasks, this has waited longest: " + wait.sentenceWithTime());
     }
   }
 
