@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
@@ -24,15 +25,18 @@ public final class OperationText {
 
   /** A value in quotes; a long one is shortened to its beginning and end. */
   public static String value(String value) {
-    if (value.length() <= MAX_LENGTH) {
-      return '"' + escaped(value) + '"';
-    }
-    return String.format(
-        Locale.ROOT,
-        "\"%s … %s\" (%,d characters)",
-        escaped(Brief.whole(value.substring(0, PREFIX_LENGTH))),
-        escaped(Brief.whole(value.substring(value.length() - SUFFIX_LENGTH))),
-        value.length());
+    return isShownInFull(value)
+        ? quoted(value)
+        : String.format(Locale.ROOT, "%s (%,d characters)", quoted(value), value.length());
+  }
+
+  private static String quoted(String value) {
+    return isShownInFull(value)
+        ? '"' + escaped(value) + '"'
+        : "\"%s … %s\""
+            .formatted(
+                escaped(Brief.whole(value.substring(0, PREFIX_LENGTH))),
+                escaped(Brief.whole(value.substring(value.length() - SUFFIX_LENGTH))));
   }
 
   /** True if the string is short enough to be shown in full. */
@@ -50,14 +54,28 @@ public final class OperationText {
    * differ.
    */
   public static String contrastedWith(Value correct, @Nullable Value wrong) {
-    if (wrong == null || !value(correct).equals(value(wrong))) {
+    if (wrong == null || !shownPart(correct).equals(shownPart(wrong))) {
       return value(correct);
+    }
+    if (correct instanceof Value.Text expected && wrong instanceof Value.Text actual) {
+      int first = StringUtils.indexOfDifference(expected.text(), actual.text());
+      return "%s, which has %s where the result has %s"
+          .formatted(value(correct), around(first, expected), around(first, actual));
     }
     return "%s%s, unlike the result%s"
         .formatted(
             value(correct),
             Brief.difference(correct, List.of(wrong)),
             Brief.difference(wrong, List.of(correct)));
+  }
+
+  private static String around(int position, Value.Text value) {
+    int from = Math.max(0, position - PREFIX_LENGTH / 2);
+    return quoted(Brief.whole(StringUtils.mid(value.text(), from, PREFIX_LENGTH)));
+  }
+
+  private static String shownPart(Value value) {
+    return value instanceof Value.Text text ? quoted(text.text()) : Brief.of(value);
   }
 
   /** A call, such as {@code put(x, "a")} or {@code get(x)}. */

@@ -160,13 +160,14 @@ public record MisappliedOperation(
   }
 
   private Finding describeMishandledDecision(Finding finding, int turn, String line) {
-    Cause cause = suspect.isRepeated() ? Cause.APPLIED_AGAIN : Cause.WRITE_LEFT_OUT;
-    Finding blamed = withLine(finding, readStep(turn, suspect.seq()), line, cause);
+    if (!suspect.isRepeated()) {
+      return withLine(finding, readStep(turn, suspect.seq()), line, Cause.WRITE_LEFT_OUT);
+    }
     String write = StoreText.request(suspect.operation().sends().get(0).msg());
-    return suspect.isRepeated()
-        ? blamed.followedBy(
-            "%s applied %s again in instance %d".formatted(serverName(), write, suspect.seq()))
-        : blamed;
+    String text =
+        "%s applied %s again in instance %d".formatted(serverName(), write, suspect.seq());
+    Finding.Step step = new Finding.Step(server.inputOf(turn).event(), text);
+    return withLine(finding, step, line, Cause.APPLIED_AGAIN).followedBy(text);
   }
 
   /** Detects a write that was chosen once, but whose decision the server read and applied again. */
