@@ -25,9 +25,9 @@ import paxoslab.visualizer.playback.state.TimelineOperation;
  * dashed outline, and one with a wrong result has a red outline.
  *
  * <p>Text on a bar avoids <i>discs</i>, the circles that other painters put on events: a number for
- * a step of a violation's proof, or a question mark during a quiz. While a violation is revealed
- * step by step, the curtain hides later events, and nothing is red until it is open. Lengths in
- * constants are pixels at scale 1.
+ * a step of a violation's proof, or a question mark while a lecture asks. While a violation is
+ * revealed step by step, the curtain hides later events, and nothing is red until it is open.
+ * Lengths in constants are pixels at scale 1.
  */
 final class OperationMarks extends DiagramPainter {
   static final double PADDING = 10;

@@ -63,10 +63,8 @@ final class PageStatus extends DiagramPainter {
 
   private String choice(Content.Replay page) {
     Map.Entry<Integer, AcceptArgs> first = Votes.of(timeline).choices(page.instance()).firstEntry();
-    if (!protocol.drawsVoteBoxes()
-        || page.asks()
-        || first == null
-        || first.getKey() > plan.present()) {
+    if (!protocol.drawsVoteBoxes() || first == null || first.getKey() > plan.present()) {
+
       return "";
     }
     return ValueLabel.format(first.getValue().v(), Wording.LABEL_VALUE, timeline)

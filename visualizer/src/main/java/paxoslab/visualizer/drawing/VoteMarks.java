@@ -71,8 +71,7 @@ final class VoteMarks extends DiagramPainter {
 
   /** The box of a vote that waits could give away the answer to a question. */
   boolean isVisible(Vote vote) {
-    boolean asks = plan.reveal() == null ? content.asks() : plan.reveal().asks();
-    return isCarried(vote) || plan.isVisible(asks ? vote.index() : votes.castAt(vote));
+    return isCarried(vote) || plan.isVisible(content.asks() ? vote.index() : votes.castAt(vote));
   }
 
   private VoteBox box(Vote vote) {

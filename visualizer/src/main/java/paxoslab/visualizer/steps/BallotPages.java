@@ -195,8 +195,7 @@ final class BallotPages implements Pages {
             List.of(), symbols.subSet(firstEvent, index + 1).stream().filter(placed::get).toList()),
         onPage,
         Map.of(),
-        instance,
-        /* asks= */ false);
+        instance);
   }
 
   /** The slow requests in flight, whose boxes would otherwise come as a surprise. */

@@ -318,6 +318,6 @@ final class FailureStory {
     }
     List<Gap> gapsSoFar = gaps.stream().filter(gap -> gap.after() <= last).toList();
     return new Content.Reveal(
-        violationIndex, previous, last, gapsSoFar, earlier, current, instance, /* asks= */ false);
+        violationIndex, previous, last, gapsSoFar, earlier, current, instance);
   }
 }

@@ -64,11 +64,6 @@ final class LectureSteps implements Steps {
   }
 
   @Override
-  public Step quizAt(int index) {
-    return Steps.all(run, RunSources.NONE).quizAt(index);
-  }
-
-  @Override
   public int firstStepFrom(int index) {
     return (int) steps.stream().filter(stop -> stop.index < index).count();
   }

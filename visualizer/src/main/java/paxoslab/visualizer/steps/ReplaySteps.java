@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
@@ -191,25 +190,17 @@ final class ReplaySteps implements Steps {
     return Evidence.violationToShow(run, index)
         .filter(violation -> run.indexOf(violation) == index)
         .map(this::violationStep)
-        .orElseGet(() -> singleEventStep(index, UnaryOperator.identity()));
+        .orElseGet(() -> singleEventStep(index));
   }
 
-  @Override
-  public Step quizAt(int index) {
-    return singleEventStep(index, Content.Stepwise::asking);
-  }
-
-  /**
-   * Shows one event on the diagram of the steps around it, after applying {@code adjust} to that
-   * diagram.
-   */
-  private Step singleEventStep(int index, UnaryOperator<Content.Stepwise> adjust) {
+  /** Shows one event on the diagram of the steps around it. */
+  private Step singleEventStep(int index) {
     if (run.size() == 0) {
       return openingStep();
     }
     if (story == null && GroupLanes.areUsed(run) && GroupLanes.isInternal(index, run)) {
       return run.cached(GroupReplay.class, () -> new ReplaySteps(run.unfolded(), RunSources.NONE))
-          .singleEventStep(index, adjust);
+          .singleEventStep(index);
     }
     Action event = Action.ofEvent(index, run);
 
@@ -217,7 +208,7 @@ final class ReplaySteps implements Steps {
         story != null && story.shows(event)
             ? story.diagram(index, index, event.layer())
             : page(stepWithPageOf(index), index, event.layer(), event.instance(run));
-    return step(index, Slide.of(new Captions(run).at(index)), adjust.apply(diagram));
+    return step(index, Slide.of(new Captions(run).at(index)), diagram);
   }
 
   /** The step on whose page an event lies, within the chapter of its instance if there is one. */

@@ -89,8 +89,7 @@ public final class StepCursor {
         page.earlier(),
         messages,
         page.numbers(),
-        page.instance(),
-        page.asks());
+        page.instance());
   }
 
   /** False while a single event is shown. */

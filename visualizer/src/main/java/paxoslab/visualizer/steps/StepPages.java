@@ -235,8 +235,7 @@ final class StepPages implements Pages {
         earlier,
         current,
         numbers,
-        instance,
-        /* asks= */ false);
+        instance);
   }
 
   private List<Arrow> inFlightThroughout(int firstEvent, int lastEvent) {

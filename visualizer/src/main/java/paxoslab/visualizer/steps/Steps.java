@@ -54,9 +54,6 @@ public sealed interface Steps permits LectureSteps, ReplaySteps {
   /** Shows a single event among the steps around it, or the violation if one is detected there. */
   Step atEvent(int index);
 
-  /** Shows a single event for a quiz about the next one, without revealing any violation. */
-  Step quizAt(int index);
-
   /**
    * The number of the first step at or after an event, preferably in the event's Paxos instance;
    * {@link #size} if there is none.

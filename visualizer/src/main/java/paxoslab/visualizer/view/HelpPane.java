@@ -60,7 +60,6 @@ final class HelpPane extends StackPane {
       G                 gallery and recent runs
       ---
       Ask the class
-      Q                 ask what happens next
       1 to 9            choose an answer
       ---
       Show

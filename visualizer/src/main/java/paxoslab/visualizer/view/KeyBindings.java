@@ -119,7 +119,7 @@ final class KeyBindings {
       case K -> window.cluster.slideClusters::showCluster;
       case O -> controls::jumpToCounterpart;
       case P, PERIOD -> screens::togglePresent;
-      case Q -> screens::toggleQuiz;
+
       default -> globalAction(key, window);
     };
   }

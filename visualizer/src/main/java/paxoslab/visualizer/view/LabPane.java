@@ -297,7 +297,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
   }
 
   private boolean movesByEvents() {
-    return screens.showsWhatIf() || screens.slide.quizQuestion() != null;
+    return screens.showsWhatIf();
   }
 
   // ---- the screens ----

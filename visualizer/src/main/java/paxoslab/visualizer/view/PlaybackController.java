@@ -65,7 +65,7 @@ final class PlaybackController implements Playback {
    *
    * @param onMoved redraws the window
    * @param movesByEvents returns true while the user moves by single events instead of steps, as in
-   *     a quiz or a what-if
+   *     a what-if
    */
   PlaybackController(Runnable onMoved, BooleanSupplier movesByEvents) {
     this.onMoved = onMoved;

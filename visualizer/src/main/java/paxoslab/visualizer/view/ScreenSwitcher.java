@@ -1,13 +1,11 @@
 package paxoslab.visualizer.view;
 
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
-import paxoslab.visualizer.playback.narration.Quiz;
 import paxoslab.visualizer.view.cluster.ClusterView;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.run.OpenRun;
@@ -146,7 +144,6 @@ final class ScreenSwitcher extends StackPane {
   void togglePresent() {
     presentationMode = !presentationMode;
     presentationStartedByLecture = false;
-    slide.endQuiz();
     if (!presentationMode) {
       onPresentationEnded.run();
     }
@@ -163,32 +160,6 @@ final class ScreenSwitcher extends StackPane {
    */
   boolean isPresenting() {
     return presentationMode && (showsWhatIf() || presentsCluster || current() == slide);
-  }
-
-  /** The index of the next event with a quiz question, wrapping around; empty if there is none. */
-  OptionalInt nextQuizEvent() {
-    return new Quiz(player.run().timeline()).next(player.index());
-  }
-
-  /**
-   * Starts or ends a quiz, in which the class guesses the next event. Starting one turns
-   * presentation mode on.
-   */
-  void toggleQuiz() {
-    if (presentationMode && slide.quizQuestion() != null) {
-      slide.endQuiz();
-      return;
-    }
-    OptionalInt questionIndex = nextQuizEvent();
-    if (questionIndex.isEmpty()) {
-      notice.show("There is nothing to guess in this run.");
-      return;
-    }
-    player.goTo(questionIndex.getAsInt());
-    presentationMode = true;
-    presentationStartedByLecture = false;
-    showMainScreen();
-    slide.startQuiz();
   }
 
   /** Shows a newly opened lecture as slides. */

@@ -130,13 +130,12 @@ final class TopBar extends HBox {
             Styles.menuItem("The violated rule (U)", screens.desk::showRule),
             Styles.menuItem(
                 "Export the violation as a page", controls.files()::exportViolationPage));
-    MenuItem quiz = Styles.menuItem("Quiz (Q)", screens::toggleQuiz);
+
     List<MenuItem> itemsNeedingRun =
         List.of(
             Styles.menuItem("Note on this event (Ctrl+N)", window.notes::openEditor),
             Styles.menuItem("More or fewer events (E)", window.player::toggleAllSteps),
             Styles.menuItem("Search the events (/)", screens::openSearch),
-            quiz,
             Styles.menuItem("Export as an image or page (Ctrl+E)", controls.files()::export));
     menu.setOnShowing(
         e -> {
@@ -144,7 +143,6 @@ final class TopBar extends HBox {
               window.showsRun() && !window.run().timeline().findingIndexes().isEmpty();
           itemsNeedingViolation.forEach(item -> item.setVisible(hasViolation));
           itemsNeedingRun.forEach(item -> item.setDisable(!window.showsRun()));
-          quiz.setDisable(quiz.isDisable() || screens.nextQuizEvent().isEmpty());
         });
     menu.getItems().add(Styles.menuItem("Gallery and latest runs (G)", window::toggleStart));
     if (CourseLectures.teachesPaxos()) {

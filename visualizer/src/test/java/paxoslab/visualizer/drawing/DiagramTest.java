@@ -250,7 +250,7 @@ class DiagramTest {
   }
 
   @Test
-  void aQuizShowsNeitherWhatComesNorWhatBreaks() {
+  void aQuestionShowsNeitherWhatComesNorWhatBreaks() {
     Diagram diagram = new Diagram(new Timeline(Samples.brokenPromise()), MEASURE);
     DrawingOptions frame = DrawingOptions.of(1920, 1080, Theme.DARK);
     Content content =

@@ -72,7 +72,7 @@ class FirstMinuteTest {
         directory,
         pane -> {
           pane.toggleStart();
-          for (KeyCode key : List.of(KeyCode.P, KeyCode.G, KeyCode.Q, KeyCode.ESCAPE)) {
+          for (KeyCode key : List.of(KeyCode.P, KeyCode.G, KeyCode.ESCAPE)) {
             Toolkit.press(pane.getCenter(), key);
             assertThat(pane.starts()).as("after %s", key).isTrue();
           }
@@ -102,7 +102,7 @@ class FirstMinuteTest {
         directory,
         pane -> {
           pane.open(trace);
-          assertThat(offered(pane)).contains("Next violation (V)", "Quiz (Q)").hasSize(12);
+          assertThat(offered(pane)).contains("Next violation (V)").hasSize(11);
           pane.toggleStart();
           assertThat(offered(pane))
               .containsExactly(

@@ -114,13 +114,12 @@ class WindowSmokeTest {
   }
 
   @Test
-  void inPresentationModePageDownStepsAndQStartsAQuiz() {
+  void inPresentationModePageDownSteps() {
     robot.type(KeyCode.P);
     assertThat(onScreen(() -> pane.screens.isPresenting())).isTrue();
     robot.type(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
     assertThat(onScreen(() -> pane.player.cursor().number())).isEqualTo(2);
-    robot.type(KeyCode.Q);
-    assertThat(onScreen(() -> pane.screens.slide.quizQuestion() != null)).isTrue();
+
     robot.type(KeyCode.P);
     assertThat(onScreen(() -> pane.screens.isPresenting())).isFalse();
   }

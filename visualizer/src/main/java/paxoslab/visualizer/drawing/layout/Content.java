@@ -127,9 +127,6 @@ public sealed interface Content {
 
     /** The Paxos instance of the table; -1 for the latest. */
     int instance();
-
-    /** The same step as a quiz, in which the audience guesses the next event. */
-    Stepwise asking();
   }
 
   /**
@@ -146,15 +143,8 @@ public sealed interface Content {
       List<Gap> gaps,
       Layer earlier,
       Layer current,
-      int instance,
-      boolean asks)
-      implements Stepwise {
-    @Override
-    public Reveal asking() {
-      return new Reveal(
-          verdict, previous, last, gaps, earlier, current, instance, /* asks= */ true);
-    }
-  }
+      int instance)
+      implements Stepwise {}
 
   /**
    * A step or event outside a violation's diagram. Such steps are grouped into pages that fit the
@@ -175,8 +165,7 @@ public sealed interface Content {
       Layer earlier,
       Layer current,
       Map<Integer, Integer> numbers,
-      int instance,
-      boolean asks)
+      int instance)
       implements Stepwise {
     @Override
     public BitSet events() {
@@ -186,21 +175,6 @@ public sealed interface Content {
     /** True if each replica group has one lane, instead of one for each of its servers. */
     public boolean hasGroupLanes() {
       return axis.timeline().hasGroups() && !lanes.containsAll(axis.timeline().peerLanes());
-    }
-
-    @Override
-    public Replay asking() {
-      return new Replay(
-          axis,
-          lanes,
-          firstEvent,
-          gaps,
-          passing,
-          earlier,
-          current,
-          Map.of(),
-          instance,
-          /* asks= */ true);
     }
   }
 

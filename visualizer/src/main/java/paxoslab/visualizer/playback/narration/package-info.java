@@ -1,6 +1,6 @@
 /**
  * Writes the text that accompanies a diagram: labels, captions, the numbered steps of a proof,
- * milestones, quiz questions and slides.
+ * milestones and slides.
  *
  * <p>Imports {@code check.ballots}, {@code check.store}, {@code diagnose}, {@code lab}, {@code
  * rules}, {@code trace}, {@code visualizer.playback}, {@code visualizer.playback.ballots}, {@code
