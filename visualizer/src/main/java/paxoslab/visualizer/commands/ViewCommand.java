@@ -78,7 +78,7 @@ final class ViewCommand implements Callable<Integer> {
   @Option(names = "--at", paramLabel = "EVENT", description = "Start at the event with this id.")
   private @Nullable Integer at;
 
-  @Option(names = "--present", description = "Use larger text in a maximized window, for a class.")
+  @Option(names = "--present", description = "Present on the full screen, as F5 does.")
   private boolean present;
 
   @Option(

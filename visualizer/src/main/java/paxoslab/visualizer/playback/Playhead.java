@@ -1,7 +1,6 @@
 package paxoslab.visualizer.playback;
 
 import java.util.Optional;
-import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
 
 /** The place in a run that is being watched. Not thread-safe. */
@@ -25,18 +24,6 @@ public final class Playhead {
   /** Goes to an index; one outside the run goes to the nearest end. */
   public void seek(int newIndex) {
     index = Math.max(0, Math.min(newIndex, timeline.size() - 1));
-  }
-
-  /**
-   * Goes to the next event on the same lane, or to the one before, if there is one.
-   *
-   * @param direction 1 forwards, -1 backwards
-   */
-  public void stepOnLane(int direction) {
-    IntStream.iterate(index + direction, i -> i >= 0 && i < timeline.size(), i -> i + direction)
-        .filter(i -> timeline.lane(i) == timeline.lane(index))
-        .findFirst()
-        .ifPresent(this::seek);
   }
 
   /** True at the last event. */

@@ -1,10 +1,7 @@
 package paxoslab.visualizer.steps;
 
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.OptionalInt;
-import paxoslab.visualizer.drawing.layout.Content;
-import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Playhead;
 
 /** The user's place in a run: a step, or a single event between two steps. Not thread-safe. */
@@ -62,34 +59,6 @@ public final class StepCursor {
   public Step current() {
     syncWithPlayhead();
     return current;
-  }
-
-  /**
-   * The diagram with all messages around the current step. Concurrent Paxos instances would hide
-   * each other, so with several of them it adds only the earlier messages of the step's page.
-   */
-  public Content withAllMessages() {
-    if (!(current().diagram() instanceof Content.Replay page) || steps.instances().size() < 2) {
-      return Content.Run.WHOLE;
-    }
-    Layer messages = page.current();
-    for (int earlier = number(); earlier > 0; earlier--) {
-      if (!(steps.get(earlier).diagram() instanceof Content.Replay other)
-          || other.axis() != page.axis()) {
-        break;
-      }
-      messages = new Layer(other.current().arrows(), List.of()).and(messages);
-    }
-    return new Content.Replay(
-        page.axis(),
-        page.lanes(),
-        page.firstEvent(),
-        page.gaps(),
-        page.passing(),
-        page.earlier(),
-        messages,
-        page.numbers(),
-        page.instance());
   }
 
   /** False while a single event is shown. */

@@ -325,9 +325,4 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   public boolean isHelpShown() {
     return window.screens.help.isVisible();
   }
-
-  @Override
-  public void toggleFullScreen() {
-    window.toggleFullScreen();
-  }
 }

@@ -313,15 +313,17 @@ final class EventList extends BorderPane {
             }));
   }
 
-  /**
-   * Lists the cursor's steps and selects the current one. During a search, selects the current
-   * event instead.
-   */
-  void follow(StepCursor cursor, IntConsumer goToStep) {
-    if (isSearchOpen()) {
+  /** Lists single events, and selects the current one. */
+  void followEvents() {
+    if (listedSteps == null) {
       followEvent();
-      return;
+    } else {
+      listAllEvents();
     }
+  }
+
+  /** Lists the cursor's steps and selects the current one. */
+  void follow(StepCursor cursor, IntConsumer goToStep) {
     Steps steps = cursor.steps();
     int question = nextQuestion(cursor).orElse(steps.size());
     if (steps != listedSteps) {

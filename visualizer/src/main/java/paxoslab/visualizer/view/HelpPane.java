@@ -26,14 +26,13 @@ final class HelpPane extends StackPane {
       """
       →                 next step
       ←                 previous step
-      Home              overview, or first step
+      E  Shift+E        more, less detail
       W                 what if a message were lost?
       F5                present
       ---
       Move
+      Home              overview, or first step
       ↑ ↓               previous, next instance
-      Shift+← →         previous, next event
-      Alt+← →           the same, at this peer only
       N  Shift+N        next, previous note
       [  ]              play slower, faster
       ---
@@ -49,22 +48,21 @@ final class HelpPane extends StackPane {
       """
       → or PgDn         next step
       ← or PgUp         previous step
-      Home              overview, or first step
+      E  Shift+E        more, less detail
       W                 what if a message were lost?
       Esc               stop presenting
       ---
       Move
       Space             play or pause
       ↑ ↓               previous, next instance
-      End               last step
+      Home  End         overview or first step, last step
+      1 to 9            answer a lecture's question
       G                 gallery and recent runs
-      ---
-      Ask the class
-      1 to 9            choose an answer
       ---
       Show
       K                 the servers on a ring
-      E                 more or fewer events
+      click a cell      the ballots of that instance
+      F5                on the full screen
       B or .            a blank screen
       T                 dark or light
       """;
@@ -73,7 +71,7 @@ final class HelpPane extends StackPane {
       """
       Tab               select the next message
       1 to 5            choose what happens to it
-      ← →               previous, next event
+      ← →               previous, next message
       Esc               back to the run
       ---
       The changed run
@@ -90,12 +88,12 @@ final class HelpPane extends StackPane {
 
   static final String CLUSTER_KEYS =
       """
-      F5                full screen
+      F5                present
       Space             play or pause
       →                 next step or message
       ←                 previous step or message
       K                 back to the diagram
-      Esc               close the cards
+      Esc               close cards, stop presenting
       ---
       Move
       PgUp PgDn         previous, next headline

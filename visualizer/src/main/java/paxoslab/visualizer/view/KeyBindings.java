@@ -59,7 +59,7 @@ final class KeyBindings {
       case ESCAPE -> window::escape;
       case F1 -> window.screens::toggleHelp;
       case F5 -> window.controls::present;
-      case F11 -> window::toggleFullScreen;
+
       default -> null;
     };
   }
@@ -84,20 +84,14 @@ final class KeyBindings {
 
   private static @Nullable Runnable keyCodeActionInRun(KeyEvent key, LabPane window) {
     boolean shift = key.isShiftDown();
-    MoveDirection direction = key.getCode() == KeyCode.RIGHT ? FORWARDS : BACKWARDS;
+    MoveDirection direction = shift ? BACKWARDS : FORWARDS;
     WindowCommands controls = window.controls;
     ScreenSwitcher screens = window.screens;
     PlaybackController player = window.player;
 
     return switch (key.getCode()) {
-      case RIGHT, LEFT -> {
-        if (key.isAltDown()) {
-          yield () -> player.move(playhead -> playhead.stepOnLane(direction.sign()));
-        }
-        yield shift
-            ? () -> player.goTo(player.index() + direction.sign())
-            : () -> controls.handleArrowKey(direction);
-      }
+      case RIGHT -> () -> controls.handleArrowKey(FORWARDS);
+      case LEFT -> () -> controls.handleArrowKey(BACKWARDS);
       case DOWN, UP -> controlUsesArrows(key, window) ? null : verticalAction(key, window);
       case HOME -> controls::goToStart;
       case END -> player::goToEnd;
@@ -109,16 +103,15 @@ final class KeyBindings {
       // Space plays wherever the focus is; a button that has it is pressed with Enter.
       case SPACE -> window.playback()::playOrPause;
       case V -> () -> player.move(playhead -> playhead.toFinding(!shift));
-      case N -> () -> window.lecture.goToAdjacentNote(shift ? BACKWARDS : FORWARDS);
+      case N -> () -> window.lecture.goToAdjacentNote(direction);
       case F -> screens.spotlight::toggleCauses;
 
       case D -> controls::toggleDebugger;
-      case E -> player::toggleAllSteps;
+      case E -> screens.showsWhatIf() ? null : () -> player.changeDetail(direction);
       case U -> () -> screens.ifDeskShown(DeskView::showRule);
-      case A -> () -> screens.ifDeskShown(desk -> desk.diagram.toggleHiddenMessages());
+
       case K -> window.cluster.slideClusters::showCluster;
       case O -> controls::jumpToCounterpart;
-      case P, PERIOD -> screens::togglePresent;
 
       default -> globalAction(key, window);
     };

@@ -52,7 +52,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
 
   private final Settings settings;
   private final Path gallery;
-  final PlaybackController player = new PlaybackController(this::moved, this::movesByEvents);
+  final PlaybackController player = new PlaybackController(this::moved, this::showsWhatIf);
   final Toast notice = new Toast();
   final LectureController lecture;
   final NoteBar notes;
@@ -117,7 +117,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
             controls::handleArrowKey,
             controls::toggleWhatIf,
             this::toggleStart,
-            this::togglePresent);
+            this::stopPresenting);
     screens =
         new ScreenSwitcher(
             player, lecture, notice, settings, debuggers, branches, remote, this::switched);
@@ -203,6 +203,9 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     file = path;
 
     lecture.open(path);
+    if (anywhere) {
+      player.setDetail(Detail.MAIN);
+    }
     // A lecture begins at its beginning, a search for a mistake where it shows.
     boolean turned = anywhere && lecture.goToInitialStep(screens.isPresentationMode());
     news.watch(path, run(), cluster.solutionName);
@@ -296,7 +299,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     return lecture.stops.notes().containsKey(index());
   }
 
-  private boolean movesByEvents() {
+  private boolean showsWhatIf() {
     return screens.showsWhatIf();
   }
 
@@ -333,7 +336,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
   /** Leaves the cluster view for the diagram of the open run, at an event. */
   void showDiagram(int index, boolean debugger) {
     if (debugger && screens.isPresentationMode()) {
-      screens.togglePresent();
+      screens.stopPresenting();
     }
     screens.showMainScreen();
     player.goTo(index);
@@ -342,8 +345,8 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     }
   }
 
-  private void togglePresent() {
-    screens.togglePresent();
+  private void stopPresenting() {
+    screens.stopPresenting();
   }
 
   /** To be done after another screen is shown. */
@@ -403,25 +406,24 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
       return;
     } else if (notice.isShowingExplanation()) {
       showNotice("");
-    } else if (starts()) {
+    } else if (starts() && canLeaveStart()) {
       toggleStart();
-    } else if (screens.isPresenting() && (!branches.isShown() || branches.isManual())) {
-      screens.togglePresent();
+    } else if (screens.isPresentationMode() && (!branches.isShown() || branches.isManual())) {
+      screens.stopPresenting();
     } else if (branches.isShown()) {
       branches.toggle();
     } else if (screens.spotlight.highlightedEvents() != null && !cluster.isShown()) {
       screens.spotlight.clear();
-    } else if (stage().filter(Stage::isFullScreen).isPresent()) {
-      toggleFullScreen();
+    } else {
+      stage().ifPresent(stage -> stage.setFullScreen(false));
     }
   }
 
-  /** Fills the screen until the presentation ends. */
-  void enlargeForPresentation() {
-    if (stage().filter(stage -> !stage.isFullScreen()).isPresent()) {
-      toggleFullScreen();
-      enlargedForPresentation = true;
-    }
+  /** Presents on the full screen. */
+  void present() {
+    screens.startPresenting();
+    enlargedForPresentation |= stage().filter(stage -> !stage.isFullScreen()).isPresent();
+    stage().ifPresent(stage -> stage.setFullScreen(true));
   }
 
   private void restoreAfterPresentation() {
@@ -429,11 +431,6 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
       enlargedForPresentation = false;
       stage().ifPresent(stage -> stage.setFullScreen(false));
     }
-  }
-
-  void toggleFullScreen() {
-    enlargedForPresentation = false;
-    stage().ifPresent(stage -> stage.setFullScreen(!stage.isFullScreen()));
   }
 
   private Optional<Stage> stage() {

@@ -145,7 +145,7 @@ public final class LabWindow extends Application {
   @Override
   public void start(Stage stage) {
     Map<String, String> parameters = getParameters().getNamed();
-    boolean present = Boolean.parseBoolean(parameters.get("present"));
+
     Path root = ProjectRoot.ofProcess();
     String course = LAB;
     String problem = "";
@@ -163,18 +163,13 @@ public final class LabWindow extends Application {
     pane.canBranch =
         run -> WhatIf.isPossible(run.timeline(), run.code(), parameters.get("solution"), root);
     pane.hints = run -> hints(run, root);
-    if (present) {
-      pane.screens.togglePresent();
+    stage.setTitle(course);
+    stage.setScene(pane.inScene(WIDTH, HEIGHT));
+    fitToScreen(stage, Screen.getPrimary().getVisualBounds());
+    if (Boolean.parseBoolean(parameters.get("present"))) {
+      pane.present();
     }
     open(pane, parameters);
-    Rectangle2D screen = Screen.getPrimary().getVisualBounds();
-    stage.setTitle(course);
-    stage.setScene(
-        present
-            ? pane.inScene(screen.getWidth(), screen.getHeight())
-            : pane.inScene(WIDTH, HEIGHT));
-    fitToScreen(stage, screen);
-    stage.setMaximized(present);
     stage.setOnHidden(e -> pane.leave());
     // Esc first closes what is open; the pane leaves full screen last.
     stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);

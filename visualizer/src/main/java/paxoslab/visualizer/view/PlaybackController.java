@@ -2,26 +2,31 @@ package paxoslab.visualizer.view;
 
 import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.drawing.Diagram;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.overview.OverviewTarget;
-import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Playhead;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.steps.OverviewStep;
+import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.run.Playback;
 import paxoslab.visualizer.view.run.SliderTrack;
+import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.MoveDirection;
 
 /**
@@ -32,6 +37,7 @@ import paxoslab.visualizer.view.widgets.MoveDirection;
  * {@link StepCursor} points at a <i>step</i>, the group of events that one key press reveals, and
  * keeps itself in sync with the playhead. By default, the steps cover only the main parts of a run:
  * a lecture's notes, the events that lead to a violation, or a passing run without its repetitions.
+ * The user can ask for more {@link Detail}.
  *
  * <p>Every move ends with a callback that redraws the window.
  */
@@ -40,16 +46,21 @@ final class PlaybackController implements Playback {
 
   private final Timeline timer;
   private final Runnable onMoved;
-  private final BooleanSupplier movesByEvents;
+  private final BooleanSupplier inWhatIf;
   private OpenRun run = OpenRun.NONE;
 
   /** The lecturer's notes that the steps are built from, if the run has any. */
   private LectureStops stops = LectureStops.NONE;
 
-  private boolean showsAll;
+  private Detail detail = Detail.MAIN;
 
-  /** True if the user has asked for a store's Paxos, or for the servers of the replica groups. */
-  private boolean showsServers;
+  /** The place from which the user opened an instance's ballots; null if there is none. */
+  private @Nullable Origin origin;
+
+  private record Origin(Detail detail, StepCursor cursor, int step, int instance) {}
+
+  /** The diagram with what happens between the servers; null until it is needed. */
+  private @Nullable Diagram unfoldedDiagram;
 
   /** The indexes of the events that have notes, including those written just now. */
   Supplier<Set<Integer>> notedEvents = Set::of;
@@ -64,12 +75,11 @@ final class PlaybackController implements Playback {
    * Creates a controller without a run.
    *
    * @param onMoved redraws the window
-   * @param movesByEvents returns true while the user moves by single events instead of steps, as in
-   *     a what-if
+   * @param inWhatIf returns true while a what-if is shown, which has no steps
    */
-  PlaybackController(Runnable onMoved, BooleanSupplier movesByEvents) {
+  PlaybackController(Runnable onMoved, BooleanSupplier inWhatIf) {
     this.onMoved = onMoved;
-    this.movesByEvents = movesByEvents;
+    this.inWhatIf = inWhatIf;
     timer = new Timeline(new KeyFrame(STEP_DURATION, e -> tick()));
     timer.setCycleCount(Animation.INDEFINITE);
   }
@@ -90,53 +100,132 @@ final class PlaybackController implements Playback {
   }
 
   private Steps steps() {
-    Steps steps =
-        showsAll
-            ? Steps.all(run.timeline(), run.quotableSources())
-            : Steps.of(run.timeline(), stops, run.quotableSources());
-    boolean unfolds =
-        GroupLanes.areUsed(run.timeline())
-            ? steps.get(0).isOverview()
-            : hasStore() && !steps.isLecture();
-    return showsServers && unfolds
-        ? Steps.all(run.timeline().unfolded(), run.quotableSources())
-        : steps;
+    return detail == Detail.MAIN
+        ? Steps.of(run.timeline(), stops, run.quotableSources())
+        : Steps.all(
+            isUnfolded() ? run.timeline().unfolded() : run.timeline(), run.quotableSources());
   }
 
-  private boolean hasStore() {
-    return run.timeline().isPaxos() && !run.timeline().isPaxosAlone();
+  // ---- detail ----
+
+  Detail detail() {
+    return detail;
   }
 
-  /** Switches between the steps of a store or of replica groups, and those of their servers. */
-  void showServers(boolean shown) {
-    Steps previous = cursor().steps();
-    showsServers = shown;
-    if (!previous.isLecture() && steps() != previous) {
-      int instance = Acceptors.of(run.timeline()).lastInstance(index());
-      cursor = cursor().on(steps());
-      if (shown && hasStore()) {
-        goToInstance(Math.max(0, instance));
+  private boolean has(Detail level) {
+    return level.appliesTo(run.timeline(), stops);
+  }
+
+  private boolean isUnfolded() {
+    // The pages of ballots have no lanes for the clients' events.
+    return detail == Detail.BALLOTS
+        || (detail.compareTo(Detail.SERVERS) >= 0 && has(Detail.SERVERS));
+  }
+
+  /** The run's next level with more detail, or backwards with less. */
+  Optional<Detail> adjacentDetail(MoveDirection direction) {
+    Detail[] levels = Detail.values();
+    return IntStream.iterate(
+            detail.ordinal(), i -> i >= 0 && i < levels.length, i -> i + direction.sign())
+        .skip(1)
+        .mapToObj(i -> levels[i])
+        .filter(this::has)
+        .findFirst();
+  }
+
+  /** Shows more detail, or backwards less. */
+  void changeDetail(MoveDirection direction) {
+    Detail next = adjacentDetail(direction).orElse(null);
+    if (next == Detail.BALLOTS && direction.isForwards()) {
+      openInstance(currentInstance());
+    } else if (detail == Detail.BALLOTS
+        && !direction.isForwards()
+        && origin != null
+        && origin.instance == cursor().steps().instance(cursor().number())) {
+      detail = origin.detail;
+      cursor = origin.cursor;
+      goToStep(origin.step);
+    } else if (next != null) {
+      setDetail(next);
+      if (direction.isForwards() && cursor().current().isOverview()) {
+        cursor().move(/* forwards= */ true); // The overview is the same at every level.
       }
       onMoved.run();
     }
   }
 
-  /** Goes to the first step of a Paxos instance, if it has any. */
-  void goToInstance(int instance) {
-    cursor().steps().instances().entrySet().stream()
-        .filter(start -> start.getValue() == instance)
-        .forEach(start -> goToStep(start.getKey()));
+  /** The instance that the step is about, or else the newest one. */
+  private int currentInstance() {
+    if (cursor().current().diagram() instanceof Content.Stepwise page && page.instance() >= 0) {
+      return page.instance();
+    }
+    return IntStream.rangeClosed(0, index())
+        .map(Acceptors.of(run.timeline())::instance)
+        .reduce(0, Math::max);
   }
+
+  /** Changes the level, and stays at the nearest step. The caller redraws. */
+  void setDetail(Detail level) {
+    if (level != detail) {
+      StepCursor previous = cursor();
+      detail = level;
+      origin = level.compareTo(Detail.BALLOTS) < 0 ? null : origin;
+      if (steps() != previous.steps()) {
+        cursor =
+            level == Detail.EVENTS ? new StepCursor(steps(), run.playhead()) : previous.on(steps());
+      }
+      if (level != Detail.EVENTS && !cursor().isOnStep()) {
+        cursor().goTo(cursor().number());
+      }
+    }
+  }
+
+  /** Goes to the ballots of a Paxos instance. */
+  void openInstance(int instance) {
+    if (has(Detail.BALLOTS) && !isUnfolded()) {
+      origin = new Origin(detail, cursor(), cursor().number(), instance);
+      setDetail(Detail.BALLOTS);
+    }
+    move(
+        playhead ->
+            cursor().steps().instances().entrySet().stream()
+                .filter(start -> start.getValue() == instance)
+                .forEach(start -> cursor().goTo(start.getKey())));
+  }
+
+  /** The part of the run to draw now. */
+  Content content() {
+    Step step = cursor().current();
+    // Concurrent instances would hide each other, so their events stay on the pages of the steps.
+    boolean isLegible = !has(Detail.BALLOTS) && cursor().steps().instances().size() < 2;
+    return detail == Detail.EVENTS && isLegible && !step.isOverview()
+        ? Content.Run.WHOLE
+        : step.diagram();
+  }
+
+  /** The diagram that draws {@link #content}. A violation's proof needs the clients. */
+  Diagram diagram() {
+    if (!isUnfolded() || content().equals(Content.Run.PROOF)) {
+      return run.diagram();
+    } else if (unfoldedDiagram == null) {
+      unfoldedDiagram = new Diagram(run.timeline().unfolded(), CanvasPainter.measure());
+    }
+    return unfoldedDiagram;
+  }
+
+  // ---- the run and the position ----
 
   /** Pauses, and controls another run from now on. */
   void open(OpenRun newRun) {
     pause();
-    // Like its button, this outlasts a reload of the same run.
-    showsServers &=
-        run.timeline().trace().header().hasSameOrigin(newRun.timeline().trace().header());
+    // The detail outlasts a reload of the same run, and a what-if.
+    if (!run.timeline().trace().header().hasSameOrigin(newRun.timeline().trace().header())) {
+      detail = Detail.MAIN;
+    }
     run = newRun;
     stops = LectureStops.of(run.timeline());
-    showsAll = false;
+    origin = null;
+    unfoldedDiagram = null;
     cursor = null;
   }
 
@@ -144,31 +233,9 @@ final class PlaybackController implements Playback {
   void useLectureStops(LectureStops notes) {
     if (!notes.equals(stops)) {
       stops = notes;
+      origin = null;
       cursor = null;
     }
-  }
-
-  /** True while the steps cover the whole run instead of only its main parts. */
-  boolean showsAllSteps() {
-    return showsAll;
-  }
-
-  /** True if the user has asked for more events in a run that has no further steps to show. */
-  boolean showsAllMessages() {
-    return showsAll && Steps.of(run.timeline(), stops, run.quotableSources()) == cursor().steps();
-  }
-
-  /** Switches between all steps and the main ones. */
-  void toggleAllSteps() {
-    Steps previous = cursor().steps();
-    showsAll = !showsAll;
-    if (steps() != previous) {
-      cursor = cursor().on(steps());
-    }
-    if (showsAll && cursor().current().isOverview()) {
-      cursor().move(/* forwards= */ true);
-    }
-    onMoved.run();
   }
 
   void pause() {
@@ -181,7 +248,11 @@ final class PlaybackController implements Playback {
   }
 
   boolean isAtEnd() {
-    return movesByEvents.getAsBoolean() ? run.playhead().atEnd() : cursor().isAtEnd();
+    return advancesByEvents() ? run.playhead().atEnd() : cursor().isAtEnd();
+  }
+
+  private boolean advancesByEvents() {
+    return inWhatIf.getAsBoolean() || detail == Detail.EVENTS;
   }
 
   /**
@@ -189,7 +260,7 @@ final class PlaybackController implements Playback {
    * playing or presenting it must first rewind.
    */
   boolean isAtViolationStep() {
-    return !movesByEvents.getAsBoolean()
+    return !inWhatIf.getAsBoolean()
         && !cursor().steps().isLecture()
         && (cursor().current().text().violation() != null || cursor().current().code() != null);
   }
@@ -240,7 +311,7 @@ final class PlaybackController implements Playback {
   }
 
   private boolean advance(MoveDirection direction) {
-    if (!movesByEvents.getAsBoolean()) {
+    if (!advancesByEvents()) {
       return cursor().move(direction.isForwards());
     }
     int previous = index();
@@ -249,7 +320,7 @@ final class PlaybackController implements Playback {
   }
 
   void goToStart() {
-    if (movesByEvents.getAsBoolean()) {
+    if (inWhatIf.getAsBoolean()) {
       goTo(0);
     } else {
       goToStep(0);
@@ -257,7 +328,7 @@ final class PlaybackController implements Playback {
   }
 
   void goToEnd() {
-    if (movesByEvents.getAsBoolean()) {
+    if (inWhatIf.getAsBoolean()) {
       goTo(Integer.MAX_VALUE);
     } else {
       goToStep(cursor().steps().size() - 1);

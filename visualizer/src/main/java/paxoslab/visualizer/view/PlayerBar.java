@@ -25,6 +25,7 @@ final class PlayerBar extends HBox {
   private final Label place = Styles.label("", "quiet");
   private final ComboBox<String> speed = new ComboBox<>();
 
+  private final DetailControl detail;
   private final PlaybackController player;
   private final Runnable focusRun;
   private final Node playIcon = Icon.PLAY.node();
@@ -63,8 +64,13 @@ final class PlayerBar extends HBox {
     Button back = button(Icon.BACK, "", "Previous step (Left)", () -> playback.stepOnce(false));
     Button next = button(Icon.NEXT, "", "Next step (Right)", () -> playback.stepOnce(true));
     Button last = button(Icon.LAST, "", "Last step (End)", () -> playback.seek(1));
-    getChildren().addAll(first, back, play, next, last, track, place, speed);
-    widthProperty().addListener((o, was, is) -> Styles.setShown(speed, getWidth() >= NARROW));
+    detail = new DetailControl(player);
+    getChildren().addAll(first, back, play, next, last, track, place, detail, speed);
+    widthProperty()
+        .addListener(
+            (o, was, is) ->
+                List.of(place, speed)
+                    .forEach(extra -> Styles.setShown(extra, getWidth() >= NARROW)));
   }
 
   /** The factor by which playing is faster than usual. */
@@ -93,6 +99,8 @@ final class PlayerBar extends HBox {
     first.setText(hasOverview ? "Overview" : "");
     Styles.setStyleClass(first, "framed", hasOverview);
     place.setText(slider.label());
+    Styles.setShown(detail, shown == player);
+    detail.update();
     play.setText(shown.isPlaying() ? "Pause" : "Play");
     play.setGraphic(shown.isPlaying() ? pauseIcon : playIcon);
   }

@@ -10,6 +10,7 @@ import paxoslab.visualizer.view.cluster.ClusterView;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.run.OverviewControl;
+import paxoslab.visualizer.view.start.StartView;
 import paxoslab.visualizer.view.whatif.WhatIfController;
 import paxoslab.visualizer.view.widgets.Styles;
 import paxoslab.visualizer.view.widgets.Toast;
@@ -49,9 +50,6 @@ final class ScreenSwitcher extends StackPane {
   /** True if opening a lecture turned presentation mode on, rather than the user. */
   private boolean presentationStartedByLecture;
 
-  /** True if the current screen is a cluster view that was opened during a presentation. */
-  private boolean presentsCluster;
-
   /**
    * Creates the screens, with the desk in front.
    *
@@ -90,7 +88,7 @@ final class ScreenSwitcher extends StackPane {
         });
   }
 
-  /** Called when another file is opened. Leaves presentation mode if a lecture had started it. */
+  /** Called when another run is opened. Leaves presentation mode if a lecture had started it. */
   void onRunOpened() {
     if (presentationStartedByLecture) {
       presentationMode = false;
@@ -113,7 +111,9 @@ final class ScreenSwitcher extends StackPane {
 
   /** Replaces the current screen. */
   void switchTo(Node screen) {
-    presentsCluster = screen instanceof ClusterView && isPresenting();
+    if (screen instanceof ClusterView && current() instanceof StartView) {
+      onRunOpened();
+    }
     blackCover.setVisible(isBlank() && presentationMode);
     slideControls.setVisible(false);
     // Setting the same screen again would make JavaFX restyle all of its nodes.
@@ -137,21 +137,18 @@ final class ScreenSwitcher extends StackPane {
     return current() == whatIfs.screen();
   }
 
-  /**
-   * Toggles presentation mode. A what-if or a presented cluster stays on the screen; any other
-   * screen gives way to the new main screen.
-   */
-  void togglePresent() {
-    presentationMode = !presentationMode;
+  /** Turns presentation mode on. The desk gives way to the slides, and any other screen stays. */
+  void startPresenting() {
+    presentationMode = true;
     presentationStartedByLecture = false;
-    if (!presentationMode) {
-      onPresentationEnded.run();
-    }
-    if (showsWhatIf() || presentsCluster) {
-      switchTo(current());
-    } else {
-      showMainScreen();
-    }
+    switchTo(current() == desk ? slide : current());
+  }
+
+  void stopPresenting() {
+    presentationMode = false;
+    presentationStartedByLecture = false;
+    onPresentationEnded.run();
+    switchTo(current() == slide ? desk : current());
   }
 
   /**
@@ -159,13 +156,13 @@ final class ScreenSwitcher extends StackPane {
    * toolbars.
    */
   boolean isPresenting() {
-    return presentationMode && (showsWhatIf() || presentsCluster || current() == slide);
+    return presentationMode && !(current() instanceof StartView);
   }
 
   /** Shows a newly opened lecture as slides. */
   void presentLecture() {
     if (!presentationMode) {
-      togglePresent();
+      startPresenting();
       presentationStartedByLecture = true;
     }
   }
@@ -245,6 +242,8 @@ final class ScreenSwitcher extends StackPane {
 
   /** Updates the current screen after the playhead has moved. */
   void update() {
+    Styles.setShown(slideControls.detail, !showsWhatIf());
+    slideControls.detail.update();
     if (showsWhatIf()) {
       whatIfs.setScreenScale(SlideView.screenScale(this));
     } else if (presentationMode) {

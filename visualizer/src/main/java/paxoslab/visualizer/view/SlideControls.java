@@ -18,6 +18,7 @@ import paxoslab.visualizer.view.widgets.Styles;
 final class SlideControls extends HBox {
   private final PauseTransition hideTimer = new PauseTransition(Duration.seconds(3));
   private final Button whatIf;
+  final DetailControl detail;
 
   SlideControls(
       PlaybackController player,
@@ -30,12 +31,13 @@ final class SlideControls extends HBox {
     whatIf =
         Styles.button(
             Icon.BRANCH, "What if…", "What if a message were lost or late? (W)", toggleWhatIf);
-
+    detail = new DetailControl(player);
     getChildren()
         .addAll(
             Styles.button(Icon.BACK, "", "Back (Left)", () -> step.accept(BACKWARDS)),
             Styles.button(Icon.PLAY, "", "Play or pause (Space)", player::playOrPause),
             Styles.button(Icon.NEXT, "", "Forward (Right)", () -> step.accept(FORWARDS)),
+            detail,
             whatIf,
             Styles.button(Icon.GALLERY, "Gallery", "The gallery (G)", gallery),
             Styles.button(Icon.CLOSE, "Leave", "Leave presentation mode (Esc)", leave));

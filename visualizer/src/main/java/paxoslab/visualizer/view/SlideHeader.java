@@ -19,6 +19,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.view.run.RunTitles;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
@@ -38,6 +39,7 @@ final class SlideHeader extends HBox {
   private final Hyperlink nextLectureLink = new Hyperlink();
   private final Label keysHint = Styles.label("?: keys", "quiet");
   private final Label overviewHint = Styles.label("Home: overview", "quiet", "clickable");
+  private final Label detailHint = Styles.label("Shift+E: less detail", "quiet", "clickable");
 
   /** A click on this hint starts a what-if, in which the user changes what happens to a message. */
   final Label whatIfHint = Styles.label("W: what if…", "clickable", "announced");
@@ -58,8 +60,10 @@ final class SlideHeader extends HBox {
     nextLectureLink.setOnAction(e -> lecture.openAdjacent(FORWARDS));
     nextLectureLink.setFocusTraversable(false);
     HBox hints =
-        Styles.growing(Styles.styled(new HBox(keysHint, overviewHint, whatIfHint), "hints"));
+        Styles.growing(
+            Styles.styled(new HBox(keysHint, detailHint, overviewHint, whatIfHint), "hints"));
     overviewHint.setOnMouseClicked(e -> player.goToStart());
+    detailHint.setOnMouseClicked(e -> player.changeDetail(MoveDirection.BACKWARDS));
     positionLabel.setMinWidth(USE_PREF_SIZE);
     getChildren().addAll(title, phaseLegend, hints, nextLectureLink, positionLabel, stopDots);
     getStyleClass().add("slide-head");
@@ -102,6 +106,7 @@ final class SlideHeader extends HBox {
     Note note = lecture.currentNote();
     Styles.setShown(
         whatIfHint, offersWhatIf && note != null && note.whatIf() != null && !step.asks());
+    Styles.setShown(detailHint, player.detail() != Detail.MAIN);
     Styles.setShown(overviewHint, player.canReturnToOverview());
     Styles.setShown(keysHint, player.cursor().number() == 0);
   }

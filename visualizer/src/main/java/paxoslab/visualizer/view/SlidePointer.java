@@ -1,6 +1,8 @@
 package paxoslab.visualizer.view;
 
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import javafx.scene.Cursor;
@@ -18,8 +20,8 @@ import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 
 /**
- * Handles the mouse on a slide that draws the servers as a ring. A click on a message or node opens
- * a card that lists its fields.
+ * Handles the mouse on a slide. On a ring, a click on a message or node opens a card that lists its
+ * fields. Beside the lanes, a click on a log's cell opens its instance.
  */
 final class SlidePointer {
   /** A click within this many pixels of a message selects it. */
@@ -37,16 +39,32 @@ final class SlidePointer {
    * Listens to a canvas. {@code ring} returns empty while the canvas shows a space-time diagram or
    * an animation.
    */
-  SlidePointer(CanvasView canvas, Supplier<Optional<RingSlide>> ring) {
+  SlidePointer(
+      CanvasView canvas,
+      Supplier<Optional<RingSlide>> ring,
+      Function<Point, OptionalInt> instanceAt,
+      IntConsumer openInstance) {
     this.canvas = canvas;
     this.ring = ring;
     canvas.setOnMouseMoved(
         mouse ->
             canvas.setCursor(
-                messageAt(mouse).isPresent() || nodeAt(mouse).isPresent()
+                messageAt(mouse).isPresent()
+                        || nodeAt(mouse).isPresent()
+                        || instanceAt.apply(point(mouse)).isPresent()
                     ? Cursor.HAND
                     : Cursor.DEFAULT));
     canvas.setOnMousePressed(this::press);
+    canvas.setOnMouseClicked(
+        mouse -> {
+          if (mouse.getButton() == MouseButton.PRIMARY) {
+            instanceAt.apply(point(mouse)).ifPresent(openInstance);
+          }
+        });
+  }
+
+  private static Point point(MouseEvent mouse) {
+    return new Point(mouse.getX(), mouse.getY());
   }
 
   private void press(MouseEvent mouse) {
@@ -60,7 +78,7 @@ final class SlidePointer {
   }
 
   private Optional<ClickableMessage> messageAt(MouseEvent mouse) {
-    Box spot = Box.around(new Point(mouse.getX(), mouse.getY()), CLICK_TOLERANCE, CLICK_TOLERANCE);
+    Box spot = Box.around(point(mouse), CLICK_TOLERANCE, CLICK_TOLERANCE);
     return ring.get().stream()
         .flatMap(slide -> slide.messages(canvas.frame(), measure).stream())
         .filter(message -> message.box().overlaps(spot))
@@ -68,8 +86,8 @@ final class SlidePointer {
   }
 
   private Optional<Integer> nodeAt(MouseEvent mouse) {
-    Point point = new Point(mouse.getX(), mouse.getY());
-    return ring.get().flatMap(slide -> slide.nodeAt(point, canvas.frame(), measure));
+
+    return ring.get().flatMap(slide -> slide.nodeAt(point(mouse), canvas.frame(), measure));
   }
 
   /** Adds the card of the selected message to the slide's drawing. */

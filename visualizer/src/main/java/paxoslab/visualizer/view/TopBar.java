@@ -134,7 +134,6 @@ final class TopBar extends HBox {
     List<MenuItem> itemsNeedingRun =
         List.of(
             Styles.menuItem("Note on this event (Ctrl+N)", window.notes::openEditor),
-            Styles.menuItem("More or fewer events (E)", window.player::toggleAllSteps),
             Styles.menuItem("Search the events (/)", screens::openSearch),
             Styles.menuItem("Export as an image or page (Ctrl+E)", controls.files()::export));
     menu.setOnShowing(
@@ -152,7 +151,7 @@ final class TopBar extends HBox {
     menu.getItems().addAll(itemsNeedingRun);
     menu.getItems().addAll(itemsNeedingViolation);
     menu.getItems().add(new SeparatorMenuItem());
-    menu.getItems().add(Styles.menuItem("Full screen (F11)", window::toggleFullScreen));
+
     menu.getItems().add(Styles.menuItem("Keys (?)", screens::toggleHelp));
     return menu;
   }

@@ -23,7 +23,7 @@ record WindowCommands(LabPane window, RunFiles files) {
    * field has the focus.
    */
   private static final Set<KeyCode> REMOTE_CONTROL_KEYS =
-      Set.of(KeyCode.PAGE_DOWN, KeyCode.PAGE_UP, KeyCode.F5, KeyCode.F11);
+      Set.of(KeyCode.PAGE_DOWN, KeyCode.PAGE_UP, KeyCode.F5);
 
   void onKey(KeyEvent key) {
     if (window.screens.isBlank() && !key.getCode().isModifierKey()) {
@@ -38,7 +38,7 @@ record WindowCommands(LabPane window, RunFiles files) {
     if (window.screen() instanceof StartView start
         && start.handleKey(key, window.canLeaveStart())) {
       if (key.getCode() == KeyCode.F5) {
-        window.enlargeForPresentation();
+        window.present();
       }
       key.consume();
     } else if (handleBlankKey(key)
@@ -76,21 +76,15 @@ record WindowCommands(LabPane window, RunFiles files) {
     return window.screens.isBlank();
   }
 
-  /** Presents the open run on the full screen. In the cluster view, toggles full screen instead. */
+  /** Presents the current screen, or the run behind the start page. */
   void present() {
-    if (window.cluster.isShown()) {
-      window.toggleFullScreen();
-    } else if (window.starts()) {
+    if (window.starts()) {
       window.toggleStart();
     }
-    if (window.showsRun() && !window.screens.isPresenting()) {
-      window.screens.togglePresent();
-      if (window.player.isAtViolationStep()) {
-        window.player.goToStart();
-      }
-    }
-    if (window.screens.isPresenting()) {
-      window.enlargeForPresentation();
+    boolean leavesDesk = window.screen() == window.screens.desk;
+    window.present();
+    if (leavesDesk && window.player.isAtViolationStep()) {
+      window.player.goToStart();
     }
   }
 
@@ -106,8 +100,7 @@ record WindowCommands(LabPane window, RunFiles files) {
     OptionalInt instance = lanes.instanceAt(x, y);
     window.screens.spotlight.clear();
     if (instance.isPresent()) {
-      lanes.toggleHiddenMessages();
-      window.player.goToInstance(instance.getAsInt());
+      window.player.openInstance(instance.getAsInt());
     } else if (event.isPresent()) {
       lanes.goToKeepingPosition(event.getAsInt(), window.player::goTo);
       window.screens.spotlight.toggleCauses();

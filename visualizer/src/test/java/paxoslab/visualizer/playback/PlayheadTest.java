@@ -11,20 +11,6 @@ import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
 
 class PlayheadTest {
-  @Test
-  void onALaneOnlyThatPeersEventsAreVisited() {
-    Timeline run = new Timeline(Samples.brokenPromise());
-    Playhead playhead = new Playhead(run);
-    int lane = run.lane(0);
-    for (int i = 0; i < run.size(); i++) {
-      playhead.stepOnLane(1);
-      assertThat(run.lane(playhead.index())).isEqualTo(lane);
-    }
-    int last = playhead.index();
-    assertThat(last).isPositive();
-    playhead.stepOnLane(-1);
-    assertThat(playhead.index()).isLessThan(last);
-  }
 
   @Test
   void stepsStayWithinTheRun() {

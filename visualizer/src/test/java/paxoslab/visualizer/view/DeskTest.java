@@ -45,7 +45,7 @@ class DeskTest {
         pane -> {
           Toolkit.show(pane, LongSample.of(2_000));
           Toolkit.layout(pane);
-          pane.player.toggleAllSteps();
+          pane.player.setDetail(Detail.EVENTS);
           pane.player.goTo(1_000);
           double before = layout(pane).x(1_000);
           Toolkit.mouse(pane.screens.desk.diagram, MouseEvent.MOUSE_PRESSED, 700, 100);

@@ -72,7 +72,7 @@ class FirstMinuteTest {
         directory,
         pane -> {
           pane.toggleStart();
-          for (KeyCode key : List.of(KeyCode.P, KeyCode.G, KeyCode.ESCAPE)) {
+          for (KeyCode key : List.of(KeyCode.G, KeyCode.ESCAPE)) {
             Toolkit.press(pane.getCenter(), key);
             assertThat(pane.starts()).as("after %s", key).isTrue();
           }
@@ -102,14 +102,11 @@ class FirstMinuteTest {
         directory,
         pane -> {
           pane.open(trace);
-          assertThat(offered(pane)).contains("Next violation (V)").hasSize(11);
+          assertThat(offered(pane)).contains("Next violation (V)").hasSize(9);
           pane.toggleStart();
           assertThat(offered(pane))
-              .containsExactly(
-                  "Gallery and latest runs (G)",
-                  "Play by hand (L)",
-                  "Full screen (F11)",
-                  "Keys (?)");
+              .containsExactly("Gallery and latest runs (G)", "Play by hand (L)", "Keys (?)");
+
           pane.controls.files().export();
         });
   }
@@ -252,7 +249,7 @@ class FirstMinuteTest {
         directory,
         pane -> {
           Toolkit.show(pane, Samples.brokenPromise());
-          Toolkit.press(pane.getCenter(), KeyCode.P);
+          Toolkit.press(pane.getCenter(), KeyCode.F5);
           Toolkit.layout(pane);
           Button leave =
               pane.lookupAll(".button").stream()
@@ -265,7 +262,7 @@ class FirstMinuteTest {
           assertThat(leave.getParent().isVisible()).isTrue();
           leave.fire();
           assertThat(pane.screens.isPresenting()).isFalse();
-          Toolkit.press(pane.getCenter(), KeyCode.P);
+          Toolkit.press(pane.getCenter(), KeyCode.F5);
           Toolkit.press(pane.getCenter(), KeyCode.ESCAPE);
           assertThat(pane.screens.isPresenting()).isFalse();
         });

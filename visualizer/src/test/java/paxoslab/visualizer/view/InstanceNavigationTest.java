@@ -10,11 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.branch.Runs;
-import paxoslab.visualizer.drawing.canvas.Drawing;
-import paxoslab.visualizer.drawing.canvas.DrawingOptions;
-import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.Content;
-import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.steps.StepCursor;
 
 /** A run with concurrent Paxos instances is shown one instance at a time. */
@@ -49,42 +44,8 @@ class InstanceNavigationTest {
           String numbers = "\\D*3\\D+" + steps;
           assertThat(pane.player.track().label()).matches(numbers + "\\D.*");
 
-          Toolkit.press(pane.screen(), KeyCode.P);
+          Toolkit.press(pane.screen(), KeyCode.F5);
           assertThat(((Label) pane.lookup(".place")).getText()).matches(numbers);
-        });
-  }
-
-  @Test
-  void moreEventsAreOnlyThoseOfTheInstance() throws Exception {
-    atThirdStepOfInstance1(
-        pane -> {
-          Content.Replay step = (Content.Replay) pane.screens.desk.diagram.content();
-          Toolkit.press(pane.screen(), KeyCode.E);
-
-          Acceptors acceptors = Acceptors.of(pane.run().timeline());
-          assertThat(pane.screens.desk.diagram.content())
-              .isInstanceOfSatisfying(
-                  Content.Replay.class,
-                  page ->
-                      assertThat(page.current().arrows())
-                          .hasSizeGreaterThan(step.current().arrows().size())
-                          .allMatch(message -> acceptors.instance(message.start()) == 1));
-        });
-  }
-
-  @Test
-  void moreEventsAlsoChangeASlide() throws Exception {
-    atThirdStepOfInstance1(
-        pane -> {
-          Toolkit.press(pane.screen(), KeyCode.P);
-          Toolkit.layout(pane);
-          DrawingOptions frame = DrawingOptions.of(1280, 600, Theme.DARK);
-          Drawing step = pane.screens.slide.draw(frame);
-
-          Toolkit.press(pane.screen(), KeyCode.E);
-          assertThat(pane.screens.slide.draw(frame).marks()).isNotEqualTo(step.marks());
-          Toolkit.press(pane.screen(), KeyCode.E);
-          assertThat(pane.screens.slide.draw(frame).marks()).isEqualTo(step.marks());
         });
   }
 

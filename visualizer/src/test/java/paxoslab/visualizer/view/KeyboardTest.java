@@ -12,7 +12,6 @@ import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.sample.Samples;
 
 /** The default screen can be used without a mouse. */
@@ -46,14 +45,12 @@ class KeyboardTest {
   }
 
   @Test
-  void keysShowMoreEventsAndTheRule() throws Exception {
+  void aKeyShowsTheRule() throws Exception {
     Toolkit.inWindow(
         directory,
         pane -> {
           Toolkit.show(pane, Samples.brokenPromise());
 
-          Toolkit.press(pane.screen(), KeyCode.E);
-          assertThat(pane.screens.desk.diagram.content()).isEqualTo(Content.Run.WHOLE);
           Toolkit.press(pane.screen(), KeyCode.U);
           assertThat(pane.notice.isShowingExplanation()).isTrue();
         });
@@ -75,7 +72,7 @@ class KeyboardTest {
           Toolkit.show(pane, Samples.brokenPromise());
           assertThat(listedKeys(pane)).hasSizeLessThan(16).contains("/").doesNotContain("B or .");
 
-          Toolkit.press(pane.screen(), KeyCode.P);
+          Toolkit.press(pane.screen(), KeyCode.F5);
           assertThat(listedKeys(pane)).hasSizeLessThan(16).contains("B or .").doesNotContain("/");
         });
   }

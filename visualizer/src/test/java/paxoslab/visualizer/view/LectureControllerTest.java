@@ -161,9 +161,6 @@ class LectureControllerTest {
             forward.run();
           }
           assertThat(pane.file).isEqualTo(next);
-          int first = pane.index();
-          Toolkit.press(pane.getCenter(), KeyCode.RIGHT, true);
-          assertThat(pane.index()).as("Shift steps by an event").isEqualTo(first + 1);
         });
   }
 
@@ -334,7 +331,7 @@ class LectureControllerTest {
           pane.open(trace);
           assertThat(pane.screens.isPresenting()).isFalse();
           pane.open(Toolkit.GALLERY.resolve("03-why-promises.jsonl"));
-          press(pane, KeyCode.P, "p");
+          press(pane, KeyCode.ESCAPE, "");
           assertThat(pane.screens.isPresenting()).as("for whoever wants to see more").isFalse();
         });
   }
@@ -441,7 +438,7 @@ class LectureControllerTest {
     inWindow(
         trace,
         pane -> {
-          press(pane, KeyCode.P, "p");
+          press(pane, KeyCode.F5, "");
           List<String> seen = new ArrayList<>();
           while (pane.player.step(FORWARDS)) {
             seen.addAll(words(pane).keySet());
@@ -497,7 +494,7 @@ class LectureControllerTest {
               new KeyEvent(
                   KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false));
           press(pane, KeyCode.HOME, "");
-          press(pane, KeyCode.P, "p");
+          press(pane, KeyCode.F5, "");
           assertThat(told(pane)).contains("Who answers first?");
         });
   }

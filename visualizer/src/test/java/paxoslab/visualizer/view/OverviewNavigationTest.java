@@ -48,7 +48,7 @@ class OverviewNavigationTest {
         folder,
         pane -> {
           if (presenting) {
-            pane.screens.togglePresent();
+            pane.screens.startPresenting();
           }
           Toolkit.show(pane, trace.build());
           Toolkit.scroll(canvas(pane), 100, 100, -600, false);
@@ -119,7 +119,7 @@ class OverviewNavigationTest {
   }
 
   @Test
-  void theServersKeySwitchesBetweenTheStepsOfGroupsAndOfServers() throws Exception {
+  void moreDetailSwitchesBetweenTheStepsOfGroupsAndOfServers() throws Exception {
     Toolkit.inWindow(
         folder,
         pane -> {
@@ -128,11 +128,11 @@ class OverviewNavigationTest {
           int event = pane.player.index();
           int groupSteps = pane.player.cursor().steps().size();
 
-          Toolkit.press(canvas(pane), KeyCode.A);
+          Toolkit.press(canvas(pane), KeyCode.E);
           assertThat(pane.player.cursor().steps().size()).isGreaterThan(groupSteps);
           assertThat(pane.player.index()).isEqualTo(event);
 
-          Toolkit.press(canvas(pane), KeyCode.A);
+          Toolkit.press(canvas(pane), KeyCode.E, /* shift= */ true);
           assertThat(pane.player.cursor().steps().size()).isEqualTo(groupSteps);
           assertThat(pane.player.cursor().number()).isEqualTo(3);
         });

@@ -77,6 +77,26 @@ class PresentingTest {
   }
 
   @Test
+  void f5PresentsTheRingToo() throws Exception {
+    LabPane[] window = new LabPane[1];
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          window[0] = pane;
+          Toolkit.show(pane, Samples.healthy());
+          Toolkit.press(pane.getCenter(), KeyCode.K);
+        });
+    LabPane pane = window[0];
+    Toolkit.await(pane, pane.cluster::isShown);
+    Toolkit.onScreen(
+        () -> {
+          Toolkit.press(pane.screen(), KeyCode.F5);
+          assertThat(pane.cluster.isShown()).isTrue();
+          assertThat(pane.screens.isPresenting()).isTrue();
+        });
+  }
+
+  @Test
   void keyHintsGiveWayToALongTitle() throws Exception {
     TraceBuilder trace = new TraceBuilder("T", "A long title ".repeat(9), 3);
     trace.start(0, 0, "x");
@@ -143,7 +163,7 @@ class PresentingTest {
         pane -> {
           pane.resize(width, height);
           Toolkit.show(pane, Samples.healthy());
-          Toolkit.press(pane.getCenter(), KeyCode.P);
+          Toolkit.press(pane.getCenter(), KeyCode.F5);
           settle(pane);
           Toolkit.mouse(pane.screen(), MouseEvent.MOUSE_MOVED, 5, 5);
           Toolkit.layout(pane);

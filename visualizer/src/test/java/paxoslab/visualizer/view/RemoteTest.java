@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
-import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,19 +54,6 @@ class RemoteTest {
           assertThat(pane.screens.isPresenting()).isFalse();
           press(pane, KeyCode.F5, KeyCode.F5);
           assertThat(pane.screens.isPresenting()).isTrue();
-        });
-  }
-
-  @Test
-  void f11TogglesFullScreen() throws Exception {
-    inLecture(
-        pane -> {
-          Stage stage = new Stage();
-          stage.setScene(Toolkit.ownScene(pane));
-          press(pane, KeyCode.F11);
-          assertThat(stage.isFullScreen()).isTrue();
-          press(pane, KeyCode.F11);
-          assertThat(stage.isFullScreen()).isFalse();
         });
   }
 

@@ -110,7 +110,7 @@ class WhatIfControllerTest {
         pane(trace -> GalleryRuns.whatIf(trace, null, SandboxPolicy.of(ProjectRoot.ofProcess())));
     Path run = Toolkit.GALLERY.resolve("03-why-promises.jsonl");
     Toolkit.onScreen(() -> pane.opener.open(run, 62));
-    press(pane, KeyCode.P);
+    press(pane, KeyCode.ESCAPE);
     String broke = headline(pane);
     assertThat(broke).contains("because p0 broke its promise");
     for (int time = 0; time < 2; time++) {
@@ -321,7 +321,7 @@ class WhatIfControllerTest {
   @Test
   void inALectureEscapeLeadsFromAQuestionBackToTheSlide() throws Exception {
     LabPane pane = opened(17);
-    press(pane, KeyCode.P);
+    press(pane, KeyCode.F5);
     press(pane, KeyCode.ESCAPE);
     assertThat(pane.screens.current()).isSameAs(pane.screens.slide);
   }

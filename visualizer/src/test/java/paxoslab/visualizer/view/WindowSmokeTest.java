@@ -115,12 +115,12 @@ class WindowSmokeTest {
 
   @Test
   void inPresentationModePageDownSteps() {
-    robot.type(KeyCode.P);
+    robot.type(KeyCode.F5);
     assertThat(onScreen(() -> pane.screens.isPresenting())).isTrue();
     robot.type(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
     assertThat(onScreen(() -> pane.player.cursor().number())).isEqualTo(2);
 
-    robot.type(KeyCode.P);
+    robot.type(KeyCode.ESCAPE);
     assertThat(onScreen(() -> pane.screens.isPresenting())).isFalse();
   }
 

@@ -308,7 +308,7 @@ public final class ClusterView extends BorderPane {
       case D -> showDebugger();
       case M -> window.say(commands.selectNextMessage());
       case L -> window.runs().resume();
-      case F5, P -> window.toggleFullScreen();
+
       default -> {
         return false;
       }

@@ -55,8 +55,6 @@ public interface ClusterWindow {
 
   boolean isHelpShown();
 
-  void toggleFullScreen();
-
   /** Shows a notice, or removes it if the text is empty. */
   void say(String text);
 }

@@ -10,10 +10,7 @@ import java.util.function.BiFunction;
 import java.util.function.DoubleConsumer;
 import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
-import javafx.geometry.Insets;
-import javafx.geometry.Pos;
 import javafx.scene.Cursor;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.ScrollEvent;
 import javafx.util.Duration;
@@ -29,14 +26,12 @@ import paxoslab.visualizer.drawing.panes.CodeDrawing;
 import paxoslab.visualizer.overview.RunOverview;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
-import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
-import paxoslab.visualizer.view.widgets.Styles;
 
 /**
  * The control that shows a run's space-time diagram, which has a horizontal lane for each node and
@@ -107,34 +102,12 @@ public final class LanesView extends CanvasView {
   private BiFunction<DiagramLayout, DrawingOptions, List<Mark>> overlay =
       (layout, frame) -> layout.drawing().marks();
 
-  /**
-   * Toggles the messages between servers, which the diagram of a replicated store hides by default.
-   */
-  private final ToggleButton serverMessagesButton = new ToggleButton();
-
-  /**
-   * The diagram that includes the messages between servers; null unless their button is selected.
-   */
-  private @Nullable Diagram diagramWithServerMessages;
-
-  private Runnable onServersToggled = () -> {};
+  private Diagram diagram = run.diagram();
 
   public LanesView() {
     super(ACCESSIBLE_NAME + "; no trace is open");
     setFocusTraversable(true);
-    serverMessagesButton.setId("messages");
 
-    Styles.setTooltip(serverMessagesButton, "What happens between the servers (A)");
-    serverMessagesButton.setOnAction(
-        e -> {
-          updateServerMessages();
-          onServersToggled.run();
-          repaint();
-        });
-    Styles.setShown(serverMessagesButton, false);
-    getChildren().add(serverMessagesButton);
-    setAlignment(serverMessagesButton, Pos.BOTTOM_RIGHT);
-    setMargin(serverMessagesButton, new Insets(0, 16, 4, 0));
     tooltip.setShowDelay(Duration.millis(250));
     tooltip.setShowDuration(Duration.seconds(20));
     tooltip.setWrapText(true);
@@ -175,21 +148,14 @@ public final class LanesView extends CanvasView {
 
   /** Switches to another run, and resets the zoom and the dragged offset. */
   public void show(OpenRun newRun) {
-    // Keep the button's state for a longer or shorter version of the same run.
-    if (!run.timeline().trace().header().hasSameOrigin(newRun.timeline().trace().header())) {
-      serverMessagesButton.setSelected(false);
-    }
     run = newRun;
+    diagram = newRun.diagram();
     currentIndex = newRun::index;
     overview.show(newRun.timeline());
     content = Content.Run.PROOF;
     zoom = 1;
     gestureZoom = 1;
     pan = 0;
-    Optional<String> hiddenMessagesLabel = Protocol.of(newRun.timeline()).hiddenMessagesName();
-    Styles.setShown(serverMessagesButton, hiddenMessagesLabel.isPresent());
-    serverMessagesButton.setText(hiddenMessagesLabel.orElse(""));
-    updateServerMessages();
   }
 
   private DiagramLayout currentLayout() {
@@ -222,36 +188,8 @@ public final class LanesView extends CanvasView {
     overlay = marks;
   }
 
-  /** Shows or hides the messages between the servers, in a run that hides them at first. */
-  public void toggleHiddenMessages() {
-    if (serverMessagesButton.isVisible()) {
-      serverMessagesButton.fire();
-    }
-  }
-
-  public void setOnServersToggled(Runnable listener) {
-    onServersToggled = listener;
-  }
-
-  public boolean showsServerMessages() {
-    return serverMessagesButton.isSelected();
-  }
-
-  private void updateServerMessages() {
-    diagramWithServerMessages =
-        serverMessagesButton.isSelected()
-            ? new Diagram(run.timeline().unfolded(), CanvasPainter.measure())
-            : null;
-  }
-
-  /** The current diagram, with or without the messages between a store's servers. */
   public Diagram diagram() {
-    // The proof of a store's violation needs its clients.
-    boolean isStoreProof =
-        run.timeline().isPaxos() && content().equals(Content.Run.PROOF) && zoom == 1;
-    return diagramWithServerMessages == null || isStoreProof
-        ? run.diagram()
-        : diagramWithServerMessages;
+    return diagram;
   }
 
   /**
@@ -260,6 +198,7 @@ public final class LanesView extends CanvasView {
    */
   public void showUpTo(OpenRun newRun, int lastIndex, Content newContent) {
     run = newRun;
+    diagram = newRun.diagram();
     currentIndex = () -> lastIndex;
     content = newContent;
     setPainter(this::draw);
@@ -317,13 +256,9 @@ public final class LanesView extends CanvasView {
     if (content.equals(Content.Run.OVERVIEW)) {
       return zoom == 1 ? content : Content.Run.WHOLE;
     }
-    // The excerpt that a step shows has a fixed layout, so zooming or adding the servers' messages
-    // switches to the whole run.
+    // The excerpt that a step shows has a fixed layout, so zooming switches to the whole run.
     boolean hasFixedLayout = !(content instanceof Content.Run) && !isWhatIf();
-    boolean hasServers =
-        content instanceof Content.Replay page && page.axis().timeline().isUnfolded();
-    boolean isAdjusted = zoom != 1 || (diagramWithServerMessages != null && !hasServers);
-    return hasFixedLayout && isAdjusted ? Content.Run.WHOLE : content;
+    return hasFixedLayout && zoom != 1 ? Content.Run.WHOLE : content;
   }
 
   private boolean isWhatIf() {
@@ -339,30 +274,26 @@ public final class LanesView extends CanvasView {
     repaint();
   }
 
-  /**
-   * Shows the cursor's current step, which is the group of events that one key press reveals.
-   *
-   * @param wholeRun true to draw all messages around the step, instead of only its own
-   */
-  public void show(StepCursor cursor, boolean wholeRun) {
+  /** Shows the cursor's current step, which is the group of events that one key press reveals. */
+  public void show(StepCursor cursor, Diagram newDiagram, Content newContent) {
     overview.clearHover();
     Step step = cursor.current();
     // If the user clicks an event in the diagram that proves a violation, keep that diagram.
     boolean staysInProof =
-        content.equals(Content.Run.PROOF) && !cursor.isOnStep() && isInProof(step.index());
+        content.equals(Content.Run.PROOF)
+            && !newContent.equals(Content.Run.WHOLE)
+            && !cursor.isOnStep()
+            && isInProof(step.index());
     currentIndex = step::shown;
     codeSnippet = step.code();
 
-    Styles.setShown(
-        serverMessagesButton, !step.isOverview() && !serverMessagesButton.getText().isEmpty());
     if (step.isOverview() && !content.equals(step.diagram())) {
       setTooltipText(null);
       zoomTo(1);
     }
-    if (wholeRun && !step.isOverview()) {
-      content = cursor.withAllMessages();
-    } else if (!staysInProof) {
-      content = step.diagram();
+    if (!staysInProof) {
+      diagram = newDiagram;
+      content = newContent;
     }
     setPainter(this::draw);
   }
@@ -391,7 +322,7 @@ public final class LanesView extends CanvasView {
   /** The Paxos instance whose cell in a store's log lies at a point. */
   public OptionalInt instanceAt(double x, double y) {
     boolean hasLog =
-        codeSnippet == null && !showsOverview() && !isWhatIf() && !showsServerMessages();
+        codeSnippet == null && !showsOverview() && !isWhatIf() && diagram == run.diagram();
     return hasLog ? currentLayout().instanceAt(x, y) : OptionalInt.empty();
   }
 

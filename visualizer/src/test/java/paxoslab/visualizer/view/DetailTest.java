@@ -1,0 +1,105 @@
+package paxoslab.visualizer.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.scene.Cursor;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseEvent;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.config.ProjectRoot;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.sample.Samples;
+import paxoslab.visualizer.view.widgets.CanvasView;
+
+/** One control gives more or less detail, at the desk and on slides. */
+class DetailTest {
+  private static final String STORE = "visualizer/src/test/resources/steps/M02-14.jsonl.gz";
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource({
+    "docs/gallery/01-one-proposer.jsonl, MAIN WHOLE_RUN EVENTS",
+    "docs/gallery/16-stale-get.jsonl, MAIN WHOLE_RUN BALLOTS EVENTS",
+    "labs/shards/gallery/append-twice.jsonl, MAIN WHOLE_RUN SERVERS EVENTS",
+    STORE + ", MAIN BALLOTS EVENTS"
+  })
+  void aPresentedRunGoesThroughItsLevelsAndBack(String file, String expected) throws Exception {
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          pane.open(ProjectRoot.ofProcess().resolve(file));
+          Toolkit.press(pane.screen(), KeyCode.F5);
+          List<String> levels = new ArrayList<>();
+          while (!levels.contains(pane.player.detail().name())) {
+            levels.add(pane.player.detail().name());
+            Toolkit.press(pane.screen(), KeyCode.E);
+            Toolkit.layout(pane);
+          }
+          assertThat(levels).containsExactly(expected.split(" ", -1));
+
+          levels.forEach(level -> Toolkit.press(pane.screen(), KeyCode.E, /* shift= */ true));
+          assertThat(pane.player.detail()).isEqualTo(Detail.MAIN);
+          assertThat(pane.screen()).isSameAs(pane.screens.slide);
+        });
+  }
+
+  @Test
+  void withMostDetailAnArrowKeyMovesByOneEventAmongAllMessages() throws Exception {
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          Toolkit.show(pane, Samples.healthy());
+          Toolkit.press(pane.screen(), KeyCode.E);
+          int index = pane.index();
+          Toolkit.press(pane.screen(), KeyCode.RIGHT);
+
+          assertThat(pane.index()).isEqualTo(index + 1);
+          assertThat(pane.screens.desk.diagram.content()).isEqualTo(Content.Run.WHOLE);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aClickOnACellOpensItsBallotsAndLessDetailLeadsBack(boolean presents) throws Exception {
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          pane.open(ProjectRoot.ofProcess().resolve(STORE));
+          pane.player.goToStep(21);
+          if (presents) {
+            Toolkit.press(pane.screen(), KeyCode.F5);
+          }
+          Toolkit.layout(pane);
+          clickFirstCell((CanvasView) pane.screen().lookup(".picture"));
+
+          assertThat(pane.player.cursor().steps().instances())
+              .containsKey(pane.player.cursor().number());
+          assertThat(((Content.Replay) pane.player.content()).axis().boxes()).isNotEmpty();
+
+          Toolkit.press(pane.screen(), KeyCode.E, /* shift= */ true);
+          assertThat(pane.player.cursor().steps().instances()).isEmpty();
+          assertThat(pane.player.cursor().number()).isEqualTo(21);
+        });
+  }
+
+  /** The log is the leftmost thing over which the mouse becomes a hand. */
+  private static void clickFirstCell(CanvasView canvas) {
+    for (int x = 0; x < canvas.getWidth(); x += 20) {
+      for (int y = 0; y < canvas.getHeight() / 2; y += 10) {
+        Toolkit.mouse(canvas, MouseEvent.MOUSE_MOVED, x, y);
+        if (canvas.getCursor() == Cursor.HAND) {
+          Toolkit.mouse(canvas, MouseEvent.MOUSE_CLICKED, x, y);
+          return;
+        }
+      }
+    }
+  }
+}
