@@ -286,9 +286,7 @@ public final class ClusterDrawing {
     if (majorityCaptionsHeight() > 0) {
       int lastRevealed = questionIsOpen ? MajorityMarks.BEFORE_FIRST_EVENT : now.index();
       MajorityMarks majorities = new MajorityMarks(run, now.index(), lastRevealed, nodes);
-      if (followedInstance() >= 0) {
-        majorities.showOnly(instance, now.index());
-      }
+      majorities.showOnly(instance, now.index(), nodes);
       majorities.drawBands(ring, pen);
       majorities.drawCaptions(
           new Box(MARGIN, ring.area.bottom(), ring.area.width(), majorityCaptionsHeight()), pen);

@@ -1,21 +1,29 @@
 package paxoslab.visualizer.cluster;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import paxoslab.api.AcceptReply;
 import paxoslab.check.ballots.MajorityTracker;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.wire.Value;
 
 /**
  * The moment at which a majority has promised a ballot, or has accepted a value in one ballot. The
- * value is then chosen, although no server may know it yet.
+ * value is then chosen, although no server may know it yet. The protocols that lead up to Paxos
+ * have no promises; the replies to a proposer that comes too late take their place.
  *
  * @param index the event that completes the majority
  * @param members the indexes of its servers
@@ -41,7 +49,7 @@ record Majority(
         Majority.class,
         () ->
             Stream.concat(
-                    Votes.of(run).majorities().stream(),
+                    Votes.of(run).majorities().stream().flatMap(first -> withRivals(first, run)),
                     run.peerLanes().stream()
                         .collect(Collectors.groupingBy(run::group))
                         .values()
@@ -50,6 +58,36 @@ record Majority(
                 .map(reached -> convert(reached, run))
                 .sorted(Comparator.comparingInt(Majority::index))
                 .toList());
+  }
+
+  /** A majority, and in a run without ballots each later one that a proposer hears from. */
+  private static Stream<MajorityTracker.Reached> withRivals(
+      MajorityTracker.Reached first, Timeline run) {
+    if (run.hasBallots()) {
+      return Stream.of(first);
+    }
+    List<MajorityTracker.Reached> all = new ArrayList<>(List.of(first));
+    Map<Integer, Set<Integer>> repliersByProposer = new HashMap<>();
+    for (int i = run.indexOf(first.event()); i < run.size(); i++) {
+      for (Arrow reply : run.arrows().ending(i).filter(Arrow::isHeard).toList()) {
+        Set<Integer> repliers =
+            repliersByProposer.computeIfAbsent(reply.to(), any -> new TreeSet<>());
+        if (run.event(reply.start()).id() > first.event()
+            && run.carries(reply.start()) instanceof AcceptReply
+            && Acceptors.of(run).instance(reply.start()) == first.instance()
+            && repliers.add(reply.from())
+            && repliers.size() == Votes.of(run).quorum()) {
+          all.add(
+              new MajorityTracker.Reached(
+                  run.event(i).id(),
+                  List.copyOf(repliers),
+                  first.instance(),
+                  first.ballot(),
+                  null));
+        }
+      }
+    }
+    return all.stream();
   }
 
   private static Majority convert(MajorityTracker.Reached reached, Timeline run) {

@@ -2,6 +2,7 @@ package paxoslab.visualizer.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -62,11 +63,16 @@ final class MajorityMarks {
     showLatest(reached, index);
   }
 
-  /** Shows the latest majorities of one position instead, because a replay follows it. */
-  void showOnly(int position, int index) {
+  /**
+   * Shows only the majorities of the position that the servers are working on.
+   *
+   * @param instance that position; -1 for the newest one in any log
+   */
+  void showOnly(int instance, int index, List<NodeState> nodes) {
+    int newest = nodes.stream().mapToInt(node -> node.log().size() - 1).max().orElse(0);
+    IntPredicate isCurrent = position -> instance < 0 ? position >= newest : position == instance;
     shown.clear();
-    showLatest(
-        reached.stream().filter(majority -> majority.position() == position).toList(), index);
+    showLatest(reached.stream().filter(one -> isCurrent.test(one.position())).toList(), index);
   }
 
   private void showLatest(List<Majority> candidates, int index) {
@@ -241,7 +247,7 @@ final class MajorityMarks {
             .map(terms -> terms.positionSuffix(majority.position()))
             .orElse("");
     if (!majority.choosesValue()) {
-      return "A majority has promised" + where;
+      return "A majority has " + (run.hasBallots() ? "promised" : "replied") + where;
     }
     String claim = majority.quotedValue() + " is chosen" + where;
     return choosesSecondValue(majority, shown.get(0)) ? claim + " too" : claim;
@@ -254,7 +260,7 @@ final class MajorityMarks {
   private String evidence(Majority majority) {
     String names = memberNames(majority);
     if (!majority.choosesValue()) {
-      return names + ": ballot " + majority.ballot();
+      return names + (run.hasBallots() ? ": ballot " + majority.ballot() : "");
     }
     return names + " accepted it" + (run.hasBallots() ? " at ballot " + majority.ballot() : "");
   }

@@ -72,6 +72,9 @@ public final class RingSlide {
   /** How many of the cited events, from the first, have a numbered caption. */
   private final int numberedCount;
 
+  /** True for a lecture's last slide, unless it has a question or a violation. */
+  private final boolean sumsUp;
+
   /** Caches the still frame for each size and theme. */
   private final Map<DrawingOptions, Rendering> stillFrames = new HashMap<>();
 
@@ -87,6 +90,11 @@ public final class RingSlide {
     this.lastShownEvent = LectureStops.lastShownIndex(note, slideEvent, questionIsOpen, run);
     this.lastRevealedEvent = questionIsOpen ? lastEventOfPreviousSlide(stops) : lastShownEvent;
     this.citedEvents = eventsCitedBy(questionIsOpen ? null : note);
+    this.sumsUp =
+        note != null
+            && note.ask().isEmpty()
+            && slideEvent == stops.notes().lastKey()
+            && !stops.hasViolation(note, run);
     // A note without a question may use its list of choices as captions for the cited events.
     this.numberedCount =
         note != null && note.labelsMarks()
@@ -149,7 +157,9 @@ public final class RingSlide {
       cited.add(slideEvent);
     }
     CitedMessages messages = new CitedMessages(run, now, cited, numberedCount);
-    return render(frame, measure, messages, messages.flights());
+    // A summary needs an event too, but isn't about the messages that happen to be there.
+    return render(
+        frame, measure, messages, sumsUp && cited.isEmpty() ? List.of() : messages.flights());
   }
 
   /** The duration of the animation from the slide that showed an earlier event. */

@@ -69,6 +69,8 @@ final class ExhibitScenes {
     cluster.peer(0).kill();
     cluster.heal();
     cluster.run(Duration.ofMillis(5));
+    // The first majority to reply then shares only p2 with the one that has chosen "x".
+    cluster.rule(repliesTo(AcceptArgs.class).from(1).late(Duration.ofMillis(1)));
     cluster.peer(4).start(0, "y");
     cluster.run(Duration.ofMillis(5));
   }

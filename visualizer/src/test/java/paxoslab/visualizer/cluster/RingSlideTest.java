@@ -26,6 +26,7 @@ import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -261,6 +262,44 @@ class RingSlideTest {
     assertThat(words("docs/gallery/00b-majority", 61, true))
         .contains("accept \"y\"", "p0, p1, p2 accepted it")
         .noneMatch(text -> text.contains("ballot") || text.contains("promised"));
+  }
+
+  @Test
+  void theSlideAboutTwoMajoritiesDrawsBoth() throws IOException {
+    Timeline run = open(ROOT.resolve("docs/gallery/00b-majority.jsonl"));
+    LectureStops stops = LectureStops.of(run);
+    int beforeLast = stops.notes().lowerKey(stops.notes().lastKey());
+
+    assertThat(words(new RingSlide(run, stops, beforeLast, false).draw(FRAME, MEASURE)))
+        .contains("p0, p1, p2 accepted it", "A majority has replied", "p2, p3, p4");
+  }
+
+  @ParameterizedTest
+  @MethodSource("lectures")
+  void aClosingSlideThatCitesNothingShowsNoMessage(Path file) throws IOException {
+    Timeline run = open(file);
+    LectureStops stops = LectureStops.of(run);
+    Map.Entry<Integer, Note> last = stops.notes().lastEntry();
+    if (last.getValue().marks().isEmpty() && stops.view(last.getKey()) == Note.View.CLUSTER) {
+      assertThat(new RingSlide(run, stops, last.getKey(), false).messages(FRAME, MEASURE))
+          .isEmpty();
+    }
+  }
+
+  @Test
+  void theClusterViewDropsAMajorityOnceTheNextInstanceBegins() throws IOException {
+    Timeline run = open(ROOT.resolve("docs/gallery/11-out-of-order.jsonl"));
+    int choice = Votes.of(run).choices(2).firstKey();
+
+    assertThat(clusterWords(run, choice)).contains("\"last\" is chosen in instance 2");
+    assertThat(clusterWords(run, run.indexOf(42)))
+        .doesNotContain("\"last\" is chosen in instance 2");
+  }
+
+  private static List<String> clusterWords(Timeline run, int index) {
+    return words(
+        new ClusterDrawing(run, RunAnimation.of(run).atEvent(index), FRAME, MEASURE)
+            .draw(ClusterDrawing.Overlay.of(null)));
   }
 
   @Test

@@ -68,6 +68,29 @@ class LecturesTest {
     }
   }
 
+  /** Each follows the number of its key or of its mark. */
+  @ParameterizedTest
+  @MethodSource("lectures")
+  void noChoiceOrLabelBeginsWithADigit(Path lecture) throws IOException {
+    assertThat(Notes.of(lecture).all().values())
+        .flatMap(Note::choices)
+        .noneMatch(choice -> choice.matches("\\d.*"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("lectures")
+  void aLectureEmphasizesFewTerms(Path lecture) throws IOException {
+    assertThat(Notes.of(lecture).all().values()).flatMap(Note::terms).hasSizeLessThanOrEqualTo(6);
+  }
+
+  @Test
+  void aHandoutsFirstLectureIsALinkToItsGallery() throws IOException {
+    for (LabContents lab : LabContents.all(ROOT)) {
+      assertThat(Files.readString(ROOT.resolve(lab.handout())))
+          .doesNotContainPattern("Begin with [^.]*lecture]\\((?!gallery/README.md#)");
+    }
+  }
+
   @ParameterizedTest
   @MethodSource("lectures")
   void eachStopAndMarkIsInItsRun(Path lecture) throws IOException {
