@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
+import paxoslab.runner.LessonMethod;
+import paxoslab.store.Part;
 
 /** What the pages show can be done. */
 @Tag("slow")
@@ -162,6 +164,31 @@ class PagesTest {
       String[] parts = link.split("#");
       Markdown target = Markdown.read(parts[0].isEmpty() ? file : folder.resolve(parts[0]));
       assertThat(target.anchors()).as(name + ": " + link).contains(parts[1]);
+    }
+  }
+
+  static Stream<String> citingTheHandout() throws IOException {
+    return pages().filter(name -> name.equals("handout.md") || name.startsWith("docs/student/"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("citingTheHandout")
+  void everySectionNumberIsALink(String name) throws IOException {
+    String outsideLinks =
+        Files.readString(ROOT.resolve(name)).replaceAll("(?s)```.*?```|\\[[^]]*]\\([^)]*\\)", "");
+    assertThat(outsideLinks).doesNotContainPattern("(§|[Ss]ections? )\\d(?! of Leslie Lamport)");
+  }
+
+  @Test
+  void theTableOfSourcesLinksEachPaxosTestUnderItsLetter() throws IOException {
+    List<String> rows = Files.readAllLines(ROOT.resolve("tests/README.md"));
+    for (Part part : Part.values()) {
+      for (LessonMethod test : part.lessons()) {
+        String file = test.method().getDeclaringClass().getName().replace('.', '/') + ".java";
+        assertThat(rows)
+            .as(test.id())
+            .anyMatch(row -> row.startsWith("| " + test.id().charAt(0)) && row.contains(file));
+      }
     }
   }
 

@@ -117,6 +117,8 @@ final class StudentProject {
       adapted = fillTemplate(Resources.text(StudentProject.class, "student/pom.xml"));
     } else if (path.equals(Changelog.NAME)) {
       adapted = Changelog.forStudents(FileTexts.decode(content));
+    } else if (path.equals("tests/README.md")) {
+      adapted = FileTexts.decode(content).replace("](src/main/java/", "](java/");
     } else if (TestSources.isOriginal(path)) {
       return TestSources.withoutExcludedTests(content, untaught);
     } else if (LOG_LEVELS.containsKey(path)) {

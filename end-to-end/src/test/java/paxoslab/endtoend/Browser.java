@@ -9,13 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 
-/** A headless Chromium, used with the keyboard alone. */
+/** A headless Chromium. */
 final class Browser implements AutoCloseable {
   private static final int MOST_TABS = 80;
 
@@ -63,6 +64,10 @@ final class Browser implements AutoCloseable {
 
   void press(CharSequence... keys) {
     new Actions(driver).sendKeys(keys).perform();
+  }
+
+  void click(String selector) {
+    driver.findElement(By.cssSelector(selector)).click();
   }
 
   /** Presses Tab until an element that matches a CSS selector has the focus, and then Enter. */

@@ -84,18 +84,50 @@ class SiteIT {
     readFromTheFrontPage(1280, 720, "dark");
   }
 
+  @Test
+  void aPhoneHeldSidewaysShowsTheBarAndAReadableWhatIf() {
+    try (Browser browser = new Browser(chromedriver, 667, 320, "light")) {
+      browser.open(frontPage.replace("index.html", "lectures/A/03-why-promises.html#what-if-1-2"));
+
+      assertThat(
+              browser.evaluate(
+                  "document.querySelector('footer').getBoundingClientRect().bottom <= innerHeight"))
+          .isEqualTo("true");
+      assertThat(
+              Double.parseDouble(
+                  browser.evaluate("document.querySelector('#columns').getScreenCTM().a")))
+          .as("the diagram's scale")
+          .isGreaterThan(0.9);
+    }
+  }
+
+  @Test
+  void neitherAClickNorAWhatIfLosesTheReadersPlace() {
+    try (Browser browser = new Browser(chromedriver, 1280, 720, "light")) {
+      browser.open(frontPage.replace("index.html", "lectures/A/00a-one-server.html#slide-3"));
+
+      browser.click("#previous");
+      browser.press(Keys.SPACE);
+      assertThat(view(browser).fragment).isEqualTo("#slide-3");
+
+      browser.press("w");
+      browser.reload();
+      browser.click("#forward");
+      assertThat(view(browser).fragment).isEqualTo("#slide-3");
+    }
+  }
+
   private void readFromTheFrontPage(int width, int height, String theme) throws IOException {
     try (Browser browser = new Browser(chromedriver, width, height, theme)) {
       browser.open(frontPage);
       browser.assertAccessible();
-      // The labs are in the course's order, but the first link still begins the story of Paxos.
-      assertThat(browser.evaluate("document.querySelector('section li a').pathname"))
+      assertThat(browser.evaluate("document.querySelector('header a').pathname"))
           .contains("/lectures/counter/");
       String listed =
           browser.evaluate(
               "[...document.querySelectorAll('#get-the-labs + section li a')].map(a => a.pathname).join()");
 
-      browser.press(Keys.TAB, Keys.ENTER);
+      browser.activate("[href^='lectures/A/']");
       List<View> story = readToTheEnd(browser);
 
       assertThat(story.stream().map(View::page).distinct())

@@ -2,21 +2,25 @@ package paxoslab.visualizer.release;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.commons.codec.digest.DigestUtils;
+import paxoslab.cli.common.LabContents;
+import paxoslab.cli.common.LabPrerequisites;
+import paxoslab.lab.Labs;
 import paxoslab.util.Markup;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.release.Site.Chapter;
 
 /**
- * The site's first page: Paxos if the course has it, the students' zip, and the other labs, each
- * with its deadlines, handout and lectures.
+ * The site's first page: the students' zip, and the labs in order, each with its deadlines,
+ * handout, rules and lectures.
  *
  * @param references the protocols whose compiled reference solution is in the zip
  */
 record DownloadPage(
-    String title, StudentsZip students, List<Chapter> chapters, List<String> references) {
+    MarkdownPages pages, StudentsZip students, List<Chapter> chapters, List<String> references) {
   private static final String BODY =
       """
       <main class="front">
@@ -32,14 +36,14 @@ record DownloadPage(
       <p>A simulator runs your code on a network that loses, delays and duplicates messages, reports
       the first violated invariant, and replays any run exactly.</p>
       <p><a class="button" href="%s" download>Download the labs</a>
-      <span class="quiet">zip, %d MB; needs a JDK, 17 or newer</span></p>
+      <span class="quiet">zip, %d MB; needs %s, 17 or newer</span></p>
       </div>
       <div>
       <p>Unpack the zip, and run this in its folder (in cmd or PowerShell, type <code>.\\lab</code>):</p>
       <pre tabindex="0"><code>./lab test    # grade your code
       ./lab view    # open the visualizer</code></pre>
       <p>Every test fails until you implement the stubs. %s has the other commands,
-      and %s explains the simulator and how to hand in.</p>
+      and %s explains the simulator and how to hand in. You can also %s.</p>
       </div>
       </section>
       %s<footer class="quiet">
@@ -59,21 +63,24 @@ record DownloadPage(
 
   String html() throws IOException {
     byte[] zip = Files.readAllBytes(students.file());
+    List<String> sections = new ArrayList<>();
+    for (Chapter chapter : chapters) {
+      sections.add(section(chapter));
+    }
+    String title = pages.siteTitle();
     // The download follows the first lab's section.
-    String firstSection =
-        chapters.stream().limit(1).map(this::section).collect(Collectors.joining());
-    String otherSections =
-        chapters.stream().skip(1).map(this::section).collect(Collectors.joining());
     String body =
         BODY.formatted(
             Markup.escape(title),
             startButton(),
-            firstSection,
+            sections.stream().findFirst().orElse(""),
             SiteHtml.url(students.name()),
             Math.round(zip.length / 1e6),
-            SiteHtml.link(MarkdownPages.pageOf(Site.README), "The README"),
-            SiteHtml.link(MarkdownPages.pageOf(Site.HANDOUT), "the main handout"),
-            otherSections,
+            pages.link("docs/student/jdk.md", "a JDK"),
+            pages.link(Site.README, "The README"),
+            pages.link(Site.HANDOUT, "the main handout"),
+            pages.link("docs/student/editors.md", "set up your editor"),
+            sections.stream().skip(1).collect(Collectors.joining()),
             Markup.escape(solutionsNotice()),
             Markup.escape(students.name()),
             DigestUtils.sha256Hex(zip));
@@ -87,35 +94,34 @@ record DownloadPage(
             .formatted(String.join(" and ", references));
   }
 
-  /** The button that starts the Paxos lectures, or else the first ones. */
+  /** The button that starts the first lab's lectures, as the README does. */
   private String startButton() {
-    List<Chapter> withLectures =
-        chapters.stream().filter(chapter -> !chapter.lectures().isEmpty()).toList();
-    if (withLectures.isEmpty()) {
-      return "";
-    }
-    Chapter first =
-        withLectures.stream().filter(Chapter::isPaxos).findFirst().orElse(withLectures.get(0));
-    return "<a class=\"button\" href=\"%s\">%s</a>"
-        .formatted(
-            SiteHtml.url(first.lectures().get(0).page()),
-            first.isPaxos() ? "Learn Paxos" : "Start the lectures");
+    return chapters.stream()
+        .flatMap(chapter -> chapter.lectures().stream())
+        .findFirst()
+        .map(first -> SiteHtml.url(first.page()))
+        .map("<a class=\"button\" href=\"%s\">Start the lectures</a>"::formatted)
+        .orElse("");
   }
 
-  private String section(Chapter chapter) {
-    StringBuilder html =
-        new StringBuilder("<section>\n<div>\n<h2>" + Markup.escape(chapter.lab().title()));
-    if (chapter.handout() != null && chapters.size() > 1) {
-      html.append(" <span class=\"quiet\">lab ")
-          .append(chapters.indexOf(chapter) + 1)
-          .append("</span>");
+  private String section(Chapter chapter) throws IOException {
+    LabContents lab = chapter.lab();
+    StringBuilder html = new StringBuilder("<section>\n<div>\n<h2>" + Markup.escape(lab.title()));
+    String rules = "";
+    if (chapter.handout() != null) {
+      boolean isPart = LabPrerequisites.isPart(lab.name());
+      String rulesPage = (isPart ? "docs/student" : Labs.FOLDER + "/" + lab.name()) + "/rules.md";
+      // Handouts and commands call a lab by this name.
+      String name = (isPart ? "part " : "lab ") + lab.name();
+      html.append(" <span class=\"quiet\">").append(Markup.escape(name)).append("</span>");
+      rules = " · " + pages.link(rulesPage, "Rules");
     }
     html.append("</h2>\n");
     for (String sentence : chapter.terms()) {
       html.append("<p>").append(Markup.escape(sentence)).append("</p>\n");
     }
     return html
-        + SiteContents.entries(chapter, "", null)
+        + SiteContents.entries(chapter, "", rules, null)
         + "</div>\n"
         + preview(chapter)
         + "</section>\n";

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.commonmark.ext.heading.anchor.IdGenerator;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
@@ -20,13 +22,18 @@ import org.commonmark.node.Node;
 import org.commonmark.renderer.text.TextContentRenderer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.FileTexts;
+import paxoslab.util.Markup;
 
 /**
  * Publishes the students' Markdown files as web pages, with every file that they link to. Each
  * keeps its place in the tree, so relative links stay valid.
  */
 final class MarkdownPages {
-  private static final String MARKDOWN = ".md";
+  /** A page with this many sections and subsections gets a list of them. */
+  private static final int MIN_LISTED_SECTIONS = 4;
+
+  /** A rendered heading of a section or subsection, with its level, its id and its content. */
+  private static final Pattern SECTION = Pattern.compile("<h([23]) id=\"([^\"]*)\">(.*?)</h\\1>");
 
   private final Path studentsFolder;
   private final Path siteFolder;
@@ -57,7 +64,7 @@ final class MarkdownPages {
 
   /** The path under which a file is published. */
   static String pageOf(String path) {
-    return path.replaceFirst("\\.md$", ".html");
+    return path.replaceFirst("\\.md$|(?<=\\.java)$", ".html");
   }
 
   /** The fragment that leads to the heading with this text, or "" if the page has none. */
@@ -69,14 +76,28 @@ final class MarkdownPages {
         .orElse("");
   }
 
+  /** A link from the site's folder to a file, which is published; only text if students lack it. */
+  String link(String path, String text) throws IOException {
+    String url = publishLinkTarget(studentsFolder.resolve(Site.README), SiteHtml.url(path));
+    return url == null ? Markup.escape(text) : SiteHtml.link(url, text);
+  }
+
   /** Publishes a file unless it is already published, and returns its path in the site. */
   String publish(String path) throws IOException {
     Path file = studentsFolder.resolve(path);
     if (published.add(file)) {
       Path target = siteFolder.resolve(pageOf(path));
       Files.createDirectories(target.getParent());
-      if (path.endsWith(MARKDOWN)) {
-        Files.writeString(target, renderPage(file));
+      if (path.endsWith(".md")) {
+        Files.writeString(target, renderMarkdown(file));
+      } else if (path.endsWith(".java")) {
+        String source =
+            "<h1>%s</h1>\n<p>The zip has this file as <code>%s</code>.</p>\n<pre tabindex=\"0\"><code>%s</code></pre>\n";
+        String name = file.getFileName().toString();
+        String html =
+            source.formatted(
+                Markup.escape(name), Markup.escape(path), Markup.escape(FileTexts.read(file)));
+        Files.writeString(target, page(file, name, html));
       } else {
         Files.copy(file, target);
       }
@@ -85,7 +106,7 @@ final class MarkdownPages {
   }
 
   /** Converts a Markdown file to HTML, and publishes every file that it links to. */
-  private String renderPage(Path file) throws IOException {
+  private String renderMarkdown(Path file) throws IOException {
     Node document = parse(file);
     String title = title(document, siteTitle);
     InlineHtml html = new InlineHtml(destination -> publishLinkTarget(file, destination));
@@ -105,12 +126,31 @@ final class MarkdownPages {
         block.setLiteral(safe.isEmpty() || safe.startsWith("<") ? safe : "<p>" + safe + "</p>");
       }
     }
-    String pathToRoot = pathToRoot(file);
-    String body =
-        "<nav>%s</nav>\n<main>\n%s</main>\n"
-            .formatted(
-                SiteHtml.link(pathToRoot + Site.INDEX, siteTitle), GitHubMarkdown.render(document));
-    return SiteHtml.page(title, pathToRoot, body);
+    return page(file, title, withContents(GitHubMarkdown.render(document)));
+  }
+
+  private String page(Path file, String title, String html) {
+    String home = SiteHtml.link(pathToRoot(file) + Site.INDEX, siteTitle);
+    return SiteHtml.page(
+        title, pathToRoot(file), "<nav>%s</nav>\n<main>\n%s</main>\n".formatted(home, html));
+  }
+
+  /** Inserts a list of a long page's sections before the first one. */
+  private static String withContents(String html) {
+    List<MatchResult> sections = SECTION.matcher(html).results().toList();
+    if (sections.size() < MIN_LISTED_SECTIONS) {
+      return html;
+    }
+    StringBuilder list =
+        new StringBuilder("<details class=\"contents\" open><summary>Contents</summary><ul>\n");
+    for (MatchResult heading : sections) {
+      String title = heading.group(3).replaceAll("</?a\\b[^>]*>", "");
+      list.append(
+          "<li class=\"h%s\"><a href=\"#%s\">%s</a></li>\n"
+              .formatted(heading.group(1), heading.group(2), title));
+    }
+    int start = sections.get(0).start();
+    return html.substring(0, start) + list + "</ul></details>\n" + html.substring(start);
   }
 
   /** The relative path from a page to the site's folder. */

@@ -58,9 +58,6 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
    */
   record Chapter(
       LabContents lab, @Nullable String handout, List<String> terms, List<Lecture> lectures) {
-    boolean isPaxos() {
-      return lab.handout().equals(HANDOUT);
-    }
 
     String preview(Theme theme) {
       return "lectures/" + lab.name() + (theme == Theme.DARK ? "-dark.svg" : "-light.svg");
@@ -78,8 +75,7 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
     List<Chapter> chapters = chapters();
     SiteContents contents = new SiteContents(chapters);
     MarkdownPages pages = new MarkdownPages(students.folder(), folder, contents.lectures());
-    pages.publish(README);
-    pages.publish(HANDOUT);
+
     Map<Lecture, Timeline> runs = new LinkedHashMap<>();
     for (Lecture lecture : contents.lectures()) {
       runs.put(lecture, open(lecture.file()));
@@ -91,9 +87,9 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
       }
       writePreviews(chapter, chapter.lectures().stream().map(runs::get).toList());
     }
-    String index =
-        new DownloadPage(pages.siteTitle(), students, chapters, course.references()).html();
-    Files.writeString(folder.resolve(INDEX), index);
+    Files.writeString(
+        folder.resolve(INDEX),
+        new DownloadPage(pages, students, chapters, course.references()).html());
     return chapters;
   }
 

@@ -49,7 +49,7 @@ record SiteContents(List<Chapter> chapters) {
               .formatted(
                   open,
                   Markup.escape(chapter.lab().title()),
-                  entries(chapter, PATH_TO_ROOT, current)));
+                  entries(chapter, PATH_TO_ROOT, "", current)));
     }
     return html.toString();
   }
@@ -58,12 +58,15 @@ record SiteContents(List<Chapter> chapters) {
    * The links to a chapter's handout and lectures.
    *
    * @param pathToRoot the relative path from the page that shows the links to the site's folder
+   * @param moreLinks the HTML that follows the handout's link
    */
-  static String entries(Chapter chapter, String pathToRoot, @Nullable Lecture current) {
+  static String entries(
+      Chapter chapter, String pathToRoot, String moreLinks, @Nullable Lecture current) {
     StringBuilder html = new StringBuilder();
     if (chapter.handout() != null) {
       html.append("<p>")
           .append(SiteHtml.link(pathToRoot + chapter.handout(), "Read the handout"))
+          .append(moreLinks)
           .append("</p>\n");
     }
     html.append("<ol aria-label=\"Lectures\">\n");

@@ -9,8 +9,8 @@ const instances = stops.filter((stop, i) => steps[stop].instance >= 0 && steps[s
 const pictures = [element("diagram"), element("columns")];
 const side = element("side"), fates = element("fates"), slider = element("slider"), scroller = element("sheets");
 const USUAL_PAUSE = 900, MAX_TICKS = 60, MEASURED_STEPS = 60, SCROLL_PER_SHEET = 100;
-// The reader's choice on each slide. The browser's history keeps it through a reload.
-const chosen = history.state ?? {};
+// The reader's choice on each slide. The browser's history keeps it through a reload, with the slide under a what-if.
+const chosen = history.state?.chosen ?? {};
 let step = page.first, timer = 0, animation = 0, pause = USUAL_PAUSE, overviewScroll = 0;
 
 // The message whose what-if covers the slide, if one does.
@@ -31,7 +31,7 @@ function showAddress() {
   const [, number, key] = location.hash.match(/^#what-if-(\d+)(?:-(\d))?$/) ?? [];
   const wanted = page.whatIfs[number - 1];
   if (wanted) {
-    show(stops.findLast(stop => steps[stop].id <= wanted.note) ?? page.first);
+    show(history.state?.step ?? stops.findLast(stop => steps[stop].id <= wanted.note) ?? page.first);
     return showWhatIf(wanted, key);
   }
   const named = steps.findIndex(({id}, i) => [address(i), `#${id}`].includes(location.hash));
@@ -117,7 +117,7 @@ function showWhatIf(wanted, key) {
   announce();
   (fates.querySelector("[aria-pressed=true]") ?? fates.firstChild).focus({preventScroll: true});
   scrollTo(0, 0);
-  history.replaceState(chosen, "", `#what-if-${page.whatIfs.indexOf(offer) + 1}${fate ? `-${key}` : ""}`);
+  history.replaceState({chosen, step}, "", `#what-if-${page.whatIfs.indexOf(offer) + 1}${fate ? `-${key}` : ""}`);
 }
 
 function fateButton({key, label}, pressed) {
@@ -150,7 +150,7 @@ function show(wanted) {
   announce();
   if (losesFocus) element(isLecture ? "forward" : "next").focus({preventScroll: true});
   if (nextStop() === undefined || now.kind === "QUESTION") stopPlaying();
-  history.replaceState(chosen, "", address(step));
+  history.replaceState({chosen}, "", address(step));
 }
 
 function showControls() {
@@ -331,6 +331,10 @@ document.onkeydown = event => {
   if (!action || event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]")) return;
   event.preventDefault();
   action();
+};
+// A clicked button doesn't take the focus, or Space would press it again.
+document.onmousedown = event => {
+  if (event.target.closest(":is(header, footer) button")) event.preventDefault();
 };
 element("forward").onclick = () => offer || animation || page.next || nextStop() !== undefined ? forward() : keys.Home();
 element("previous").onclick = backward;

@@ -1,12 +1,18 @@
 package paxoslab.visualizer.docs;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.Uncheck;
+import org.commonmark.ext.heading.anchor.IdGenerator;
+import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
@@ -43,7 +49,7 @@ final class ChecksPage {
       in the diagrams do. The simulator can't see such a *vote*, and assumes whatever favours the peer.
       A handler that waits may reply after later requests. Its reply must agree with all replies sent
       before its request arrived; replies sent in the meantime count against it only if a rule is
-      violated in every possible order. A rejection should report the promised ballot (handout §4.2), but the
+      violated in every possible order. A rejection should report the promised ballot ([handout §4.2](../../handout.md#42-the-acceptor)), but the
       simulator warns only if it reports a lower one. Once every peer's `min()` has
       passed an instance, the simulator checks only that it stays forgotten.
 
@@ -124,9 +130,24 @@ final class ChecksPage {
                 rule.sentence(),
                 severity(rule),
                 rule.source(),
-                rule.citesLimitsPage() ? "[limits](limits.md)" : rule.section(""),
+                rule.citesLimitsPage() ? "[limits](limits.md)" : handoutLink(rule),
                 entry.meaning());
     return head + entry.example().map(example -> renderExample(entry, example, pool)).orElse("");
+  }
+
+  /** Links the heading that begins with the number of the rule's section. */
+  private static String handoutLink(RuleEntry rule) {
+    String heading = "#+ " + Pattern.quote(rule.handout().replace("§", "")) + "\\.? .*";
+    for (String page : List.of("../../handout.md", "store.md", "crashes.md")) {
+      Path file = ProjectRoot.ofProcess().resolve(FILE).resolveSibling(page);
+      for (String line : Uncheck.apply(Files::readAllLines, file)) {
+        if (line.matches(heading)) {
+          String anchor = IdGenerator.builder().build().generateId(line.replaceFirst("#+ ", ""));
+          return "[%s](%s#%s)".formatted(rule.section(""), page, anchor);
+        }
+      }
+    }
+    return rule.section("");
   }
 
   private static String renderExample(Entry entry, Entry.Example example, CarrierPool pool) {

@@ -87,6 +87,31 @@ class MarkdownPagesTest {
   }
 
   @Test
+  void aLongPageListsItsSectionsBeforeTheFirst() throws IOException {
+    String sections = "## 1. One\n### 1.1 `A<B>`\n## [Two](#1-one)\n## Two\n";
+
+    assertThat(publish("# Title\nFirst words.\n" + sections))
+        .containsSubsequence(
+            "First words.",
+            "<a href=\"#1-one\">1. One</a>",
+            "<a href=\"#11-ab\">1.1 <code>A&lt;B&gt;</code></a>",
+            "<a href=\"#two\">Two</a>",
+            "<a href=\"#two-1\">Two</a>",
+            "<h2 id=\"1-one\">");
+    assertThat(publish("# Title\n## One\n## Two")).doesNotContain("href=\"#");
+  }
+
+  @Test
+  void aLinkedSourceFileBecomesAPage() throws IOException {
+    put("tree/tests/A.java", "List<String> a;");
+
+    assertThat(publish("[A](tests/A.java)")).contains("href=\"tests/A.java.html\"");
+    assertThat(folder.resolve("site/tests/A.java.html"))
+        .content()
+        .contains("List&lt;String&gt; a;");
+  }
+
+  @Test
   void tablesAreRendered() throws IOException {
     assertThat(publish("| topic | points |\n|---|---|\n| all | 760 |")).contains("<td>760</td>");
   }

@@ -66,7 +66,8 @@ class ReleaseCommandTest {
     assertThat(site.resolve("index.html"))
         .content()
         .contains("<h1>R&amp;D &lt;4711&gt;</h1>", "href=\"labs/counter/handout.html\"")
-        .contains("href=\"lectures/yours/01-own.html\"");
+        .contains("href=\"lectures/yours/01-own.html\"", "href=\"labs/counter/rules.html\"")
+        .contains("href=\"docs/student/jdk.html\"", "href=\"docs/student/editors.html\"");
     assertThat(output.toString()).contains("labs      counter", "no solution");
     assertThat(site.resolve("docs/student/limits.html")).exists();
     for (String page : List.of("index.html", "labs/counter/handout.html")) {
@@ -90,6 +91,11 @@ class ReleaseCommandTest {
       assertThat(files(site.resolve("lectures/" + lab.name()), ".html"))
           .hasSameSizeAs(lab.galleryTraces(project));
     }
+    assertThat(site.resolve("index.html"))
+        .content()
+        .contains(">part A<", "href=\"docs/student/rules.html\"")
+        .contains("class=\"button\" href=\"lectures/counter/");
+    assertThat(site.resolve("tests/java/paxoslab/graded/OneProposerLessons.java.html")).exists();
     assertThat(site.getParent().toFile().list()).containsOnly("site", ".written");
     assertIsCompleteWithoutSolutions(site);
   }
@@ -129,7 +135,9 @@ class ReleaseCommandTest {
   void theFirstPageNamesAReferenceThatStudentsGet() throws IOException {
     StudentsZip zip = new StudentsZip(Files.createFile(folder.resolve("a.zip")), folder);
 
-    assertThat(new DownloadPage("Labs", zip, List.of(), List.of("Raft")).html())
+    Files.writeString(folder.resolve(Site.README), "# Labs");
+    MarkdownPages pages = new MarkdownPages(folder, folder.resolve("site"), List.of());
+    assertThat(new DownloadPage(pages, zip, List.of(), List.of("Raft")).html())
         .contains("the reference Raft")
         .doesNotContain("no solutions");
   }
