@@ -13,20 +13,9 @@ import paxoslab.solution.SolutionException;
  * the UI thread.
  */
 final class BackgroundSimulator {
-  /** The owner of the run on the screen. It is called on the UI thread. */
-  interface Listener {
-    /** The virtual time, in microseconds, up to which the next simulation should run. */
-    long horizonMicros();
-
-    /** Receives a new run. {@code isExtension} is true if it only continues the previous one. */
-    void onComputed(PreparedRun run, boolean isExtension);
-
-    void onFailed(String problem);
-  }
 
   private final Path root;
-  private final ClusterPlayer.Host host;
-  private final Listener listener;
+  private final ClusterPlayer player;
 
   /** The actions that wait until the run reflects the latest command. */
   private final Deque<Runnable> deferredActions = new ArrayDeque<>();
@@ -34,25 +23,23 @@ final class BackgroundSimulator {
   /** The session with the latest command. Null for a recorded run, which is never simulated. */
   private @Nullable LiveSession session;
 
-  /** The session of the listener's current run. */
+  /** The session of the player's current run. */
   private @Nullable LiveSession computedSession;
 
   private boolean isComputing;
 
-  BackgroundSimulator(
-      @Nullable LiveSession session, Path root, ClusterPlayer.Host host, Listener listener) {
+  BackgroundSimulator(@Nullable LiveSession session, Path root, ClusterPlayer player) {
     this.session = session;
     this.computedSession = session;
     this.root = root;
-    this.host = host;
-    this.listener = listener;
+    this.player = player;
   }
 
   Optional<LiveSession> session() {
     return Optional.ofNullable(session);
   }
 
-  /** True until the listener has a run of the latest session. */
+  /** True until the player has a run of the latest session. */
   boolean isBehind() {
     return session != computedSession;
   }
@@ -66,7 +53,7 @@ final class BackgroundSimulator {
     compute();
   }
 
-  /** Runs an action as soon as the listener has a run of the latest session. */
+  /** Runs an action as soon as the player has a run of the latest session. */
   void whenComputed(Runnable action) {
     deferredActions.add(action);
     runDeferredActions();
@@ -85,7 +72,8 @@ final class BackgroundSimulator {
       return;
     }
     isComputing = true;
-    long until = listener.horizonMicros();
+    long until = player.horizonMicros();
+    ClusterPlayer.Host host = player.host();
     host.background().execute(() -> host.foreground().execute(simulate(requested, until)));
   }
 
@@ -108,7 +96,7 @@ final class BackgroundSimulator {
     }
     boolean isExtension = !isBehind();
     computedSession = requested;
-    listener.onComputed(run, isExtension);
+    player.onComputed(run, isExtension);
     runDeferredActions();
   }
 
@@ -117,6 +105,6 @@ final class BackgroundSimulator {
     isComputing = false;
     deferredActions.clear();
     session = computedSession;
-    listener.onFailed(problem);
+    player.onFailed(problem);
   }
 }

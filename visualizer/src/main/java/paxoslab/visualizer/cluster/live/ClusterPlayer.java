@@ -84,7 +84,7 @@ public final class ClusterPlayer {
    */
   public ClusterPlayer(PreparedRun run, @Nullable LiveSession session, Path root, Host host) {
     this.run = run;
-    this.simulator = new BackgroundSimulator(session, root, host, new SimulatorListener());
+    this.simulator = new BackgroundSimulator(session, root, this);
     this.host = host;
     this.now = run.motion().atTime(0);
     this.watchedUntil = run.end();
@@ -389,31 +389,27 @@ public final class ClusterPlayer {
     host.changed();
   }
 
-  private final class SimulatorListener implements BackgroundSimulator.Listener {
-    @Override
-    public long horizonMicros() {
-      return (long) watchedUntil + LOOKAHEAD_MICROS;
-    }
+  /** The virtual time up to which the next simulation should run. */
+  long horizonMicros() {
+    return (long) watchedUntil + LOOKAHEAD_MICROS;
+  }
 
-    @Override
-    public void onComputed(PreparedRun newRun, boolean isExtension) {
-      // Seeking by time would move a playhead that is between two events of the same microsecond.
-      boolean keepsPlayhead =
-          isExtension && now.index() < run.motion().atTime(now.micros()).index();
-      run = newRun;
-      watchedUntil = Math.min(watchedUntil, run.end());
-      if (keepsPlayhead) {
-        show(now);
-      } else {
-        goTo(now.micros());
-      }
+  /** Receives a new run. {@code isExtension} is true if it only continues the previous one. */
+  void onComputed(PreparedRun newRun, boolean isExtension) {
+    // Seeking by time would move a playhead that is between two events of the same microsecond.
+    boolean keepsPlayhead = isExtension && now.index() < run.motion().atTime(now.micros()).index();
+    run = newRun;
+    watchedUntil = Math.min(watchedUntil, run.end());
+    if (keepsPlayhead) {
+      show(now);
+    } else {
+      goTo(now.micros());
     }
+  }
 
-    @Override
-    public void onFailed(String problem) {
-      playing = false;
-      host.say(problem);
-      host.changed();
-    }
+  void onFailed(String problem) {
+    playing = false;
+    host.say(problem);
+    host.changed();
   }
 }

@@ -62,7 +62,7 @@ public final class ClusterView extends BorderPane {
   private final TextMeasure measure = CanvasPainter.measure();
   private final CanvasView ring = new CanvasView("The servers and their messages");
   private final HeadlinePane headline = new HeadlinePane();
-  private final KeyButtons buttonFactory = new KeyButtons(this::requestFocus);
+
   private final Label caveatLabel = Styles.wrappingLabel("", "caveat");
 
   /** Null for a recorded run. */
@@ -113,7 +113,7 @@ public final class ClusterView extends BorderPane {
     this.commandBar =
         player.session().isEmpty()
             ? null
-            : new CommandBar(player, commands, cards, buttonFactory, window);
+            : new CommandBar(player, commands, cards, this::requestFocus, window);
     getStyleClass().add("cluster");
     setTop(new VBox(caveatLabel, headline));
     caveatLabel.setMaxWidth(Double.MAX_VALUE);

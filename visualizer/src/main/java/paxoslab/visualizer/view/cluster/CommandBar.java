@@ -1,6 +1,9 @@
 package paxoslab.visualizer.view.cluster;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import javafx.application.Platform;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -33,19 +36,15 @@ final class CommandBar extends StackPane {
   private final ClusterPlayer player;
   private final ClusterCommands commands;
   private final OpenCards cards;
-  private final KeyButtons buttonFactory;
+  private final Runnable focusCanvas;
   private final ClusterWindow window;
-  private final Button requestButton;
-  private final Button customRequestButton;
-  private final Button crashButton;
-  private final Button isolateButton;
-  private final Button timeOutButton;
-  private final Button partitionButton;
-  private final Button healButton;
-  private final Button messageButton;
-  private final Button dropButton;
-  private final Button delayButton;
-  private final Button undoButton;
+
+  /** The action of each key, by a name such as "X" or "Shift+X". */
+  private final Map<String, Runnable> actionByKey = new HashMap<>();
+
+  /** The command buttons, by the names of their keys. */
+  private final Map<String, Button> buttonByKey = new HashMap<>();
+
   private final HBox commandRow;
   private final TextField requestField = new TextField();
   private final HBox requestForm;
@@ -55,58 +54,43 @@ final class CommandBar extends StackPane {
       ClusterPlayer player,
       ClusterCommands commands,
       OpenCards cards,
-      KeyButtons buttonFactory,
+      Runnable focusCanvas,
       ClusterWindow window) {
     this.player = player;
     this.commands = commands;
     this.cards = cards;
-    this.buttonFactory = buttonFactory;
+    this.focusCanvas = focusCanvas;
     this.window = window;
-    requestButton =
-        buttonFactory.button("Request", "R", "Send the next request", this::sendDefaultRequest);
-    customRequestButton = buttonFactory.button("Other…", "F2", "Type a request", this::openForm);
-    crashButton =
-        buttonFactory.button(
-            "Crash", "C", "Crash or restart the selected server", this::crashOrRestart);
-    isolateButton =
-        buttonFactory.button(
-            "Isolate", "I", "Cut it off from the other servers, or heal", this::isolateOrReconnect);
-    timeOutButton =
-        buttonFactory.button(
-            "Time out", "J", "Fire the selected server's timer now", this::timeOut);
-    partitionButton =
-        buttonFactory.button(
-            "Partition",
-            "Y",
-            "Cut off a minority; or drag a line across the ring",
-            this::partition);
-    healButton = buttonFactory.button("Heal", "H", "Restore all links", this::heal);
-    messageButton =
-        buttonFactory.button("Message", "M", "Select a message", this::selectNextMessage);
-    dropButton = buttonFactory.button("Drop", "X", "Lose the selected message", this::dropMessage);
-    delayButton =
-        buttonFactory.button("Delay", "Shift+X", "Make it a second late", this::delayMessage);
-    undoButton = buttonFactory.button("Undo", "Z", "Take the last command back", player::undo);
-    Button saveButton =
-        buttonFactory.button("Save", "S", "Save the run as a trace", window.runs()::save);
     commandRow =
         new HBox(
-            requestButton,
-            customRequestButton,
+            command("Request", "R", "Send the next request", this::sendDefaultRequest),
+            shortcut("Other…", "F2", "Type a request", this::openForm),
             Styles.spacer(),
-            crashButton,
-            timeOutButton,
-            isolateButton,
+            command("Crash", "C", "Crash or restart the selected server", commands::crashOrRestart),
+            command("Time out", "J", "Fire the selected server's timer now", commands::timeOut),
+            command(
+                "Isolate",
+                "I",
+                "Cut it off from the other servers, or heal",
+                commands::isolateOrHeal),
             Styles.spacer(),
-            partitionButton,
-            healButton,
+            command(
+                "Partition",
+                "Y",
+                "Cut off a minority; or drag a line across the ring",
+                commands::partition),
+            command("Heal", "H", "Restore all links", commands::heal),
             Styles.spacer(),
-            messageButton,
-            dropButton,
-            delayButton,
+            command("Message", "M", "Select a message", commands::selectNextMessage),
+            command("Drop", "X", "Lose the selected message", commands::dropSelectedMessage),
+            command("Delay", "Shift+X", "Make it a second late", commands::delaySelectedMessage),
             Styles.spacer(),
-            undoButton,
-            saveButton);
+            shortcut("Undo", "Z", "Take the last command back", player::undo),
+            shortcut("Save", "S", "Save the run as a trace", window.runs()::save));
+    actionByKey.put(
+        "Shift+R", () -> commands.execute(() -> commands.requestAt(commands.selectedServer())));
+    actionByKey.put("Up", () -> changeSelection(() -> commands.selectNextServer(-1)));
+    actionByKey.put("Down", () -> changeSelection(() -> commands.selectNextServer(1)));
     requestForm = createRequestForm();
     stubRow = createStubRow();
     List.of(commandRow, requestForm, stubRow)
@@ -120,22 +104,33 @@ final class CommandBar extends StackPane {
     closeForm();
   }
 
+  /** A button and its key, for a command that returns why it is impossible. */
+  private Button command(String text, String key, String purpose, Supplier<String> command) {
+    return shortcut(text, key, purpose, () -> commands.execute(command));
+  }
+
+  private Button shortcut(String text, String key, String purpose, Runnable action) {
+    Button button = button(text, key, purpose, action);
+    actionByKey.put(key, action);
+    buttonByKey.put(key, button);
+    return button;
+  }
+
+  /** A button that shows a key. */
+  private Button button(String text, String key, String purpose, Runnable action) {
+    Button button = Styles.textButton(text, purpose + " (" + key + ")", action, "framed", "keyed");
+    button.setGraphic(Styles.label(key, "quiet", "key"));
+    // After a click, Enter must not repeat the command. A user who tabbed here keeps the focus.
+    button.setOnMouseClicked(e -> focusCanvas.run());
+    return button;
+  }
+
   private HBox createStubRow() {
-    HBox row = new HBox();
-    if (window.hasLecture(player)) {
-      Button watch =
-          buttonFactory.button(
-              "Watch a recorded run",
-              "Enter",
-              "Open this lab's first lecture",
-              window::showLecture);
-      row.getChildren().add(watch);
-    }
-    Button rerun =
-        buttonFactory.button(
-            "Run my code again", "Ctrl+R", "Compile it anew", window.runs()::rerun);
-    row.getChildren().add(rerun);
-    return row;
+    Button watch =
+        button(
+            "Watch a recorded run", "Enter", "Open this lab's first lecture", window::showLecture);
+    Button rerun = button("Run my code again", "Ctrl+R", "Compile it anew", window.runs()::rerun);
+    return window.hasLecture(player) ? new HBox(watch, rerun) : new HBox(rerun);
   }
 
   private LiveSession session() {
@@ -151,15 +146,15 @@ final class CommandBar extends StackPane {
             session().cluster().clientCalls().map(ClientCalls::usage).orElse("any value"), "quiet");
     return new HBox(
         requestField,
-        buttonFactory.button("Send", "Enter", "Send this request", this::sendTypedRequest),
-        buttonFactory.button("Cancel", "Esc", "Send nothing", this::closeForm),
+        button("Send", "Enter", "Send this request", this::sendTypedRequest),
+        button("Cancel", "Esc", "Send nothing", this::closeForm),
         usage);
   }
 
   private void closeForm() {
     requestForm.setVisible(false);
     commandRow.setVisible(true);
-    buttonFactory.focusCanvas().run();
+    focusCanvas.run();
   }
 
   private void openForm() {
@@ -188,40 +183,8 @@ final class CommandBar extends StackPane {
         });
   }
 
-  private void sendDefaultRequest() {
-    commands.execute(() -> commands.request(session().defaultRequest(player.micros())));
-  }
-
-  private void crashOrRestart() {
-    commands.execute(commands::crashOrRestart);
-  }
-
-  private void isolateOrReconnect() {
-    commands.execute(commands::isolateOrHeal);
-  }
-
-  private void timeOut() {
-    commands.execute(commands::timeOut);
-  }
-
-  private void partition() {
-    commands.execute(commands::partition);
-  }
-
-  private void heal() {
-    commands.execute(commands::heal);
-  }
-
-  private void selectNextMessage() {
-    commands.execute(commands::selectNextMessage);
-  }
-
-  private void dropMessage() {
-    commands.execute(commands::dropSelectedMessage);
-  }
-
-  private void delayMessage() {
-    commands.execute(commands::delaySelectedMessage);
+  private String sendDefaultRequest() {
+    return commands.request(session().defaultRequest(player.micros()));
   }
 
   /**
@@ -241,25 +204,36 @@ final class CommandBar extends StackPane {
    * Labels the buttons for the selected server, and disables those whose command is impossible now.
    */
   void update() {
-    boolean disableAll = !player.takesCommands();
+
     int server = commands.selectedServer();
     String name = commands.selectedServerName();
     boolean canRestart = commands.isDown(server) && session().cluster().mayRestart(server);
-    requestButton.setText(commands.proposesAtPeers() ? "Propose at " + name : "Request");
-    crashButton.setText((canRestart ? "Restart " : "Crash ") + name);
-    isolateButton.setText((commands.network().isolates(server) ? "Reconnect " : "Isolate ") + name);
-    timeOutButton.setText("Time out " + name);
-    timeOutButton.setDisable(disableAll || commands.timeOutObstacle(server).isPresent());
-    healButton.setDisable(disableAll || commands.network().isConnected());
-    List.of(requestButton, customRequestButton, isolateButton, partitionButton, messageButton)
-        .forEach(button -> button.setDisable(disableAll));
-    crashButton.setDisable(disableAll || commands.crashObstacle(server).isPresent());
-    boolean noMessageSelected = disableAll || commands.selectedMessage().isEmpty();
-    dropButton.setDisable(noMessageSelected);
-    delayButton.setDisable(noMessageSelected);
-    undoButton.setDisable(!player.canUndo());
+    Map<String, String> labels =
+        Map.of(
+            "R", commands.proposesAtPeers() ? "Propose at " + name : "Request",
+            "C", (canRestart ? "Restart " : "Crash ") + name,
+            "I", (commands.network().isolates(server) ? "Reconnect " : "Isolate ") + name,
+            "J", "Time out " + name);
+    buttonByKey.forEach(
+        (key, button) -> {
+          button.setText(labels.getOrDefault(key, button.getText()));
+          button.setDisable(!isPossible(key, server));
+        });
     stubRow.setVisible(player.isAtStub());
     commandRow.setVisible(!player.isAtStub() && !requestForm.isVisible());
+  }
+
+  private boolean isPossible(String key, int server) {
+    boolean isRunning = player.takesCommands();
+    return switch (key) {
+      case "C" -> isRunning && commands.crashObstacle(server).isEmpty();
+      case "J" -> isRunning && commands.timeOutObstacle(server).isEmpty();
+      case "H" -> isRunning && !commands.network().isConnected();
+      case "X", "Shift+X" -> isRunning && commands.selectedMessage().isPresent();
+      case "Z" -> player.canUndo();
+      case "S" -> true;
+      default -> isRunning;
+    };
   }
 
   /**
@@ -282,36 +256,11 @@ final class CommandBar extends StackPane {
       changeSelection(() -> commands.selectServer(Integer.parseInt(character)));
       return true;
     }
-    switch (code) {
-      case UP -> changeSelection(() -> commands.selectNextServer(-1));
-      case DOWN -> changeSelection(() -> commands.selectNextServer(1));
-      case R -> {
-        if (key.isShiftDown()) {
-          commands.execute(() -> commands.requestAt(commands.selectedServer()));
-        } else {
-          sendDefaultRequest();
-        }
-      }
-      case F2 -> openForm();
-      case C -> crashOrRestart();
-      case I -> isolateOrReconnect();
-      case J -> timeOut();
-      case Y -> partition();
-      case H -> heal();
-      case M -> selectNextMessage();
-      case X, DELETE -> {
-        if (key.isShiftDown()) {
-          delayMessage();
-        } else {
-          dropMessage();
-        }
-      }
-      case Z -> player.undo();
-      case S -> window.runs().save();
-      default -> {
-        return false;
-      }
+    String name = (code == KeyCode.DELETE ? KeyCode.X : code).getName();
+    Runnable plain = actionByKey.get(name);
+    if (plain != null) {
+      (key.isShiftDown() ? actionByKey.getOrDefault("Shift+" + name, plain) : plain).run();
     }
-    return true;
+    return plain != null;
   }
 }
