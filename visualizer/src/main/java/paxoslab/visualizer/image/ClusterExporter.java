@@ -1,9 +1,9 @@
 package paxoslab.visualizer.image;
 
-import java.awt.image.BufferedImage;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import javax.imageio.ImageIO;
@@ -32,9 +32,6 @@ public record ClusterExporter(
   private static final int LAST_FRAME_MILLIS = 2_500;
   private static final int MAX_SECONDS = 90;
 
-  /** The palette comes from this many frames, spread over the animation. */
-  private static final int PALETTE_SAMPLES = 12;
-
   /**
    * Atomically writes a file of one of the {@link #KINDS}.
    *
@@ -45,10 +42,10 @@ public record ClusterExporter(
     PlaybackMoment still =
         RunAnimation.of(run).atEvent(indexOrDefault(options.at(), violationOrLastIndex()));
     switch (kind) {
-      case PNG -> WholeFile.write(file, out -> ImageIO.write(image(still), "png", out));
+      case PNG -> WholeFile.write(file, out -> ImageIO.write(frame(still, 0).paint(), "png", out));
       case SVG ->
           WholeFile.write(file, SvgPainter.paint(draw(still, SvgPainter.measure()), run.title()));
-      case GIF -> WholeFile.write(file, out -> animate(out, percent));
+      case GIF -> WholeFile.write(file, out -> GifWriter.write(frames(), out, percent));
       default -> throw new IllegalArgumentException("the cluster view can't be written as " + kind);
     }
   }
@@ -61,7 +58,7 @@ public record ClusterExporter(
     return eventId == TraceEvent.NONE ? defaultIndex : run.indexAtOrBefore(eventId);
   }
 
-  private void animate(OutputStream out, IntConsumer percent) throws IOException {
+  private List<GifWriter.Frame> frames() {
     RunAnimation motion = RunAnimation.of(run);
     int last = indexOrDefault(options.range().until(), violationOrLastIndex());
     double startSecond = motion.secondsAt(indexOrDefault(options.range().from(), 0));
@@ -72,25 +69,18 @@ public record ClusterExporter(
           "the animation would last %.0f s; choose at most %d s with --from and --until"
               .formatted(seconds, MAX_SECONDS));
     }
-    BufferedImage[] samples = new BufferedImage[PALETTE_SAMPLES];
-    for (int i = 0; i < PALETTE_SAMPLES; i++) {
-      samples[i] =
-          image(motion.atSecond(startSecond + secondsAtNormalSpeed * i / (PALETTE_SAMPLES - 1)));
+    int count = (int) (seconds * 1_000 / FRAME_MILLIS);
+    List<GifWriter.Frame> frames = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      frames.add(
+          frame(motion.atSecond(startSecond + secondsAtNormalSpeed * i / count), FRAME_MILLIS));
     }
-    samples[PALETTE_SAMPLES - 1] = image(motion.atEvent(last));
-    int frames = (int) (seconds * 1_000 / FRAME_MILLIS);
-    try (GifWriter gif = new GifWriter(out, samples)) {
-      for (int i = 0; i < frames; i++) {
-        gif.addDeltaFrame(
-            image(motion.atSecond(startSecond + secondsAtNormalSpeed * i / frames)), FRAME_MILLIS);
-        percent.accept(100 * i / frames);
-      }
-      gif.addDeltaFrame(samples[PALETTE_SAMPLES - 1], LAST_FRAME_MILLIS);
-    }
+    frames.add(frame(motion.atEvent(last), LAST_FRAME_MILLIS));
+    return frames;
   }
 
-  private BufferedImage image(PlaybackMoment moment) {
-    return ImagePainter.paint(draw(moment, ImagePainter.measure()));
+  private GifWriter.Frame frame(PlaybackMoment moment, int millis) {
+    return new GifWriter.Frame(() -> draw(moment, ImagePainter.measure()), millis);
   }
 
   private Drawing draw(PlaybackMoment moment, TextMeasure measure) {

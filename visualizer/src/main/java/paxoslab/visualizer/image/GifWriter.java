@@ -11,7 +11,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageTypeSpecifier;
@@ -20,12 +23,13 @@ import javax.imageio.metadata.IIOMetadata;
 import javax.imageio.metadata.IIOMetadataNode;
 import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
+import paxoslab.visualizer.drawing.canvas.Drawing;
 
 /**
  * Writes a looping GIF. All frames share one palette of 255 colours, because the JDK would
  * otherwise compute one per frame, which takes ten times as long as drawing it.
  */
-final class GifWriter implements AutoCloseable {
+final class GifWriter {
   private static final String FORMAT = "javax_imageio_gif_image_1.0";
   private static final int MAX_COLOURS = 255;
 
@@ -35,39 +39,54 @@ final class GifWriter implements AutoCloseable {
    */
   private static final int COLOUR_MASK = 0xf8f8f8;
 
+  /** The palette comes from this many frames, spread over the animation. */
+  private static final int PALETTE_SAMPLES = 12;
+
   private final IndexColorModel palette;
 
   /** Caches the nearest palette index of each colour. */
   private final Map<Integer, Byte> paletteIndexByColour = new HashMap<>();
 
-  private final ImageWriter writer = ImageIO.getImageWritersByFormatName("gif").next();
-  private final ImageOutputStream out;
-
-  /** The pixels that the last call of {@link #addDeltaFrame} left on the screen. */
+  /** The pixels that the last frame left on the screen. */
   private byte[] previous = {};
 
-  /**
-   * Starts an animation.
-   *
-   * @param examples images that contain the colours of all frames
-   */
-  GifWriter(OutputStream out, BufferedImage... examples) throws IOException {
-    this.out = new MemoryCacheImageOutputStream(out);
-    writer.setOutput(this.out);
-    writer.prepareWriteSequence(null);
-    int[] rgb = mostFrequentColours(examples);
+  /** A frame, which is painted only when it is needed, and the time for which it is shown. */
+  record Frame(Supplier<Drawing> drawing, int millis) {
+    BufferedImage paint() {
+      return ImagePainter.paint(drawing.get());
+    }
+  }
+
+  /** Writes an animation, reports the progress to {@code percent}, and leaves the stream open. */
+  static void write(List<Frame> frames, OutputStream out, IntConsumer percent) throws IOException {
+    GifWriter gif = new GifWriter(frames);
+    ImageWriter writer = ImageIO.getImageWritersByFormatName("gif").next();
+    try (ImageOutputStream stream = new MemoryCacheImageOutputStream(out)) {
+      writer.setOutput(stream);
+      writer.prepareWriteSequence(null);
+      for (int i = 0; i < frames.size(); i++) {
+        write(gif.changedPixels(frames.get(i).paint()), frames.get(i).millis(), writer);
+        percent.accept(100 * (i + 1) / frames.size());
+      }
+      writer.endWriteSequence();
+    }
+  }
+
+  private GifWriter(List<Frame> frames) {
+    int[] rgb = mostFrequentColours(frames);
     // One more colour is transparent.
     int[] all = Arrays.copyOf(rgb, rgb.length + 1);
     palette = new IndexColorModel(8, all.length, all, 0, false, rgb.length, DataBuffer.TYPE_BYTE);
   }
 
   /**
-   * The most frequent colours in the images. Similar colours are represented by the first one seen.
+   * The most frequent colours in some frames, including the last. Similar colours are represented
+   * by the first one seen.
    */
-  private static int[] mostFrequentColours(BufferedImage... images) {
+  private static int[] mostFrequentColours(List<Frame> frames) {
     Map<Integer, ColourCount> counts = new LinkedHashMap<>();
-    for (BufferedImage image : images) {
-      for (int rgb : pixels(image)) {
+    for (int i = frames.size() - 1; i >= 0; i -= 1 + frames.size() / PALETTE_SAMPLES) {
+      for (int rgb : pixels(frames.get(i).paint())) {
         counts.computeIfAbsent(rgb & COLOUR_MASK, any -> new ColourCount(rgb)).pixels++;
       }
     }
@@ -109,16 +128,8 @@ final class GifWriter implements AutoCloseable {
         rgb, any -> ((byte[]) palette.getDataElements(0xff000000 | rgb, null))[0]);
   }
 
-  /** Adds a frame that is shown for the given time. */
-  void addFrame(BufferedImage picture, int millis) throws IOException {
-    previous = new byte[0];
-    write(toIndexedImage(picture), millis);
-  }
-
-  /**
-   * Like {@link #addFrame}, but stores only the changed pixels, which is smaller for smooth motion.
-   */
-  void addDeltaFrame(BufferedImage picture, int millis) throws IOException {
+  /** The next frame, in which the pixels that stay the same are transparent, to save space. */
+  private BufferedImage changedPixels(BufferedImage picture) {
     BufferedImage image = toIndexedImage(picture);
     byte[] pixels = ((DataBufferByte) image.getRaster().getDataBuffer()).getData();
     byte[] fullFrame = pixels.clone();
@@ -128,10 +139,11 @@ final class GifWriter implements AutoCloseable {
       }
     }
     previous = fullFrame;
-    write(image, millis);
+    return image;
   }
 
-  private void write(BufferedImage image, int millis) throws IOException {
+  private static void write(BufferedImage image, int millis, ImageWriter writer)
+      throws IOException {
     IIOMetadata metadata = writer.getDefaultImageMetadata(new ImageTypeSpecifier(image), null);
     IIOMetadataNode root = (IIOMetadataNode) metadata.getAsTree(FORMAT);
     IIOMetadataNode control =
@@ -151,13 +163,5 @@ final class GifWriter implements AutoCloseable {
     root.appendChild(extensions);
     metadata.setFromTree(FORMAT, root);
     writer.writeToSequence(new IIOImage(image, null, metadata), null);
-  }
-
-  /** Ends the animation, and leaves the stream open. */
-  @Override
-  public void close() throws IOException {
-    writer.endWriteSequence();
-    writer.dispose();
-    out.close();
   }
 }

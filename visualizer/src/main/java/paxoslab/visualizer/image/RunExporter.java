@@ -42,8 +42,6 @@ import paxoslab.visualizer.steps.Steps;
  * @param timeline of a run with notes a picture shows a stop: the last one, or that at the event
  */
 public record RunExporter(Timeline timeline, SnapshotOptions options) {
-  /** A GIF's palette comes from this many frames, spread over the animation. */
-  private static final int PALETTE_SAMPLES = 6;
 
   private static final int MOST_FRAMES = 300;
 
@@ -79,7 +77,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       case GIF -> {
         ExportedSteps shown =
             ExportedSteps.select(timeline, code.withoutReference(), options, MOST_FRAMES, "a GIF");
-        WholeFile.write(file, out -> frames(shown, out, percent));
+        WholeFile.write(file, out -> GifWriter.write(frames(shown), out, percent));
         return shown.truncationNotice();
       }
       case HTML -> {
@@ -117,8 +115,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
   }
 
   /** One frame for each step; a violation and the last step are shown three times as long. */
-  private void frames(ExportedSteps shown, OutputStream out, IntConsumer percent)
-      throws IOException {
+  private List<GifWriter.Frame> frames(ExportedSteps shown) {
     List<Step> steps = shown.numbers().stream().map(shown.steps()::get).toList();
     if (steps.size() > 1 && steps.get(0).diagram() instanceof Content.Reveal start) {
       // Previews show only the first frame, so the violation replaces the empty lanes of the start.
@@ -138,34 +135,27 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     }
     Diagram diagram = new Diagram(timeline, ImagePainter.measure());
     List<Slide> texts = shown.steps().tallestTexts();
-    BufferedImage[] samples = new BufferedImage[Math.min(PALETTE_SAMPLES, steps.size())];
-    for (int i = 0; i < samples.length; i++) {
-      samples[i] =
-          image(steps.get(steps.size() - 1 - i * steps.size() / samples.length), diagram, texts);
+    List<GifWriter.Frame> frames = new ArrayList<>();
+    for (Step step : steps) {
+      boolean lingers =
+          frames.size() == steps.size() - 1
+              || step.code() != null
+              || (!frames.isEmpty() && step.text().violation() != null);
+      int millis = options.frameMillis() * (lingers ? 3 : 1);
+      frames.add(new GifWriter.Frame(() -> drawing(step, diagram, texts), millis));
     }
-    try (GifWriter gif = new GifWriter(out, samples)) {
-      for (int i = 0; i < steps.size(); i++) {
-        boolean lingers =
-            i == steps.size() - 1
-                || steps.get(i).code() != null
-                || (i > 0 && steps.get(i).text().violation() != null);
-        gif.addFrame(
-            image(steps.get(i), diagram, texts), options.frameMillis() * (lingers ? 3 : 1));
-        percent.accept(100 * (i + 1) / steps.size());
-      }
-    }
+    return frames;
   }
 
-  private BufferedImage image(Step step, Diagram diagram, List<Slide> others) {
+  private Drawing drawing(Step step, Diagram diagram, List<Slide> others) {
     if (step.isOverview()) {
-      return ImagePainter.paint(diagram.drawOverview(frame(), step.text()));
+      return diagram.drawOverview(frame(), step.text());
     }
     List<Slide> texts = Stream.concat(others.stream(), Stream.of(step.text())).toList();
     Snippet code = step.code();
-    return ImagePainter.paint(
-        code == null
-            ? diagram.draw(frame(), step.shown(), step.diagram(), step.text(), texts)
-            : diagram.drawCode(frame(), step.shown(), code, step.text()));
+    return code == null
+        ? diagram.draw(frame(), step.shown(), step.diagram(), step.text(), texts)
+        : diagram.drawCode(frame(), step.shown(), code, step.text());
   }
 
   /** At most so many events, and as many as Mermaid takes. */

@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.DoubleFunction;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,7 +22,6 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
  * pixel.
  */
 public final class SvgPainter {
-  private static final String FILL = "fill";
 
   /** The font families to request, widest first. */
   static final String FONT_FAMILIES = "Verdana, DejaVu Sans, sans-serif";
@@ -105,11 +106,14 @@ public final class SvgPainter {
    *     leading space
    */
   static String element(Mark mark, BiFunction<String, Integer, String> colourAttribute) {
+    Supplier<String> fill = () -> colourAttribute.apply("fill", mark.ink());
+    DoubleFunction<String> stroke =
+        width -> colourAttribute.apply("stroke", mark.ink()) + attribute("stroke-width", width);
     if (mark instanceof Mark.Box box) {
       String position = attribute("x", box.x()) + attribute("y", box.y());
       String size = attribute("width", box.width()) + attribute("height", box.height());
       String corners = box.arc() > 0 ? attribute("rx", box.arc()) : "";
-      return "<rect" + position + size + corners + colourAttribute.apply(FILL, box.ink()) + "/>";
+      return "<rect" + position + size + corners + fill.get() + "/>";
     } else if (mark instanceof Mark.Line line) {
       return element(
           new Mark.Path(List.of(line.from(), line.to()), line.width(), line.dash(), line.ink()),
@@ -119,48 +123,29 @@ public final class SvgPainter {
           path.dash() > 0
               ? attribute("stroke-dasharray", path.dash()) + " stroke-linecap=\"butt\""
               : "";
-      String pen = strokeAttributes(path.width(), path.ink(), colourAttribute);
+      String pen = stroke.apply(path.width());
       return "<path d=\"" + pathData(path.points()) + "\" fill=\"none\"" + pen + dashes + "/>";
     } else if (mark instanceof Mark.Area area) {
-      return "<path d=\""
-          + pathData(area.points())
-          + "z\""
-          + colourAttribute.apply(FILL, area.ink())
-          + "/>";
+      return "<path d=\"" + pathData(area.points()) + "z\"" + fill.get() + "/>";
     } else if (mark instanceof Mark.Words words) {
       String position = attribute("x", words.left().x()) + attribute("y", words.left().y());
-      String font = attribute("font-size", words.font().size());
-      String weight = words.font().bold() ? " font-weight=\"bold\"" : "";
-      String face = words.font().monospaced() ? " font-family=\"monospace\"" : "";
-      String ink = colourAttribute.apply(FILL, words.ink());
-      return "<text"
-          + position
-          + font
-          + face
-          + weight
-          + ink
-          + ">"
-          + escape(words.text())
-          + "</text>";
+      String font =
+          attribute("font-size", words.font().size())
+              + (words.font().monospaced() ? " font-family=\"monospace\"" : "")
+              + (words.font().bold() ? " font-weight=\"bold\"" : "");
+      return "<text" + position + font + fill.get() + ">" + escape(words.text()) + "</text>";
     } else if (mark instanceof Mark.Disc disc) {
-      return circle(disc.centre(), disc.radius()) + colourAttribute.apply(FILL, disc.ink()) + "/>";
+      return circle(disc.centre(), disc.radius()) + fill.get() + "/>";
     } else if (mark instanceof Mark.Ring ring) {
-      String pen = strokeAttributes(ring.width(), ring.ink(), colourAttribute);
-      return circle(ring.centre(), ring.radius()) + " fill=\"none\"" + pen + "/>";
+      return circle(ring.centre(), ring.radius())
+          + " fill=\"none\""
+          + stroke.apply(ring.width())
+          + "/>";
     }
     Mark.Cross cross = (Mark.Cross) mark;
     String strokes =
         cross.strokes().stream().map(SvgPainter::pathData).collect(Collectors.joining());
-    return "<path d=\""
-        + strokes
-        + "\""
-        + strokeAttributes(cross.width(), cross.ink(), colourAttribute)
-        + "/>";
-  }
-
-  private static String strokeAttributes(
-      double width, int ink, BiFunction<String, Integer, String> colourAttribute) {
-    return colourAttribute.apply("stroke", ink) + attribute("stroke-width", width);
+    return "<path d=\"" + strokes + "\"" + stroke.apply(cross.width()) + "/>";
   }
 
   private static String pathData(List<Point> points) {
@@ -169,11 +154,8 @@ public final class SvgPainter {
         .collect(Collectors.joining("L", "M", ""));
   }
 
-  private static String circle(Point centre, double radius) {
-    return "<circle"
-        + attribute("cx", centre.x())
-        + attribute("cy", centre.y())
-        + attribute("r", radius);
+  private static String circle(Point at, double radius) {
+    return "<circle" + attribute("cx", at.x()) + attribute("cy", at.y()) + attribute("r", radius);
   }
 
   private static String attribute(String attribute, double value) {

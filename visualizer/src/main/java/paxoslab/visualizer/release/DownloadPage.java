@@ -78,7 +78,7 @@ record DownloadPage(
             Math.round(zip.length / 1e6),
             pages.link("docs/student/jdk.md", "a JDK"),
             pages.link(Site.README, "The README"),
-            pages.link(Site.HANDOUT, "the main handout"),
+            pages.link("handout.md", "the main handout"),
             pages.link("docs/student/editors.md", "set up your editor"),
             sections.stream().skip(1).collect(Collectors.joining()),
             Markup.escape(solutionsNotice()),

@@ -81,14 +81,6 @@ final class GitHubMarkdown {
     }
   }
 
-  /** Replaces a node by its children. */
-  static void unwrap(Node node) {
-    while (node.getFirstChild() != null) {
-      node.insertBefore(node.getFirstChild());
-    }
-    node.unlink();
-  }
-
   static List<Node> descendants(Node parent) {
     List<Node> all = new ArrayList<>();
     for (Node child = parent.getFirstChild(); child != null; child = child.getNext()) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.io.function.IOFunction;
 import org.commonmark.renderer.html.DefaultUrlSanitizer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.util.Markup;
@@ -11,8 +12,10 @@ import paxoslab.util.Markup;
 /**
  * Filters the HTML in a Markdown page. Formatting tags stay, and comments go. Any other markup
  * becomes text: a sanitizer would delete it, and with it half of {@code List<String>}.
+ *
+ * @param siteLink maps a link of the page to one of the site, or to null if it leads nowhere
  */
-record InlineHtml(Links links) {
+record InlineHtml(IOFunction<String, @Nullable String> siteLink) {
   static final String COMMENT = "(?s:<!--.*?-->)";
 
   private static final String TAGS =
@@ -27,11 +30,6 @@ record InlineHtml(Links links) {
   private static final Pattern MARKUP =
       Pattern.compile(
           "%s|<(/?(?:%s))((?:%s)*)\\s*/?>|[<>]".formatted(COMMENT, TAGS, ATTRIBUTE.pattern()));
-
-  /** Maps a link of the page to one of the site, or to null if it leads nowhere. */
-  interface Links {
-    @Nullable String follow(String destination) throws IOException;
-  }
 
   String filter(String html) throws IOException {
     StringBuilder safe = new StringBuilder();
@@ -57,7 +55,7 @@ record InlineHtml(Links links) {
       if (HARMLESS.contains(name)) {
         kept.append(" %s=\"%s\"".formatted(name, value.replace("\"", "&quot;")));
       } else if (name.equals("href") || name.equals("src")) {
-        String link = links.follow(value.replace("&amp;", "&"));
+        String link = siteLink.apply(value.replace("&amp;", "&"));
         if (link != null) {
           kept.append(
               " %s=\"%s\""

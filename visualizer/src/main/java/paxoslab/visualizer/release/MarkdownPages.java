@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.commonmark.ext.heading.anchor.IdGenerator;
@@ -67,15 +68,6 @@ final class MarkdownPages {
     return path.replaceFirst("\\.md$|(?<=\\.java)$", ".html");
   }
 
-  /** The fragment that leads to the heading with this text, or "" if the page has none. */
-  static String fragment(Path file, String title) throws IOException {
-    return descendants(parse(file)).stream()
-        .filter(node -> node instanceof Heading && text(node).equals(title))
-        .findFirst()
-        .map(heading -> "#" + IdGenerator.builder().build().generateId(text(heading)))
-        .orElse("");
-  }
-
   /** A link from the site's folder to a file, which is published; only text if students lack it. */
   String link(String path, String text) throws IOException {
     String url = publishLinkTarget(studentsFolder.resolve(Site.README), SiteHtml.url(path));
@@ -112,13 +104,9 @@ final class MarkdownPages {
     InlineHtml html = new InlineHtml(destination -> publishLinkTarget(file, destination));
     for (Node node : descendants(document)) {
       if (node instanceof Link link) {
-        String destination = publishLinkTarget(file, link.getDestination());
-        link.setDestination(destination);
-        unwrapIfDead(link, destination);
+        redirect(link, publishLinkTarget(file, link.getDestination()), link::setDestination);
       } else if (node instanceof Image image) {
-        String destination = publishLinkTarget(file, image.getDestination());
-        image.setDestination(destination);
-        unwrapIfDead(image, destination);
+        redirect(image, publishLinkTarget(file, image.getDestination()), image::setDestination);
       } else if (node instanceof HtmlInline inline) {
         inline.setLiteral(html.filter(inline.getLiteral()));
       } else if (node instanceof HtmlBlock block) {
@@ -212,11 +200,16 @@ final class MarkdownPages {
     return null;
   }
 
-  /** Replaces a link or an image that leads nowhere by its text. */
-  private static void unwrapIfDead(Node node, @Nullable String destination) {
-    if (destination == null) {
-      GitHubMarkdown.unwrap(node);
+  /** Gives a link or an image its destination. One that leads nowhere is replaced by its text. */
+  private static void redirect(Node node, @Nullable String destination, Consumer<String> setter) {
+    if (destination != null) {
+      setter.accept(destination);
+      return;
     }
+    while (node.getFirstChild() != null) {
+      node.insertBefore(node.getFirstChild());
+    }
+    node.unlink();
   }
 
   private static Node parse(Path file) throws IOException {

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.commonmark.ext.heading.anchor.IdGenerator;
 import org.jspecify.annotations.Nullable;
+import paxoslab.bundle.FileTexts;
 import paxoslab.cli.bundle.BundledCourse;
 import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.TaughtLabs;
@@ -41,7 +43,6 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
   static final String STYLE = "paxos-lab.css";
   static final String README = "README.md";
 
-  static final String HANDOUT = "handout.md";
   static final int PREVIEW_WIDTH = 960;
   static final int PREVIEW_HEIGHT = 540;
 
@@ -100,9 +101,11 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
       // If course.json names no labs, the list also has those that the zip omits.
       if (Files.exists(file)) {
         // The course's list of labs may come before the Paxos handout.
+        boolean hasListOfLabs =
+            FileTexts.read(file).contains("\n## " + BundledCourse.PAXOS_SECTION);
         String fragment =
-            lab.handout().equals(HANDOUT)
-                ? MarkdownPages.fragment(file, BundledCourse.PAXOS_SECTION)
+            hasListOfLabs
+                ? "#" + IdGenerator.builder().build().generateId(BundledCourse.PAXOS_SECTION)
                 : "";
         String handout = SiteHtml.url(MarkdownPages.pageOf(lab.handout())) + fragment;
         chapters.add(new Chapter(lab, handout, course.terms(lab.name()), lectures(lab)));
@@ -119,7 +122,7 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
     List<Lecture> lectures = new ArrayList<>();
     for (Path file : lab.galleryTraces(students.folder())) {
       String name = file.getFileName().toString().replaceFirst("\\.jsonl$", "");
-      String title = TraceFile.open(file).trace().header().title();
+      String title = TraceFile.header(file).title();
       String page = "lectures/" + lab.name() + "/" + name + ".html";
       lectures.add(new Lecture(title.isBlank() ? name : title, file.normalize(), page));
     }
