@@ -17,6 +17,7 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.logs.NamedPositions;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Slide;
@@ -114,10 +115,6 @@ public final class ClusterDrawing {
     this.violation = violationAt(run, now).orElse(null);
   }
 
-  private int followedInstance() {
-    return step != null && Protocol.of(run).drawsVoteBoxes() ? instance : -1;
-  }
-
   private List<NodeState> nodeStates() {
     return IntStream.range(0, run.laneNames().size())
         .mapToObj(lane -> Protocol.of(run).node(now.index(), lane, instance))
@@ -208,7 +205,12 @@ public final class ClusterDrawing {
     double height = frame.height() / scale;
     double ringRight = RING_FRACTION * width;
 
-    StatePanel state = new StatePanel(run, now, followedInstance(), nodes, fields, pen);
+    List<Integer> named =
+        step == null && violation == null
+            ? List.of()
+            : NamedPositions.of(
+                run, now.index(), step == null ? Content.Run.PROOF : step.diagram(), violation);
+    StatePanel state = new StatePanel(run, now, named, nodes, fields, pen);
     double ringHeight = height - captionHeight - majorityCaptionsHeight();
     Ring ring = new Ring(run, new Box(MARGIN, captionHeight, ringRight - MARGIN, ringHeight));
     MessageMarks messages = drawRing(pen, ring, state, overlay);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
@@ -233,6 +234,11 @@ final class MajorityMarks {
           Pen.LEFT);
       top += height;
     }
+  }
+
+  /** The positions that the captions name. */
+  Stream<Integer> positions() {
+    return shown.stream().map(Majority::position);
   }
 
   /** The captions as plain text. Each is a claim, a colon, and the evidence for it. */

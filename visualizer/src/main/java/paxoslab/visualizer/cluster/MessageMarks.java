@@ -366,7 +366,7 @@ final class MessageMarks {
       textColour = theme.words(colour);
     } else {
       pen.fill(box, corner, colour);
-      textColour = Pen.contrastingInk(colour);
+      textColour = RunPalette.contrastingInk(colour);
     }
     pen.text(label.text(), Pen.centre(box), font(flight), textColour, Pen.CENTRE);
   }

@@ -148,7 +148,7 @@ record NodeMarks(
       ink = theme.muted();
     } else if (node.leads()) {
       pen.disc(centre, radius + 1, colour);
-      ink = Pen.contrastingInk(colour);
+      ink = RunPalette.contrastingInk(colour);
     } else if (votes != null) {
       drawCandidate(lane, votes.size(), colour);
     } else {

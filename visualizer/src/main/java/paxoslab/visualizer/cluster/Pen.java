@@ -3,9 +3,11 @@ package paxoslab.visualizer.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 
@@ -168,15 +170,9 @@ final class Pen {
     return lines;
   }
 
-  /** Black or white, whichever has more contrast with a colour: always at least 4.5 to 1. */
-  static int contrastingInk(int colour) {
-    double luminance =
-        0.2126 * linear(colour >> 16) + 0.7152 * linear(colour >> 8) + 0.0722 * linear(colour);
-    return luminance > 0.179 ? 0xff000000 : 0xffffffff;
-  }
-
-  private static double linear(int channel) {
-    return Math.pow(((channel & 0xff) / 255.0 + 0.055) / 1.055, 2.4);
+  /** A sketch that adds to this pen's marks. Its coordinates are those of the real frame. */
+  Sketch sketch() {
+    return new Sketch(new DrawingOptions(1, 1, theme, scale), measure, marks, /* isDown= */ false);
   }
 
   static Point centre(Box box) {

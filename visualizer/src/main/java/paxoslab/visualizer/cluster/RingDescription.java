@@ -47,12 +47,14 @@ record RingDescription(Timeline run, int index, List<NodeState> nodes) {
     List<String> entries = new ArrayList<>();
     for (int position = Math.max(0, log.size() - MAX_ENTRIES); position < log.size(); position++) {
       NodeState.Cell cell = log.get(position);
-      if (cell.equals(NodeState.Cell.FORGOTTEN)) {
+      if (cell.status() == NodeState.Cell.Status.FORGOTTEN) {
         entries.add("value forgotten" + terms.positionSuffix(position));
       } else if (!cell.isEmpty()) {
         String status = cell.decided() ? terms.finalLabel() : terms.tentativeLabel();
         String number = cell.epoch() < 0 ? "" : ", " + terms.epochName() + " " + cell.epoch();
-        entries.add(cell.label() + " " + status + terms.positionSuffix(position) + number);
+        String request = cell.request().isEmpty() ? "" : cell.request() + ": ";
+        entries.add(
+            request + cell.label() + " " + status + terms.positionSuffix(position) + number);
       }
     }
     return entries;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -13,10 +14,10 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.drawing.logs.NamedPositions;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
-import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
@@ -201,12 +202,17 @@ public final class RingSlide {
     List<NodeState> nodes = nodeStatesAfter(now.index());
     MajorityMarks majorities = new MajorityMarks(run, now.index(), lastRevealedEvent, nodes);
 
-    // Null if the run has no log to show.
-    LogTerms logTerms = Protocol.of(run).logTerms().filter(any -> longestLog() > 0).orElse(null);
     Box ringArea =
         tall ? new Box(0, 0, width, height) : new Box(0.15 * width, 0, 0.7 * width, height);
-    if (logTerms != null) {
-      LogTable table = new LogTable(run, nodes, logTerms, pen, majorities);
+    if (longestLog() > 0) {
+      List<Integer> events = Stream.concat(citedEvents.stream(), Stream.of(slideEvent)).toList();
+      List<Integer> named =
+          Stream.concat(
+                  NamedPositions.ofEvents(run, now.index(), events).stream(),
+                  majorities.positions())
+              .distinct()
+              .toList();
+      RingLogs table = new RingLogs(run, now.index(), nodes, named, pen, majorities);
       Box fullArea = new Box(0, 0, width, height);
       ringArea =
           tall
@@ -246,23 +252,17 @@ public final class RingSlide {
    * The length of the longest log at the end of the run, so that all slides have the same columns.
    */
   private int longestLog() {
-    return run.cached(
-        RingSlide.class,
-        () ->
-            nodeStatesAfter(run.size() - 1).stream()
-                .mapToInt(node -> node.log().size())
-                .max()
-                .orElse(0));
+    return Protocol.of(run).longestLog();
   }
 
   /**
    * Draws the majorities' captions and the logs in the right 40% of a wide frame, and returns the
    * area that is left for the ring.
    */
-  private Box drawLogsBeside(Box frame, LogTable table, MajorityMarks majorities, Pen pen) {
+  private Box drawLogsBeside(Box frame, RingLogs table, MajorityMarks majorities, Pen pen) {
     double captionsHeight = Majority.findAll(run).isEmpty() ? 0 : 4.6 * MajorityMarks.LINE_HEIGHT;
     double spareHeight =
-        frame.height() - captionsHeight - LogTable.height(run.peerLanes().size(), MAX_ROW_HEIGHT);
+        frame.height() - captionsHeight - RingLogs.height(run.peerLanes().size(), MAX_ROW_HEIGHT);
     Box captionsArea =
         new Box(
             0.6 * frame.width() + 16,
@@ -285,12 +285,12 @@ public final class RingSlide {
    * Draws the captions and the logs at the bottom of a tall frame, and returns the area that is
    * left for the ring.
    */
-  private Box drawLogsBelow(Box frame, LogTable table, MajorityMarks majorities, Pen pen) {
+  private Box drawLogsBelow(Box frame, RingLogs table, MajorityMarks majorities, Pen pen) {
     boolean fitsOneRow = table.hasOnePosition();
     double preferredHeight =
         fitsOneRow
-            ? LogTable.height(/* rows= */ 1, /* rowHeight= */ 32)
-            : LogTable.height(run.peerLanes().size(), COMPACT_ROW_HEIGHT);
+            ? RingLogs.height(/* rows= */ 1, /* rowHeight= */ 32)
+            : RingLogs.height(run.peerLanes().size(), COMPACT_ROW_HEIGHT);
     double height = Math.min(preferredHeight, frame.height() / 2);
     Box logs = new Box(4, frame.height() - height, frame.width() - 8, height);
     if (fitsOneRow) {

@@ -10,7 +10,6 @@ import paxoslab.debug.NodeTimeouts.Countdown;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
@@ -30,8 +29,8 @@ final class StatePanel {
 
   private final Timeline run;
 
-  /** The Paxos instance that a replay follows, or -1. */
-  private final int followedInstance;
+  /** The log positions that the caption names. */
+  private final List<Integer> named;
 
   /** The lanes (node indexes) of each replica group's servers. */
   private final List<List<Integer>> groups;
@@ -49,11 +48,11 @@ final class StatePanel {
   StatePanel(
       Timeline run,
       PlaybackMoment now,
-      int followedInstance,
+      List<Integer> named,
       List<NodeState> nodes,
       RunFields fields,
       Pen pen) {
-    this.followedInstance = followedInstance;
+    this.named = named;
     this.run = run;
     this.groups =
         List.copyOf(
@@ -190,17 +189,16 @@ final class StatePanel {
    */
   private double drawTables(Box area, double heightFraction, boolean sharesWithCard) {
     int servers = run.peerLanes().size();
-    LogTerms log = Protocol.of(run).logTerms().orElse(null);
+
     boolean hasFields = !fields.headings().isEmpty();
     double tableHeight = heightFraction * area.height();
     double top = area.y();
     boolean fieldsReplaceLog =
         hasFields && (sharesWithCard || servers > MAX_SERVERS_FOR_TWO_TABLES);
-    if (log != null && !fieldsReplaceLog) {
+    if (Protocol.of(run).logTerms().isPresent() && !fieldsReplaceLog) {
       tableHeight /= hasFields ? 2 : 1;
       top =
-          new LogTable(run, nodes, log, pen)
-              .following(followedInstance)
+          new RingLogs(run, now.index(), nodes, named, pen, MajorityMarks.none(run, nodes))
               .draw(new Box(area.x(), top, area.width(), tableHeight), /* maxRowHeight= */ 42);
     }
     if (hasFields) {

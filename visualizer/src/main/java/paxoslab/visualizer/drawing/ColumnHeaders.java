@@ -8,13 +8,12 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.wire.Value;
 
@@ -30,14 +29,11 @@ final class ColumnHeaders extends DiagramPainter {
 
   private static final double ROW_HEIGHT = 22;
 
-  /** The number of table columns that fit. */
-  private static final int MAX_COLUMNS = 2;
-
   /** A table with more rows would leave no room for the diagram. */
   private static final int MAX_ROWS = 5;
 
   private static final double NAME_WIDTH = 40;
-  private static final double CELL_WIDTH_BESIDE_LOG = 76;
+  private static final double COLUMN_WIDTH = 68;
 
   /** The fraction of the page's width that shows the disks of Paxos peers. */
   private static final double DISK_WIDTH_FRACTION = 0.5;
@@ -55,7 +51,7 @@ final class ColumnHeaders extends DiagramPainter {
   static double tableHeight(Timeline run) {
     boolean empty =
         Protocol.of(run).stateTable(/* instance= */ 0, /* index= */ -1).headings().isEmpty()
-            && ServerTable.of(run).log().isEmpty();
+            && !Protocol.of(run).hasLogBesideLanes();
     return empty ? 0 : ROW_HEIGHT * (Math.min(run.peerLanes().size(), MAX_ROWS) + 1) + 8;
   }
 
@@ -120,47 +116,42 @@ final class ColumnHeaders extends DiagramPainter {
     }
   }
 
-  /** Draws a row for each server: its name, its cells, and then its log or its disk, if any. */
+  /** Draws a row for each server: its name, its cells, its log and its disk, if any. */
   private void drawTable() {
     StateTable table = plan.holdings();
-    boolean showsLogs = !ServerTable.of(timeline).log().isEmpty();
-    int columns = Math.min(showsLogs ? 1 : MAX_COLUMNS, table.headings().size());
+    boolean showsLogs = protocol.hasLogBesideLanes();
+    int columns =
+        Math.min(
+            showsLogs && table instanceof StateTable.Declared ? 1 : 2, table.columnsBesideLog());
     boolean showsDisks =
-        plan.isSlide()
+        content instanceof Content.Lecture
             && table.hasBallots()
-            && tableLanes().stream()
-                .anyMatch(
-                    lane -> !ReconstructedDisks.of(timeline).at(timeline.size(), lane).isEmpty());
+            && ReconstructedDisks.of(timeline).areUsed();
     double right = page.frame().width() * (showsDisks ? 1 - DISK_WIDTH_FRACTION : 1);
-    double columnWidth =
-        showsLogs ? page.px(CELL_WIDTH_BESIDE_LOG) : (right - page.px(NAME_WIDTH)) / MAX_COLUMNS;
-    LogBoxes logBoxes =
-        new LogBoxes(
-            plan.upright(),
-            plan.present(),
-            page.px(NAME_WIDTH) + columns * columnWidth,
-            right - page.px(14));
+    LaneLogs logs =
+        showsLogs
+            ? new LaneLogs(
+                plan.upright(),
+                plan.present(),
+                columnLeft(columns),
+                right - page.px(4),
+                page.px(ROW_HEIGHT))
+            : null;
+    Font small = plainFont(14);
     double baseline = page.px(16);
     for (int column = 0; column < columns; column++) {
-      double room =
-          column == columns - 1 && !showsLogs
-              ? right - columnLeft(column, columnWidth)
-              : columnWidth;
       page.fitted(
-          columnLeft(column, columnWidth),
+          columnLeft(column),
           baseline,
-          room,
+          page.px(COLUMN_WIDTH),
           table.headings().get(column),
-          plainFont(14),
+          small,
           theme.muted());
     }
-    Font small = plainFont(14);
-    if (table.hasBallots() && Acceptors.of(timeline).manyInstances()) {
-      page.words(0, baseline, "#" + table.instance(), small, theme.second());
+    if (logs != null) {
+      logs.drawHeadings(baseline);
     }
-    if (showsLogs) {
-      logBoxes.drawHeadings(baseline);
-    } else if (showsDisks) {
+    if (showsDisks) {
       page.words(right, baseline, "on disk", small, theme.muted());
     }
     for (int lane : tableLanes()) {
@@ -173,12 +164,12 @@ final class ColumnHeaders extends DiagramPainter {
           boldFont(15),
           theme.text());
       for (int column = 0; column < columns; column++) {
-        drawCell(
-            table, lane, column, new Point(columnLeft(column, columnWidth), baseline), columnWidth);
+        drawCell(table, lane, column, baseline);
       }
-      if (showsLogs && !timeline.isScripted(plan.present(), lane)) {
-        logBoxes.draw(lane, baseline);
-      } else if (showsDisks) {
+      if (logs != null && !timeline.isScripted(plan.present(), lane)) {
+        logs.drawRow(lane, baseline - page.px(5));
+      }
+      if (showsDisks) {
         page.fitted(
             right,
             baseline,
@@ -193,10 +184,7 @@ final class ColumnHeaders extends DiagramPainter {
   private String syncedRecords(int lane) {
     String saved =
         ReconstructedDisks.of(timeline).at(plan.present(), lane).stream()
-            .filter(
-                entry ->
-                    entry.durable() instanceof Value.Struct
-                        && !StorageLine.isOfOtherInstance(plan, lane, entry))
+            .filter(entry -> entry.durable() instanceof Value.Struct)
             .flatMap(entry -> protocol.describeDurable(entry, /* onOneLine= */ true).stream())
             .collect(Collectors.joining("; "));
     return saved.isEmpty() ? StateTable.NOTHING : saved;
@@ -214,11 +202,11 @@ final class ColumnHeaders extends DiagramPainter {
         .toList();
   }
 
-  private double columnLeft(int column, double columnWidth) {
-    return page.px(NAME_WIDTH) + column * columnWidth;
+  private double columnLeft(int column) {
+    return page.px(NAME_WIDTH + column * COLUMN_WIDTH);
   }
 
-  private void drawCell(StateTable table, int lane, int column, Point at, double columnWidth) {
+  private void drawCell(StateTable table, int lane, int column, double baseline) {
     boolean changed = table.changes(plan.present(), lane, column);
     boolean isViolation =
         plan.findings().stream().anyMatch(finding -> timeline.indexOf(finding) == plan.present());
@@ -227,6 +215,7 @@ final class ColumnHeaders extends DiagramPainter {
       ink = isViolation ? theme.violation() : theme.text();
     }
     String text = table.at(plan.present(), lane, column);
-    page.fitted(at.x(), at.y(), columnWidth - page.px(4), text, page.font(15, changed), ink);
+    page.fitted(
+        columnLeft(column), baseline, page.px(COLUMN_WIDTH - 4), text, page.font(15, changed), ink);
   }
 }

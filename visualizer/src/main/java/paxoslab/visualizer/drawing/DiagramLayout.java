@@ -22,9 +22,6 @@ public final class DiagramLayout {
   /** The maximum distance at which the mouse points at an event. */
   private static final double MAX_EVENT_DISTANCE = 28;
 
-  /** Half the height of a cell in a log. */
-  private static final double MAX_CELL_DISTANCE = 12;
-
   /** The maximum distance at which the mouse points at a message. */
   private static final double MAX_ARROW_DISTANCE = 8;
 
@@ -119,12 +116,9 @@ public final class DiagramLayout {
 
   /** The Paxos instance whose cell in a store's log lies at a point. */
   public OptionalInt instanceAt(double x, double y) {
-    for (int lane : view.lanes()) {
-      if (x < left() && Math.abs(view.y(lane) - y) <= MAX_CELL_DISTANCE * view.scale()) {
-        return new LaneHeaders(plan.atStep(), left()).logBoxes.instanceAt(lane, x);
-      }
-    }
-    return OptionalInt.empty();
+    return x < left()
+        ? new LaneHeaders(plan.atStep(), left()).instanceAt(new Point(x, y))
+        : OptionalInt.empty();
   }
 
   Viewport view() {

@@ -1,78 +1,56 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.List;
-import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.api.AcceptArgs;
-import paxoslab.api.Fate;
+import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header.Group;
-import paxoslab.trace.RunIndex;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
+import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.drawing.layout.HeadingRoom;
 import paxoslab.visualizer.drawing.layout.TableMoment;
-import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
-import paxoslab.visualizer.playback.state.InstanceLog;
-import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.StateTable;
-import paxoslab.visualizer.playback.state.ValueLabel;
 
 /**
- * Draws the table to the left of a diagram's lanes, which shows each node's name and current state:
+ * Draws the table to the left of a diagram's lanes, which shows each node's name and current state.
  *
- * <pre>
- * p0     5     "x" at 5
- * learned "x"
- * p1     crashed, disk only
- * </pre>
- *
- * <p>A server's row has the cells of the protocol's {@link StateTable} (here the promise and the
- * vote), or a {@link RowStatus} in their place, followed by its log. If the lane is high enough,
- * <i>detail lines</i> below the name show what the server has learned and stored. Lengths in
- * constants are pixels at scale 1.
+ * <p>A server's row has the cells of the protocol's {@link StateTable}, such as its promise or its
+ * term, followed by its {@link LaneLogs log}. If the lane is high enough, <i>detail lines</i> below
+ * the name say what the server waits for and has stored. Lengths in constants are pixels at scale
+ * 1.
  */
 final class LaneHeaders extends DiagramPainter {
-  /** The number of characters to which a value is abbreviated. */
-  static final int MAX_VALUE_CHARS = 14;
 
   private static final double NAME_WIDTH = 56;
   private static final double GROUP_NAME_WIDTH = 100;
   private static final double COLUMN_WIDTH = 72;
-  private static final double KEY_COLUMN_WIDTH = 128;
+  private static final double DONE_COLUMN_WIDTH = 44;
+  private static final double MIN_DETAILS_WIDTH = 128;
+
+  /** The room between the logs and the lanes. */
+  private static final double LOGS_MARGIN = 14;
+
   private static final double WIDTH_WITH_DISKS = 300;
   private static final double LINE_HEIGHT = HeadingRoom.LINE_HEIGHT;
 
   // The widths that the whole diagram needs before the headers may take more room.
   private static final double MIN_WIDTH_FOR_TABLE = 640;
   private static final double MIN_WIDTH_FOR_DISKS = 800;
-  private static final double MIN_WIDTH_FOR_LONG_LOGS = 930;
-
-  /** The usual width of the log column, indexed by the number of entries. */
-  private static final double[] LOG_WIDTHS = {0, 112, 138, 178, 178, 200};
-
-  /** The greatest width of a store's log if it is the only column. */
-  private static final double INSTANCE_LOG_WIDTH = 300;
-
-  /** The fraction of the diagram's width up to which that column grows to show whole logs. */
-  private static final double MAX_LOG_FRACTION = 0.24;
-
-  /** The number of initial events or accept requests that are scanned to size the columns. */
-  private static final int MAX_SCANNED = 2_000;
 
   private static final double MIN_LANE_HEIGHT_FOR_DETAILS = 50;
   private static final double MIN_LANE_HEIGHT_ABOVE_VALUE_ROW = 64;
@@ -89,9 +67,6 @@ final class LaneHeaders extends DiagramPainter {
   /** The x coordinate of the log column; equal to the width if there is none. */
   private final double logsLeft;
 
-  /** The Paxos instance that the table shows; -1 for none. */
-  private final int instance;
-
   private final StateTable table;
 
   /**
@@ -100,7 +75,9 @@ final class LaneHeaders extends DiagramPainter {
   private final TableMoment moment;
 
   private final int columnCount;
-  final LogBoxes logBoxes;
+
+  /** Null if the diagram has no logs, or no room for them. */
+  private final @Nullable LaneLogs logs;
 
   // While a row is drawn: the baseline of its next detail line, and where its room for them ends.
   private double nextBaseline;
@@ -110,7 +87,7 @@ final class LaneHeaders extends DiagramPainter {
     super(plan);
     this.width = width;
     this.table = plan.holdings();
-    this.instance = table.instance();
+
     // The curtain is closed while a violation is revealed step by step. A what-if is a run in which
     // the user chooses what happens to a message.
     boolean mustShowCurrentEvent = !curtain.isOpen() || plan.isWhatIf();
@@ -120,97 +97,77 @@ final class LaneHeaders extends DiagramPainter {
             ? TableMoment.current(plan.present())
             : TableMoment.choose(timeline, plan.present(), content, table, violation);
 
-    double logWidth =
-        width > widthWithoutLog(sketch, timeline) ? logColumnWidth(sketch, timeline) : 0;
-    // If a violation's captioned proof doesn't depend on votes, the logs replace all columns but
-    // the first.
+    int allColumns = isInstanceReplay(timeline, content) ? 0 : table.columnsBesideLog();
+    double logsRight = width - sketch.px(LOGS_MARGIN);
+    boolean hasLogs = hasRoomForTable() && protocol.hasLogBesideLanes();
+    // If a violation's captioned proof doesn't depend on votes, a lab's logs replace all columns
+    // but the first.
     boolean needsVotes =
         !plan.isWordedProof()
             || shownViolation()
                 .filter(found -> found.facts().fields().contains("vote"))
                 .isPresent();
-    int allColumns = table.headings().size();
-    this.columnCount = logWidth > 0 && !needsVotes ? Math.min(1, allColumns) : allColumns;
-    this.logsLeft = width - logWidth - sketch.px(COLUMN_WIDTH * (allColumns - columnCount));
-    this.logBoxes = new LogBoxes(plan, moment.index(), logsLeft, width - sketch.px(14));
+    this.columnCount =
+        hasLogs && !needsVotes && table instanceof StateTable.Declared
+            ? Math.min(1, allColumns)
+            : allColumns;
+    this.logsLeft = hasLogs ? cellsLeft + columnCount * columnWidth() : width;
+    this.logs =
+        hasLogs ? new LaneLogs(plan, moment.index(), logsLeft, logsRight, view.laneHeight()) : null;
+  }
+
+  /** The boxes of such a replay show every promise and sync, so its table has only the log. */
+  static boolean isInstanceReplay(Timeline run, Content content) {
+    return content instanceof Content.Replay && Protocol.of(run).drawsVoteBoxes();
+  }
+
+  /** The width of a table that has only the log. */
+  static double logOnlyWidth(Sketch sketch, Timeline timeline) {
+    return cellsLeft(sketch) + LaneLogs.width(sketch, timeline) + sketch.px(LOGS_MARGIN);
   }
 
   /** Returns the width of the headers, which is the same at every event of a run. */
   static double width(Sketch sketch, Timeline timeline) {
-    StateTable table = Protocol.of(timeline).stateTable(/* instance= */ 0, /* index= */ -1);
-    int columns = table.headings().size();
-    if (isNarrow(sketch)
-        || (columns == 0 && !(Protocol.of(timeline).log() instanceof InstanceLog))) {
+    Protocol protocol = Protocol.of(timeline);
+    // A peer's done() and min() may replace its promise.
+    double cellsWidth =
+        IntStream.of(-1, timeline.size())
+            .mapToObj(index -> protocol.stateTable(/* instance= */ 0, index))
+            .mapToDouble(table -> table.columnsBesideLog() * sketch.px(columnWidth(table)))
+            .max()
+            .orElseThrow();
+    if (isNarrow(sketch) || (cellsWidth == 0 && !protocol.hasLogBesideLanes())) {
       return namesOnlyWidth(sketch, timeline);
-    } else if (table.hasBallots()) {
-      return paxosTableWidth(sketch, timeline);
     }
-    double columnWidth = table instanceof StateTable.Declared ? COLUMN_WIDTH : KEY_COLUMN_WIDTH;
-    double cellsWidth = sketch.px(columns * columnWidth) + logColumnWidth(sketch, timeline);
-    double minWidth = ReconstructedDisks.of(timeline).areUsed() ? sketch.px(KEY_COLUMN_WIDTH) : 0;
-    return cellsLeft(sketch) + Math.max(cellsWidth, minWidth);
+    double width =
+        cellsWidth
+            + (protocol.hasLogBesideLanes() ? logOnlyWidth(sketch, timeline) : cellsLeft(sketch));
+    if (!ReconstructedDisks.of(timeline).areUsed()) {
+      return width;
+    }
+    boolean hasRoom = sketch.frame().width() > sketch.px(MIN_WIDTH_FOR_DISKS);
+    return Math.max(
+        width,
+        protocol.drawsVoteBoxes() && hasRoom
+            ? sketch.px(WIDTH_WITH_DISKS)
+            : cellsLeft(sketch) + sketch.px(MIN_DETAILS_WIDTH));
   }
 
-  /** The width of the headers if a diagram has no room for the logs. */
-  static double widthWithoutLog(Sketch sketch, Timeline timeline) {
-    int columns =
-        Protocol.of(timeline).stateTable(/* instance= */ 0, /* index= */ -1).headings().size();
-    return Protocol.of(timeline).log() instanceof InstanceLog && columns > 0
-        ? cellsLeft(sketch) + sketch.px(columns * KEY_COLUMN_WIDTH)
-        : sketch.px(GROUP_NAME_WIDTH);
+  private static double columnWidth(StateTable table) {
+    return table instanceof StateTable.DoneAndMin ? DONE_COLUMN_WIDTH : COLUMN_WIDTH;
+  }
+
+  private double columnWidth() {
+    return sketch.px(columnWidth(table));
+  }
+
+  /** The instance whose cell in a store's log lies at a point. */
+  OptionalInt instanceAt(Point point) {
+    return logs == null ? OptionalInt.empty() : logs.instanceAt(point);
   }
 
   private static double cellsLeft(Sketch sketch) {
     return sketch.px(DiagramSizes.LEFT_MARGIN + NAME_WIDTH);
-  }
-
-  private static double paxosTableWidth(Sketch sketch, Timeline timeline) {
-    List<TraceEvent> events = timeline.trace().events();
-    // Allow for a ballot of at least two digits.
-    double widestVote =
-        RunIndex.eventsOfType(events, TraceEvent.Send.class)
-            .map(TraceEvent.Send::msg)
-            .filter(AcceptArgs.class::isInstance)
-            .map(AcceptArgs.class::cast)
-            .limit(MAX_SCANNED)
-            .map(
-                accept ->
-                    ValueLabel.format(accept.v(), MAX_VALUE_CHARS, timeline)
-                        + " at "
-                        + Math.max(10, accept.n()))
-            .distinct()
-            .mapToDouble(text -> sketch.width(text, sketch.font(16, /* bold= */ true)))
-            .reduce(sketch.px(COLUMN_WIDTH + LANE_OVERLAP), Math::max);
-    double width = cellsLeft(sketch) + sketch.px(COLUMN_WIDTH + LANE_OVERLAP) + widestVote;
-    boolean showsDisks =
-        sketch.frame().width() > sketch.px(MIN_WIDTH_FOR_DISKS)
-            && events.stream().limit(MAX_SCANNED).anyMatch(TraceEvent.Disk.class::isInstance);
-    return showsDisks ? Math.max(sketch.px(WIDTH_WITH_DISKS), width) : width;
-  }
-
-  /** Returns the width of the log column; 0 if all logs are empty at the end of the run. */
-  private static double logColumnWidth(Sketch sketch, Timeline run) {
-    LogHistory log = Protocol.of(run).log();
-    double diagramWidth = sketch.frame().width();
-    if (log instanceof InstanceLog && Protocol.of(run).stateTable(0, -1).headings().isEmpty()) {
-      double wanted =
-          Math.max(sketch.px(KEY_COLUMN_WIDTH), LogBoxes.wholeWidth(sketch, run) + sketch.px(14));
-      // A lecture shows its whole run at once, and needs the room.
-      boolean isLecture = !LectureStops.of(run).notes().isEmpty();
-      double limit =
-          isLecture
-              ? sketch.px(LOG_WIDTHS[2])
-              : Math.min(sketch.px(INSTANCE_LOG_WIDTH), diagramWidth / 3);
-      return Math.min(wanted, limit);
-    }
-    var sizes = run.peerLanes().stream().map(lane -> log.at(run.size(), lane).size());
-    int maxEntries = diagramWidth < sketch.px(MIN_WIDTH_FOR_LONG_LOGS) ? 1 : LOG_WIDTHS.length - 1;
-    double usualWidth = sketch.px(LOG_WIDTHS[Math.min(maxEntries, sizes.reduce(0, Math::max))]);
-    // Show short logs in full, even in a narrow diagram.
-    double fullWidth = LogBoxes.wholeWidth(sketch, run) + sketch.px(14);
-    double maxWidth =
-        Math.min(sketch.px(LOG_WIDTHS[LOG_WIDTHS.length - 1]), MAX_LOG_FRACTION * diagramWidth);
-    return usualWidth > 0 && fullWidth <= maxWidth ? Math.max(usualWidth, fullWidth) : usualWidth;
   }
 
   static boolean isNarrow(Sketch sketch) {
@@ -307,20 +264,12 @@ final class LaneHeaders extends DiagramPainter {
     return view.laneHeight() >= sketch.px(MIN_LANE_HEIGHT_FOR_DETAILS);
   }
 
-  /** True if a status such as "forgotten" replaces the ballots in every row. */
-  private boolean hasOnlyStatuses() {
-    return table.hasBallots()
-        && view.lanes().stream()
-            .allMatch(lane -> timeline.isClient(lane) || rowStatus(lane).isPresent());
-  }
-
-  private boolean hasInstanceHeading() {
-    return table.hasBallots() && Acceptors.of(timeline).manyInstances();
-  }
-
   private void drawHeadings(double baseline) {
     Font font = plainFont(14);
-    if (hasOnlyStatuses() || !view.headingRoom().fitsHeadings()) {
+    if (!view.headingRoom().fitsHeadings()) {
+      if (protocol.drawsVoteBoxes() && Acceptors.of(timeline).manyInstances()) {
+        addToLegend("table of instance " + table.instance());
+      }
       return;
     }
 
@@ -333,29 +282,20 @@ final class LaneHeaders extends DiagramPainter {
           font,
           theme.muted());
     }
-    if (logsLeft < width) {
-      logBoxes.drawHeadings(baseline);
+    if (logs != null) {
+      logs.drawHeadings(baseline);
     }
-    // The state is inferred from messages or disk writes, so name its source above the headings.
-    double above = baseline - sketch.px(LINE_HEIGHT);
-    if (hasInstanceHeading() && view.headingRoom().fitsSource()) {
-      sketch.fitted(
-          cellsLeft, above, width - cellsLeft, "in instance " + instance, font, theme.second());
-    } else if (hasInstanceHeading()) {
-      addToLegend("table of instance " + instance);
-    } else if (view.headingRoom().fitsSource() && !(content instanceof Content.Lecture)) {
-      if (columnCount > 0 && sketch.width(table.source(), font) <= logsLeft - cellsLeft) {
-        sketch.words(cellsLeft, above, table.source(), font, theme.muted());
-      }
-      if (logsLeft < width) {
-        logBoxes.drawSource(above);
-      }
+    // A trace doesn't record a server's memory, which may differ if the server is buggy.
+    if (plan.isDiagnosis() && view.headingRoom().fitsSource()) {
+      String source =
+          ReconstructedDisks.of(timeline).areUsed() ? "as sent or saved" : "from messages";
+      sketch.words(cellsLeft, baseline - sketch.px(LINE_HEIGHT), source, font, theme.muted());
     }
   }
 
   /** The x coordinate of a column. The last column takes the remaining width. */
   private double columnLeft(int column) {
-    return column == columnCount ? logsLeft : cellsLeft + sketch.px(column * COLUMN_WIDTH);
+    return column == columnCount ? logsLeft : cellsLeft + column * columnWidth();
   }
 
   /** Draws a server's cells, and highlights those that the current event changed. */
@@ -413,12 +353,9 @@ final class LaneHeaders extends DiagramPainter {
             ? theme.muted()
             : theme.text());
 
-    double subtitleBaseline = baseline + sketch.px(plan.isSlide() ? 20 : 22);
-    nextBaseline = subtitleBaseline;
+    nextBaseline = baseline + sketch.px(content instanceof Content.Lecture ? 20 : 22);
     baselineLimit = bottomOfRow(lane);
-    RowStatus status = showsState(lane) && instance >= 0 ? rowStatus(lane).orElse(null) : null;
-    boolean needsCrashedSubtitle = isDown(lane) && (status == null || !status.saysCrashed());
-    drawSubtitle(lane, needsCrashedSubtitle);
+    drawSubtitle(lane, isDown(lane));
     if (!showsState(lane)) {
       return;
     }
@@ -430,32 +367,65 @@ final class LaneHeaders extends DiagramPainter {
       sketch.words(cellsLeft, baseline, fits ? text : "scripted", font, theme.second());
       return;
     }
-    drawCellsOrStatus(lane, baseline, status);
-    if (instance >= 0) {
-      drawInstanceOutcome(lane, status, subtitleBaseline);
-      drawDetail(
-          RowStatus.detail(plan, latestIndex(), instance, lane), plainFont(14), theme.text());
+    drawCells(lane, baseline);
+    if (logs != null && view.laneHeight() >= sketch.px(14)) {
+      logs.drawRow(lane, view.y(lane));
     }
-    if (logsLeft < width) {
-      logBoxes.draw(lane, baseline);
+    if (protocol.drawsVoteBoxes()) {
+      drawForgetting(lane);
     }
-    if (hasRoomForDetails() && plan.present() >= protocol.listsDiskFrom(lane, this::isInDiagram)) {
-      if (needsCrashedSubtitle && nextBaseline == subtitleBaseline) {
+    // A passing run's disks agree with its table, and only their author knows their fields.
+    if (hasRoomForDetails() && !plan.isReplay()) {
+      drawDisk(lane);
+    }
+  }
+
+  /** Says what keeps a Paxos peer from forgetting, or that it has failed to. */
+  private void drawForgetting(int lane) {
+    int index = latestIndex();
+    ForgettingTracker tracker = ForgettingTracker.of(timeline);
+    boolean leaks =
+        curtain.isOpen()
+            && shownViolation()
+                .filter(
+                    found ->
+                        found.peer() == lane && found.rule().equals(Rules.VALUES_RELEASED.id()))
+                .isPresent();
+    if (leaks) {
+      drawDetail(/* tag= */ null, "holds a value", boldFont(14), theme.violation());
+    } else if (!plan.isReplay()) {
+      drawDetail(/* tag= */ null, tracker.describeStatus(index, lane), plainFont(14), theme.text());
+    } else if (!isDown(lane) && nextBaseline < baselineLimit) {
+      String text =
+          timeline.faultsAfter(index).isDeaf(lane)
+              ? "receives no requests"
+              : tracker.describeInstance(index, lane, table.instance());
+      double left = sketch.px(DiagramSizes.LEFT_MARGIN);
+      sketch.fitted(left, nextBaseline, width - left, text, plainFont(14), theme.second());
+    }
+  }
+
+  private void drawDisk(int lane) {
+    if (plan.present() >= protocol.listsDiskFrom(lane, this::isInDiagram)) {
+      if (isDown(lane)) {
         nextBaseline += sketch.px(LINE_HEIGHT); // The tag "disk" would overwrite the subtitle.
       }
-      drawStorage(lane);
-    } else if (hasRoomForDetails()
-        && !timeline.faultsAfter(latestIndex()).isDown(lane)
-        && plan.isDiagnosis()) {
+      int maxLines = (int) Math.ceil((baselineLimit - nextBaseline) / sketch.px(LINE_HEIGHT));
+      List<StorageLine> lines =
+          StorageLine.forPeer(plan, moment.index(), lane, /* wide= */ logs != null);
+      for (StorageLine line : StorageLine.truncate(lines, maxLines)) {
+        int ink = line.muted() ? theme.muted() : theme.text();
+        drawDetail(line.tag(), line.text(), sketch.font(14, line.bold()), ink);
+      }
+    } else if (!timeline.faultsAfter(latestIndex()).isDown(lane) && plan.isDiagnosis()) {
       // The reader may be looking for a bug, so show the writes that no message has revealed yet.
-      // The log's boxes show a handler's write as soon as its message arrives.
+      // The log's cells show a handler's write as soon as its message arrives.
       ReconstructedDisks disks = ReconstructedDisks.of(timeline);
       int index =
           ServerTable.of(timeline).isLogFromDisk(lane)
               ? disks.afterWrites(moment.index())
               : moment.index();
-      String writesSinceLastSend = disks.describeUnsentChanges(index, lane);
-      drawTaggedDetail("wrote", writesSinceLastSend, plainFont(14), theme.text());
+      drawDetail("wrote", disks.describeUnsentChanges(index, lane), plainFont(14), theme.text());
     }
   }
 
@@ -510,15 +480,7 @@ final class LaneHeaders extends DiagramPainter {
         && !showsState(lane)
         && timeline.isScripted(plan.present(), lane)) {
       sketch.words(left, nextBaseline, "scripted", font, theme.second());
-    } else if (hasRoomForDetails()
-        && !showsState(lane)
-        && plan.isReplay()
-        && protocol.drawsVoteBoxes()) {
-      String status =
-          instance < ForgettingTracker.of(timeline).min(plan.present(), lane)
-              ? "forgotten"
-              : RowStatus.detail(plan, plan.present(), instance, lane);
-      sketch.words(left, nextBaseline, status, font, theme.second());
+
     } else if (crashed
         && content instanceof Content.Replay page
         && timeline.faultsAfter(page.firstEvent() - 1).isDown(lane)) {
@@ -541,73 +503,11 @@ final class LaneHeaders extends DiagramPainter {
     }
   }
 
-  private void drawCellsOrStatus(int lane, double baseline, @Nullable RowStatus status) {
-    if (status == null) {
-      drawCells(lane, baseline);
-    } else if (table instanceof StateTable.DoneAndMin && hasRoomForDetails()) {
-      // These cells show done() and min(), which a status of a single instance doesn't replace.
-      drawCells(lane, baseline);
-      drawDetail(status.text(), boldFont(14), status.ink());
-    } else {
-      Font font = rowFont(15, /* bold= */ true);
-      sketch.fitted(cellsLeft, baseline, width - cellsLeft, status.text(), font, status.ink());
-    }
-  }
-
-  /**
-   * Adds a detail line if the peer has learned the value of the table's instance, or has forgotten
-   * it.
-   */
-  private void drawInstanceOutcome(int lane, @Nullable RowStatus status, double subtitleBaseline) {
-    AcceptorState state = Acceptors.of(timeline).at(latestIndex(), instance, lane);
-    boolean isLearnedOrForgotten =
-        status == null && (state.chosen() != null || state.fate() == Fate.FORGOTTEN);
-    boolean tableSpansInstances =
-        table instanceof StateTable.DoneAndMin && Acceptors.of(timeline).manyInstances();
-    boolean comparesRuns = plan.isOutcome();
-    if (!isLearnedOrForgotten || tableSpansInstances || !hasRoomForDetails() || comparesRuns) {
-      return;
-    }
-    String text =
-        state.chosen() == null
-            ? "forgotten"
-            : "learned " + ValueLabel.format(state.chosen(), MAX_VALUE_CHARS, timeline);
-    // Write below the subtitle "crashed" if there is room, and otherwise beside it.
-    if (isDown(lane) && nextBaseline + sketch.px(LINE_HEIGHT) <= baselineLimit) {
-      nextBaseline += sketch.px(LINE_HEIGHT);
-    }
-    double x =
-        isDown(lane) && nextBaseline == subtitleBaseline
-            ? cellsLeft
-            : sketch.px(DiagramSizes.LEFT_MARGIN);
-    sketch.fitted(x, nextBaseline, width - x, text, boldFont(14), plan.chosenInk(instance));
-    nextBaseline += sketch.px(LINE_HEIGHT);
-  }
-
-  private Optional<RowStatus> rowStatus(int lane) {
-    return RowStatus.forPeer(plan, moment.index(), instance, lane);
-  }
-
-  /** Lists the contents of a peer's store and disk, as far as there is room. */
-  private void drawStorage(int lane) {
-    int maxLines = (int) Math.ceil((baselineLimit - nextBaseline) / sketch.px(LINE_HEIGHT));
-    boolean hasLogColumn = logsLeft < width;
-    List<StorageLine> lines = StorageLine.forPeer(plan, table, moment.index(), lane, hasLogColumn);
-    for (StorageLine line : StorageLine.truncate(lines, maxLines)) {
-      int ink = line.muted() ? theme.muted() : theme.text();
-      drawTaggedDetail(line.tag(), line.text(), sketch.font(14, line.bold()), ink);
-    }
-  }
-
-  private void drawDetail(String text, Font font, int ink) {
-    drawTaggedDetail(/* tag= */ null, text, font, ink);
-  }
-
   /**
    * Writes the next detail line if there is room, with its tag in the name column. A list that is
    * too long is cut after a whole item.
    */
-  private void drawTaggedDetail(@Nullable String tag, String text, Font font, int ink) {
+  private void drawDetail(@Nullable String tag, String text, Font font, int ink) {
     if (nextBaseline >= baselineLimit || text.isEmpty()) {
       return;
     }

@@ -20,7 +20,6 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -143,16 +142,8 @@ final class Legend extends DiagramPainter {
     }
     omitted();
     boolean table = inMargin && view.area().x() > LaneHeaders.namesOnlyWidth(sketch, timeline);
-    LogHistory log = protocol.log();
-    if (!log.isEmpty()) {
-      String filled = alone || !inMargin ? LogBoxes.decidedLabel(log) : "";
-      if (table) {
-
-        filled = new LaneHeaders(plan, view.area().x()).logBoxes.describeFilledBoxes();
-      }
-      if (!filled.isEmpty()) {
-        note("filled: " + filled);
-      }
+    if ((alone || !inMargin) && protocol.hasLogBesideLanes() && !protocol.drawsVoteBoxes()) {
+      note("filled: " + protocol.logTerms().orElseThrow().finalLabel());
     }
     if (inMargin) {
       if (protocol.drawsVoteBoxes() && plan.manyInstances()) {

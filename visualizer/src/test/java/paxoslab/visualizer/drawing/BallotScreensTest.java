@@ -26,6 +26,7 @@ import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Evidence;
+import paxoslab.visualizer.playback.protocol.NodeState.Cell;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -100,14 +101,10 @@ class BallotScreensTest {
   }
 
   @Test
-  void aLatePageNamesTheChosenBallotAndListsOnlyTheFilesOfItsInstance() throws IOException {
+  void aLatePageNamesTheChosenBallot() throws IOException {
     open("S06-357");
     assertThat(steps.instance(130)).isZero();
-    assertThat(texts(130))
-        .anyMatch(text -> text.endsWith("ballot 64"))
-        .filteredOn(text -> text.contains(": seq "))
-        .isNotEmpty()
-        .allMatch(text -> text.contains(": seq 0"));
+    assertThat(texts(130)).anyMatch(text -> text.endsWith("ballot 64"));
   }
 
   @Test
@@ -178,9 +175,9 @@ class BallotScreensTest {
       if (run.event(steps.index(number)) instanceof TraceEvent.Result learned
           && learned.isChosen()) {
         instances.add(learned.seq());
-        assertThat(
-                Protocol.of(run).log().at(steps.index(number), learned.peer()).get(learned.seq()))
-            .matches(cell -> cell.chosen() && cell.value().equals(learned.value()));
+        assertThat(Protocol.of(run).logCell(steps.index(number), learned.peer(), learned.seq()))
+            .matches(
+                cell -> cell.decided() && cell.text().equals(Cell.textOf(learned.value(), run)));
       }
     }
     assertThat(instances).containsExactly(0, 1, 2, 3, 4, 5);

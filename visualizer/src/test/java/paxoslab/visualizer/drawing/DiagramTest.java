@@ -90,10 +90,10 @@ class DiagramTest {
     Diagram narrow = new Diagram(timeline, (text, font) -> text.length() * font.size() * 0.45);
     DrawingOptions frame = new DrawingOptions(1920, 1080, Theme.DARK, 1);
     List<String> answered = texts(narrow.draw(frame, 42));
-    assertThat(answered).filteredOn("\"first\" at 3"::equals).as("p0 and p1").hasSize(2);
+    assertThat(answered).filteredOn("first"::equals).as("p0 and p1").hasSize(2);
     assertThat(answered).contains("writing", "promised 3, accepted 3 \"first\"");
     List<String> back = texts(narrow.draw(frame, 57));
-    assertThat(back).filteredOn("\"first\" at 3"::equals).as("p0 alone").hasSize(1);
+    assertThat(back).filteredOn("first"::equals).as("p0 alone").hasSize(1);
     assertThat(back).contains("disk", "promised 3, nothing accepted").doesNotContain("writing");
     assertThat(texts(draw(Samples.healthy(), 5))).doesNotContain("disk");
     DrawingOptions low = new DrawingOptions(1920, 360, Theme.DARK, 1);
@@ -123,7 +123,7 @@ class DiagramTest {
 
   @Test
   void aPeerThatIsBackHasItsDiskIfThereIsSomethingOnIt() throws IOException {
-    assertThat(texts(draw(gallery("17-all-crash"), 60))).contains("restarted, disk only");
+    assertThat(texts(draw(gallery("17-all-crash"), 60))).containsSequence("p1", "?", "?", "disk");
     TraceBuilder builder = new TraceBuilder("T", "test", 3);
     builder.kill(1);
     int back = builder.restart(1, false);
@@ -428,7 +428,8 @@ class DiagramTest {
         diagram.drawColumns(
             new DrawingOptions(358, 560, Theme.DARK, 1), FINDING, Content.Run.PROOF);
     assertThat(texts(drawing))
-        .contains("p0", "p2", "promised", "5", "accepted", "\"a\" at 3", "1", "2");
+        .contains("p0", "p2", "promised", "1", "2")
+        .containsSequence("p1", "5", "3", "ballot", "a");
     List<Mark.Disc> marks =
         drawing.marks(Mark.Disc.class).stream()
             .filter(disc -> disc.radius() == VoteBox.HEIGHT / 2)
@@ -444,7 +445,7 @@ class DiagramTest {
         texts(
             diagram.drawColumns(
                 new DrawingOptions(240, 560, Theme.DARK, 1), FINDING, Content.Run.PROOF));
-    assertThat(narrow).contains("promised", "accepted", "5").doesNotContain("promised 5");
+    assertThat(narrow).contains("promised", "value", "5").doesNotContain("promised 5");
   }
 
   @Test
@@ -483,7 +484,8 @@ class DiagramTest {
             texts(
                 diagram.drawLanes(
                     DrawingOptions.of(1920, 1080, Theme.DARK), FINDING, Content.Run.WHOLE)))
-        .contains("promised", "accepted", "5", "\"a\" at 3");
+        .contains("promised", "value")
+        .containsSequence("p1", "5", "3", "ballot", "a");
   }
 
   @Test

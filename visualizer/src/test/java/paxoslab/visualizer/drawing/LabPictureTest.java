@@ -67,8 +67,7 @@ class LabPictureTest {
   @Test
   void aWideDiagramShowsEachLogInItsServersRow() throws IOException {
     List<Mark.Words> words = draw(run("raft", "figure-8b-early-commit")).marks(Mark.Words.class);
-    Mark.Words entry =
-        words.stream().filter(word -> word.text().equals("term 2: new")).findFirst().get();
+    Mark.Words entry = words.stream().filter(word -> word.text().equals("new")).findFirst().get();
     assertThat(words)
         .filteredOn(word -> word.text().equals("s0") && word.left().x() < entry.left().x())
         .isNotEmpty()
@@ -78,7 +77,8 @@ class LabPictureTest {
   @Test
   void theColumnOfLogsHasRoomForASnapshot() throws IOException {
     assertThat(texts(draw(run("snapshots", "late-snapshot"))))
-        .contains("snapshot 20", "snapshot 10");
+        .contains("#10", "#20")
+        .containsSubsequence("s1", "snapshot 20", "s2", "snap");
   }
 
   @Test
@@ -118,7 +118,9 @@ class LabPictureTest {
             List.of("2new"), List.of("1old"), List.of("1old"), List.of("1old"), List.of("1old"));
     assertThat(log.at(broken - 100, 3)).isEmpty();
     assertThat(texts(draw(run)))
-        .contains("entry 1", "term 2: new", "term 1: old", "entry \"old\"")
+        .contains("index 1", "entry \"old\"")
+        .containsSequence("2", "term", "new")
+        .containsSequence("1", "term", "old")
         .as("the logs say what the clients have written")
         .doesNotContain("request lost", "write \"new\"", "write \"old\"")
         .as("messages that changed no log")

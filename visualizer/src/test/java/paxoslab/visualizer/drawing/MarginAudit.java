@@ -24,7 +24,6 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.wire.Messages;
 
@@ -121,14 +120,7 @@ final class MarginAudit {
             .anyMatch(
                 p ->
                     p.width() == 2.5 && p.points().stream().allMatch(at -> at.x() < layout.left()));
-    boolean holes =
-        layout.drawing().marks(Mark.Path.class).stream()
-            .anyMatch(
-                p ->
-                    p.dash() > 0
-                        && p.points().stream().allMatch(at -> at.x() < layout.left() - 10)
-                        && p.points().size() == 5);
-    require(holes == isExplained("dashed box"), "legend: a dashed box and its entry don't agree");
+
     require(framed == isExplained("thick frame"), "legend: an entry's frame is not as explained");
   }
 
@@ -205,17 +197,12 @@ final class MarginAudit {
 
   /** An ellipsis in a log stands for entries that are known. */
   private void checkEllipsis(Mark.Words sign, int lane) {
-    LogHistory log = Protocol.of(run).log();
-    long known = log.at(ofTable(), lane).stream().filter(entry -> !entry.isHole()).count();
-    long drawn =
-        words.stream()
-            .filter(w -> w.left().y() == sign.left().y() && !w.text().matches("…?"))
-            .filter(w -> w.left().x() > sign.left().x() && w.left().x() < layout.left())
+    long known =
+        Protocol.of(run).node(ofTable(), lane).log().stream()
+            .filter(cell -> !cell.isEmpty())
             .count();
-    require(
-        known > drawn || log.snapshotLength(ofTable(), lane) > 0,
-        "log: the ellipsis of %s stands for nothing",
-        run.laneName(lane));
+
+    require(known > 0, "log: the ellipsis of %s stands for nothing", run.laneName(lane));
   }
 
   /** True for a reply that agrees to a ballot of the table's instance. */
@@ -223,7 +210,7 @@ final class MarginAudit {
     int instance =
         words.stream()
             .filter(
-                head -> head.left().x() < layout.left() && head.text().matches("in instance \\d+"))
+                head -> head.left().x() < layout.left() && head.text().matches("(instance |#)\\d+"))
             .mapToInt(head -> Integer.parseInt(head.text().replaceAll("\\D", "")))
             .findFirst()
             .orElse(0);

@@ -165,8 +165,8 @@ class MarginsTest {
     int timer = b.after(1_000).timer(0, start);
 
     assertThat(LabPictureTest.texts(diagram(new Timeline(b.build())).draw(FRAME, timer)))
-        .contains("in instance 3")
-        .doesNotContain("in instance 9");
+        .contains("instance 3")
+        .doesNotContain("instance 9");
   }
 
   @Test

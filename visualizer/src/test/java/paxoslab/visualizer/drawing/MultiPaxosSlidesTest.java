@@ -52,7 +52,8 @@ class MultiPaxosSlidesTest {
 
   @Test
   void theLastSlideOnHolesShowsTheFinishedLog() throws IOException {
-    assertThat(texts(stop("02-hole", false).slide().drawing())).containsSequence("no-op", "y", "x");
+    assertThat(texts(stop("02-hole", false).slide().drawing()))
+        .containsSubsequence("s1", "no-op", "y", "x", "s2");
   }
 
   @Test
@@ -60,7 +61,7 @@ class MultiPaxosSlidesTest {
     Stop last = stop("02-hole", false);
 
     assertThat(texts(last.diagram().drawColumns(PHONE, last.index, last.content)))
-        .containsSequence("b7: no-op", "b7: y", "b7: x")
+        .containsSequence("7", "no-op", "7", "y", "7", "x")
         .contains("slot 1", "slot 3", "crashed", "leads");
   }
 

@@ -569,13 +569,6 @@ class ReplayScreensTest {
   }
 
   @Test
-  void aValueThatABuggyServerMayLackIsCalledExpected() throws IOException {
-    open("M04");
-
-    assertThat(texts(steps.get(steps.size() - 1))).anyMatch(text -> text.startsWith("expected"));
-  }
-
-  @Test
   void aCaptionCountsAllCommandsThatBecomeChosen() throws IOException {
     open("H05");
 

@@ -81,12 +81,6 @@ class StorePictureTest {
   }
 
   @Test
-  void aValueThatOnlyTheLogShowsIsNotSaidToBeApplied() {
-    Timeline run = new Timeline(StoreSample.healthy());
-    assertThat(texts(draw(run, run.size() - 1))).containsSequence("log", "k = \"ab\"");
-  }
-
-  @Test
   void consecutiveLostRequestsAreOneArrowWithACount() {
     TraceBuilder b = TraceBuilder.store("M02", "Lost", 2, 1);
     int cause = b.asks(2, "append", 0, "k", "a");

@@ -74,7 +74,7 @@ class UnexplainedViolationsTest {
     String late = "instance 1 is still undecided after 5 s of virtual time: p0 gives up";
     b.finding("decides-after-heal", last, 1, late, List.of(first, last));
 
-    assertThat(wordsAtTheEnd(b, first)).contains("in instance 1", "78");
+    assertThat(wordsAtTheEnd(b, first)).contains("instance 1", "78");
   }
 
   private static List<String> wordsAtTheEnd(TraceBuilder b, int lastDrawn) {

@@ -23,8 +23,8 @@ class RaftLecturesTest {
   @Test
   void figure8OverwritesAnEntryThatAMajorityHas() throws IOException {
     Timeline run = lecture("figure-8");
-    List<Cell> old = List.of(new Cell("old", 1, false));
-    List<Cell> rival = List.of(new Cell("new", 2, false));
+    List<Cell> old = List.of(new Cell("old", 1, Cell.Status.TENTATIVE, ""));
+    List<Cell> rival = List.of(new Cell("new", 2, Cell.Status.TENTATIVE, ""));
 
     assertThat(slides(run).map(index -> logs(run, index)))
         .containsSubsequence(
@@ -37,7 +37,9 @@ class RaftLecturesTest {
     Timeline run = lecture("figure-8");
 
     assertThat(logs(run, LectureStops.of(run).notes().lastKey()).get(0))
-        .containsExactly(new Cell("new", 2, true), new Cell("old", 4, true));
+        .containsExactly(
+            new Cell("new", 2, Cell.Status.DECIDED, ""),
+            new Cell("old", 4, Cell.Status.DECIDED, ""));
   }
 
   @Test

@@ -45,4 +45,15 @@ public record RunPalette(Timeline run, Theme theme) {
     }
     return Protocol.of(run).hasPhases() ? theme.second() : TermColours.of(run).ink(number, theme);
   }
+
+  /** Black or white, whichever has more contrast with a colour: always at least 4.5 to 1. */
+  public static int contrastingInk(int colour) {
+    double luminance =
+        0.2126 * linear(colour >> 16) + 0.7152 * linear(colour >> 8) + 0.0722 * linear(colour);
+    return luminance > 0.179 ? 0xff000000 : 0xffffffff;
+  }
+
+  private static double linear(int channel) {
+    return Math.pow(((channel & 0xff) / 255.0 + 0.055) / 1.055, 2.4);
+  }
 }

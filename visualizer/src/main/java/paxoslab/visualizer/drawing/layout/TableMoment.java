@@ -34,25 +34,23 @@ public record TableMoment(int index, @Nullable String legendNote) {
       Timeline run, int present, Content content, StateTable table, @Nullable Finding violation) {
     BitSet drawn = content.events();
     if (table.hasBallots() && MissedDeadline.endsAt(present, run) && drawn != null) {
-      // Rounds continue after the proof of a missed deadline, so show the ballots as of the last
+      // Rounds continue after the proof of a missed deadline, so show the table as of the last
       // drawn event. But an instance without any drawn event may not have begun by then.
       boolean isInstanceDrawn =
           drawn.stream().anyMatch(i -> Acceptors.of(run).instance(i) == table.instance());
-      return isInstanceDrawn
-          ? after(drawn.length() - 1, "ballots", run, present)
-          : current(present);
+      return isInstanceDrawn ? after(drawn.length() - 1, run, present) : current(present);
     }
     if (violation == null || run.indexOf(violation.at()) != present || present == run.size() - 1) {
       return current(present);
     }
     return table instanceof StateTable.DoneAndMin && violation.facts().waited() > 0
         ? new TableMoment(run.size() - 1, "table at the end of the trace")
-        : after(ReconstructedDisks.of(run).afterWrites(present), "table", run, present);
+        : after(ReconstructedDisks.of(run).afterWrites(present), run, present);
   }
 
-  private static TableMoment after(int index, String subject, Timeline run, int present) {
+  private static TableMoment after(int index, Timeline run, int present) {
     return index == present
         ? current(present)
-        : new TableMoment(index, subject + " after event " + run.event(index).id());
+        : new TableMoment(index, "table after event " + run.event(index).id());
   }
 }

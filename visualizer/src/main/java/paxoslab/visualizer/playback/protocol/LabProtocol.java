@@ -1,6 +1,5 @@
 package paxoslab.visualizer.playback.protocol;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,9 +20,11 @@ import paxoslab.visualizer.playback.ballots.ReplyCounts;
 import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
+import paxoslab.visualizer.playback.protocol.NodeState.Cell;
 import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
+import paxoslab.visualizer.playback.state.RequestedOperation;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
@@ -47,6 +48,7 @@ import paxoslab.wire.ValueText;
  */
 final class LabProtocol extends Protocol {
   private static final int MAX_VALUE_LENGTH = 8;
+  private static final int MAX_SAMPLES = 12;
 
   /**
    * Describes the Paxos layer that replicates the lab's service; null if there is no such layer.
@@ -84,8 +86,7 @@ final class LabProtocol extends Protocol {
         title = table.headings().get(column) + " " + cell;
       }
     }
-    return new NodeState(
-        state, title, role.epoch(), role.leads(), down, logCells(table.log(), index, lane));
+    return new NodeState(state, title, role.epoch(), role.leads(), down, log(index, lane));
   }
 
   @Override
@@ -141,19 +142,64 @@ final class LabProtocol extends Protocol {
     return sender.leads() && sender.epoch() >= term;
   }
 
-  private List<NodeState.Cell> logCells(LogHistory log, int index, int lane) {
-    int inSnapshot = log.snapshotLength(index, lane);
-    int committed = Math.max(inSnapshot, log.commitIndex(index, lane));
-    List<NodeState.Cell> cells = new ArrayList<>();
-    for (LogHistory.Entry entry : log.at(index, lane)) {
-      String text = entry.text().isEmpty() ? "\"\"" : readableEntry(entry.text());
-      if (entry.isHole()) {
-        text = cells.size() < inSnapshot ? "…" : "";
-      }
-      cells.add(
-          new NodeState.Cell(text, entry.epoch(), entry.chosen() || cells.size() < committed));
+  private LogHistory history() {
+    return ServerTable.ofReplication(run).log();
+  }
+
+  @Override
+  public int logLength(int index, int lane) {
+    return paxos != null ? paxos.logLength(index, lane) : history().at(index, lane).size();
+  }
+
+  @Override
+  public int snapshotLength(int index, int lane) {
+    return history().snapshotLength(index, lane);
+  }
+
+  @Override
+  public Cell logCell(int index, int lane, int position) {
+    if (paxos != null) {
+      return paxos.logCell(index, lane, position);
+    } else if (position >= logLength(index, lane)) {
+      return Cell.EMPTY;
     }
-    return cells;
+    LogHistory.Entry entry = history().at(index, lane).get(position);
+    Cell.Status status = Cell.Status.TENTATIVE;
+    if (position < snapshotLength(index, lane)) {
+      status = Cell.Status.SNAPSHOT;
+    } else if (entry.isHole()) {
+      return Cell.EMPTY;
+    } else if (entry.chosen() || position < history().commitIndex(index, lane)) {
+      status = Cell.Status.DECIDED;
+    }
+    String text = entry.text().isEmpty() ? "\"\"" : readableEntry(entry.text());
+    RequestedOperation requested = requestsByCommand().get(entry.text());
+    String request = requested == null ? "" : Cell.requestOf(requested, run);
+    return new Cell(entry.isHole() ? "…" : text, entry.epoch(), status, request);
+  }
+
+  @Override
+  public Set<Cell> sampleCells() {
+    return paxos != null ? paxos.sampleCells() : run.cached(Cell.class, this::lastCells);
+  }
+
+  private Set<Cell> lastCells() {
+    return run.peerLanes().stream()
+        .map(lane -> log(run.size() - 1, lane))
+        .flatMap(log -> log.subList(Math.max(0, log.size() - MAX_SAMPLES), log.size()).stream())
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public List<Integer> logPositions(int event, int now) {
+    return paxos != null
+        ? paxos.logPositions(event, now)
+        : history().changedPositions(event, run.lane(event));
+  }
+
+  @Override
+  public boolean hasLogBesideLanes() {
+    return !ServerTable.of(run).log().isEmpty();
   }
 
   /**
@@ -161,29 +207,32 @@ final class LabProtocol extends Protocol {
    * strings, which this replaces by labels such as {@code put(k, "a")}.
    */
   private String readableEntry(String entry) {
-    Map<String, String> labels = run.cached(LabProtocol.class, this::labelsByCommand);
+
     // A batch has one command on each line.
     return entry
         .lines()
-        .map(line -> labels.getOrDefault(line, ValueText.withoutEnumTypes(line)))
+        .map(
+            line ->
+                Optional.ofNullable(requestsByCommand().get(line))
+                    .map(requested -> requested.operation().text(MAX_VALUE_LENGTH))
+                    .orElseGet(() -> ValueText.withoutEnumTypes(line)))
         .collect(Collectors.joining(", "));
   }
 
-  /** Maps the serialized form of each client request in the run to the label of its operation. */
-  private Map<String, String> labelsByCommand() {
-    Map<String, String> labels = new HashMap<>();
+  private Map<String, RequestedOperation> requestsByCommand() {
+    return run.cached(LabProtocol.class, this::findRequests);
+  }
+
+  /** Maps the serialized form of each client request in the run to its operation. */
+  private Map<String, RequestedOperation> findRequests() {
+    Map<String, RequestedOperation> requests = new HashMap<>();
     for (int i = 0; i < run.size(); i++) {
       if (run.isClient(run.lane(i)) && run.carries(i) instanceof LabRequest request) {
-        Operations.of(run)
-            .at(i)
-            .ifPresent(
-                operation ->
-                    labels.put(
-                        ValueText.encode(request.body().unqualified(), /* defaultPackage= */ ""),
-                        operation.text(MAX_VALUE_LENGTH)));
+        String command = ValueText.encode(request.body().unqualified(), /* defaultPackage= */ "");
+        Operations.of(run).sentAt(i).ifPresent(requested -> requests.put(command, requested));
       }
     }
-    return labels;
+    return requests;
   }
 
   /** The label of a change to a log, with its entry made readable. */
@@ -199,7 +248,7 @@ final class LabProtocol extends Protocol {
     if (paxos != null) {
       return paxos.logTerms();
     }
-    LogHistory log = ServerTable.ofReplication(run).log();
+    LogHistory log = history();
     String epochName = Roles.of(run).epochName();
     if (log.name().isEmpty()) {
       return Optional.empty();

@@ -4,7 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.RequestedOperation;
+import paxoslab.visualizer.playback.state.StateTable;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.visualizer.playback.state.ValueLabel;
+import paxoslab.wire.Brief;
 
 /**
  * The state of a node at one moment, as the visualizer's cluster view shows it.
@@ -23,19 +28,59 @@ public record NodeState(
    *
    * @param text empty for a hole
    * @param epoch its term or ballot; -1 if unknown
-   * @param decided true if the node knows it to be chosen or committed
+   * @param request its client and the client's number for it, such as {@code c0 op 2}; "" unless it
+   *     is known to be an operation
    */
-  public record Cell(String text, int epoch, boolean decided) {
-    public static final Cell FORGOTTEN = new Cell("forgotten", -1, true);
+  public record Cell(String text, int epoch, Status status, String request) {
+    public static final int NO_EPOCH = -1;
+    public static final Cell EMPTY = new Cell("", NO_EPOCH, Status.TENTATIVE, "");
+    public static final Cell FORGOTTEN = new Cell("", NO_EPOCH, Status.FORGOTTEN, "");
 
-    /** The text of a Paxos value's cell. A plain string needs no quotes there. */
+    /** A restarted peer may have a vote on its disk that no reply has shown. */
+    public static final Cell UNKNOWN = new Cell(StateTable.UNKNOWN, NO_EPOCH, Status.TENTATIVE, "");
+
+    private static final int MAX_WRITTEN_LENGTH = 8;
+
+    /** What the node knows of the entry. A decided one is chosen or committed. */
+    public enum Status {
+      TENTATIVE,
+      DECIDED,
+      SNAPSHOT,
+      FORGOTTEN
+    }
+
+    public boolean decided() {
+      return status != Status.TENTATIVE;
+    }
+
+    /**
+     * The text of a Paxos value's cell, in which strings need no quotes. A store's operation reads
+     * {@code get k}, {@code k = a} or {@code k += a}, and a batch of three adds {@code +2}.
+     */
     public static String textOf(@Nullable Object value, Timeline run) {
-      return ValueLabel.format(value, Wording.LABEL_VALUE, run).replaceFirst("^\"(.+)\"$", "$1");
+      List<RequestedOperation> batch = Operations.of(run).encodedIn(value);
+      if (batch.isEmpty()) {
+        return ValueLabel.format(value, Wording.LABEL_VALUE, run).replaceFirst("^\"(.+)\"$", "$1");
+      }
+      TimelineOperation first = batch.get(0).asProposedIn(value);
+      String written =
+          first.written().isEmpty() ? "\"\"" : Brief.fit(first.written(), MAX_WRITTEN_LENGTH);
+      String text = first.key() + (first.op().equals("put") ? " = " : " += ") + written;
+      if (!first.label().isEmpty()) {
+        text = first.label();
+      } else if (first.isRead()) {
+        text = "get " + first.key();
+      }
+      return batch.size() == 1 ? text : text + " +" + (batch.size() - 1);
+    }
+
+    static String requestOf(RequestedOperation requested, Timeline run) {
+      return run.laneName(requested.operation().client()) + " op " + requested.id().opId();
     }
 
     /** True if the node has nothing at this position. */
     public boolean isEmpty() {
-      return text.isEmpty() && epoch < 0 && !decided;
+      return text.isEmpty() && epoch < 0 && !decided();
     }
 
     public String label() {

@@ -1,25 +1,17 @@
 package paxoslab.visualizer.playback.protocol;
 
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
-import paxoslab.api.ChooseArgs;
 import paxoslab.api.Fate;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.EventMessages;
-import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.MessageLabel;
@@ -48,24 +40,11 @@ import paxoslab.wire.Value;
  * lectures have no ballots at all.
  */
 abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, StoreProtocol {
-  /** Higher instances get no cell, because a test may start an instance with any number. */
-  private static final int MAX_INSTANCES = 2_000;
 
   private static final int MAX_DISK_TEXT_LENGTH = 36;
 
-  /** The length of the log after each call of {@code start}, by event index. It begins as 0. */
-  private final NavigableMap<Integer, Integer> instanceCounts = new TreeMap<>(Map.of(-1, 0));
-
   /** The indexes of the first report of each decision. */
   private final BitSet firstDecisionReports = new BitSet();
-
-  private record PeerInstance(int lane, int instance) {}
-
-  /** The indexes at which a peer acknowledges the decision of an instance. */
-  private final Map<PeerInstance, List<Integer>> decisionAcks = new HashMap<>();
-
-  /** The indexes of all crashes and restarts. */
-  private final BitSet crashes;
 
   /** True if the run uses only instance 0, so that labels needn't name the instance. */
   private final boolean hasSingleInstance;
@@ -77,19 +56,11 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
             && IntStream.range(0, run.size())
                 .filter(i -> isStart(run.event(i)) || messageSentAt(i) != null)
                 .allMatch(i -> Acceptors.of(run).instance(i) <= 0);
-    crashes = run.where(Origins::isCrashOrRestart);
+
     Set<Integer> decidedInstances = new HashSet<>();
     for (int i = 0; i < run.size(); i++) {
-      TraceEvent event = run.event(i);
-      if (isStart(event) && event instanceof TraceEvent.Call call && call.seq() < MAX_INSTANCES) {
-        instanceCounts.put(i, Math.max(instanceCounts.lastEntry().getValue(), call.seq() + 1));
-      } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
+      if (run.event(i) instanceof TraceEvent.Result result && result.isChosen()) {
         firstDecisionReports.set(i, decidedInstances.add(result.seq()));
-      } else if (event instanceof TraceEvent.Reply
-          && eventMessages().requestMessage(i) instanceof ChooseArgs choose) {
-        decisionAcks
-            .computeIfAbsent(new PeerInstance(run.lane(i), choose.seq()), any -> new ArrayList<>())
-            .add(i);
       }
     }
   }
@@ -100,15 +71,11 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
 
   @Override
   final NodeState serverState(int index, int lane, int shownInstance, boolean down) {
-    List<NodeState.Cell> log = new ArrayList<>();
-    int instances = instanceCounts.floorEntry(Math.max(-1, index)).getValue();
-    for (int instance = 0; instance < instances; instance++) {
-      log.add(logCell(acceptorState(index, instance, lane)));
-    }
+
     int shown = hasSingleInstance ? 0 : shownInstance;
     AcceptorState current =
-        run.hasBallots() && shown >= ForgettingTracker.of(run).min(index, lane)
-            ? acceptorState(index, shown, lane)
+        run.hasBallots() && !ForgettingTracker.of(run).isBelowMin(index, lane, shown)
+            ? Acceptors.of(run).at(index, shown, lane)
             : AcceptorState.UNKNOWN;
     int promised = current.np();
     String state = promised < 0 ? "" : "promised " + promised;
@@ -121,48 +88,41 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
         Math.max(-1, promised),
         /* leads= */ false,
         down,
-        log);
+        log(index, lane));
+  }
+
+  private PeerLogs logs() {
+    return run.cached(PeerLogs.class, () -> new PeerLogs(run));
+  }
+
+  @Override
+  public final int logLength(int index, int lane) {
+    return logs().length(index, lane);
+  }
+
+  @Override
+  public final NodeState.Cell logCell(int index, int lane, int position) {
+    return logs().cell(index, lane, position);
+  }
+
+  @Override
+  public final Set<NodeState.Cell> sampleCells() {
+    return logs().samples();
+  }
+
+  @Override
+  public final List<Integer> logPositions(int event, int now) {
+    return logs().instancesOf(event, now);
+  }
+
+  @Override
+  public final boolean hasLogBesideLanes() {
+    return drawsVoteBoxes() || longestLog() > 0;
   }
 
   @Override
   public final int currentInstance(int index) {
     return hasSingleInstance ? -1 : Acceptors.of(run).lastInstance(index);
-  }
-
-  /**
-   * A peer's state in an instance. The trace records a fate only if somebody called {@code status},
-   * so this infers the others: an instance below {@code min()} is forgotten, and one whose decision
-   * the peer has acknowledged since its last crash is chosen.
-   */
-  private AcceptorState acceptorState(int index, int instance, int lane) {
-    AcceptorState state = Acceptors.of(run).at(index, instance, lane);
-    if (instance < ForgettingTracker.of(run).min(index, lane)) {
-      return state.answered(Fate.FORGOTTEN, null);
-    } else if (state.fate() != null) {
-      return state;
-    }
-    for (int reply : decisionAcks.getOrDefault(new PeerInstance(lane, instance), List.of())) {
-      if (reply <= index
-          && crashes.stream().noneMatch(i -> reply < i && i <= index && run.lane(i) == lane)) {
-        return state.answered(Fate.CHOSEN, eventMessages().value(reply));
-      }
-    }
-    return state;
-  }
-
-  /** Shows the chosen value if the peer knows it, and otherwise the value that it has accepted. */
-  private NodeState.Cell logCell(AcceptorState acceptor) {
-    if (acceptor.fate() == Fate.FORGOTTEN) {
-      return NodeState.Cell.FORGOTTEN;
-    }
-    boolean chosen = acceptor.fate() == Fate.CHOSEN;
-    Object value = chosen ? acceptor.chosen() : acceptor.va();
-    if (value == null) {
-      String text = acceptor.isVoteUnknown() ? StateTable.UNKNOWN : "";
-      return new NodeState.Cell(text, -1, /* decided= */ false);
-    }
-    int ballot = value.equals(acceptor.va()) && run.hasBallots() ? acceptor.na() : -1;
-    return new NodeState.Cell(NodeState.Cell.textOf(value, run), ballot, chosen);
   }
 
   /**
@@ -285,10 +245,5 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   /** The request or reply that an event sends; null if it sends none. */
   private @Nullable Record messageSentAt(int index) {
     return run.carries(index);
-  }
-
-  /** Looks up the message that an event sends, delivers, drops or replies to. */
-  private EventMessages eventMessages() {
-    return run.matter();
   }
 }

@@ -1,15 +1,11 @@
 package paxoslab.visualizer.playback.protocol;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import paxoslab.visualizer.playback.Findings;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
-import paxoslab.visualizer.playback.state.InstanceLog;
-import paxoslab.visualizer.playback.state.LogHistory;
-import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.StateTable;
 
@@ -31,14 +27,8 @@ final class StoreProtocol extends PaxosProtocol {
   }
 
   @Override
-  public LogHistory log() {
-    return InstanceLog.of(run);
-  }
-
-  @Override
   public StateTable stateTable(int instance, int index) {
-    boolean showsKey = !run.trace().findings().isEmpty() && Findings.concernsResults(run.trace());
-    return new StateTable.Keys(run, showsKey ? List.of(ObjectHistory.of(run).name()) : List.of());
+    return new StateTable.Votes(run, TraceEvent.NONE);
   }
 
   @Override

@@ -51,6 +51,12 @@ public final class ForgettingTracker {
   /** By lane, the last result of min(). */
   private final ChangingValues<Integer, Integer> min = new ChangingValues<>(MIN_UNKNOWN);
 
+  /**
+   * By lane, true if a peer has lost its memory since it last returned min(). Only a run without
+   * violations proves that the result still holds.
+   */
+  private final ChangingValues<Integer, Boolean> isMinOutdated = new ChangingValues<>(false);
+
   /** By the pair (observer, peer), the highest done number of that peer that the observer knows. */
   private final ChangingValues<List<Integer>, Integer> done = new ChangingValues<>(TraceEvent.NONE);
 
@@ -75,6 +81,11 @@ public final class ForgettingTracker {
             i, delivery.to(), announcement.seq() < 0 || receivedNegativeDone.at(i, delivery.to()));
       } else if (event instanceof TraceEvent.Result result && result.op().equals("min")) {
         min.set(i, result.peer(), result.number());
+        isMinOutdated.set(i, result.peer(), false);
+      } else if (event instanceof TraceEvent.Kill kill
+          && !timeline.trace().findings().isEmpty()
+          && ReconstructedDisks.of(timeline).erasesMemory(i)) {
+        isMinOutdated.set(i, kill.peer(), min(i, kill.peer()) != MIN_UNKNOWN);
       }
     }
   }
@@ -87,6 +98,11 @@ public final class ForgettingTracker {
   /** A peer's last result of {@code min()} up to an event; {@link #MIN_UNKNOWN} for none. */
   public int min(int index, int lane) {
     return min.at(index, lane);
+  }
+
+  /** True if a peer's min() shows that it has forgotten an instance. */
+  public boolean isBelowMin(int index, int lane, int instance) {
+    return instance < min(index, lane) && !isMinOutdated.at(index, lane);
   }
 
   /** The index of each peer's last call of done up to an event. */
@@ -166,7 +182,10 @@ public final class ForgettingTracker {
    * done(), and in runs with clients, whose operations matter more.
    */
   public String describeStatus(int index, int lane) {
-    if (index < firstDoneIndex || timeline.hasClients() || timeline.killedAt(lane) <= index) {
+    if (index < firstDoneIndex
+        || timeline.hasClients()
+        || timeline.killedAt(lane) <= index
+        || isMinOutdated.at(index, lane)) {
       return "";
     }
     int lowestKept = Math.max(0, min(index, lane));

@@ -27,7 +27,7 @@ import paxoslab.wire.Value;
  * <p>An {@code index} is always an event's position in the timeline, and never a position in a log.
  * A {@code lane} is a server's number.
  */
-public sealed class LogHistory permits InstanceLog, SlotLog {
+public sealed class LogHistory permits SlotLog {
   /** Limits the log positions taken from messages, because a buggy server may send any number. */
   static final int MAX_ENTRIES = 10_000;
 
@@ -393,5 +393,30 @@ public sealed class LogHistory permits InstanceLog, SlotLog {
     changes.or(commitIndexes.changes());
     changes.or(snapshotLengths.changes());
     return changes;
+  }
+
+  /**
+   * The positions, from 0, of the last entry that an event commits or puts into a snapshot, and of
+   * the first and the last that it changes.
+   */
+  public List<Integer> changedPositions(int index, int lane) {
+    List<Integer> positions = new ArrayList<>();
+    if (commitIndex(index, lane) > commitIndex(index - 1, lane)) {
+      positions.add(Math.min(commitIndex(index, lane), at(index, lane).size()) - 1);
+    }
+    if (snapshotLength(index, lane) != snapshotLength(index - 1, lane)) {
+      positions.add(snapshotLength(index, lane) - 1);
+    }
+    List<Entry> before = at(index - 1, lane);
+    List<Entry> now = at(index, lane);
+    int last = Math.max(before.size(), now.size()) - 1;
+    while (last >= 0 && before.size() == now.size() && before.get(last).equals(now.get(last))) {
+      last--;
+    }
+    if (last >= 0) {
+      positions.addAll(List.of(commonPrefixLength(before, now), last));
+    }
+    positions.removeIf(position -> position < 0);
+    return positions;
   }
 }

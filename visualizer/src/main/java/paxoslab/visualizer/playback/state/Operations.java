@@ -261,6 +261,11 @@ public final class Operations {
     return idCount > 1 ? Optional.of("opId " + requested.id().opId()) : Optional.empty();
   }
 
+  /** The operation of the client's request that an event sends. */
+  public Optional<RequestedOperation> sentAt(int index) {
+    return Optional.ofNullable(bySend.get(index));
+  }
+
   /** The operation with this client id and operation number. */
   Optional<TimelineOperation> withId(RequestedOperation.Id id) {
     return byId.getOrDefault(id, Set.of()).stream().map(RequestedOperation::operation).findFirst();

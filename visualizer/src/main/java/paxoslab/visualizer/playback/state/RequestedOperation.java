@@ -31,7 +31,7 @@ public record RequestedOperation(Id id, TimelineOperation operation) {
    * or propose a different string. Where the value is ambiguous, the result keeps what the client
    * requested.
    */
-  TimelineOperation asProposedIn(@Nullable Object value) {
+  public TimelineOperation asProposedIn(@Nullable Object value) {
     if (!(value instanceof Value.Struct record)
         || operation.isRead()
         || !operation.label().isEmpty()) {

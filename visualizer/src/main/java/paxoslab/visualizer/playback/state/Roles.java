@@ -290,11 +290,6 @@ public final class Roles {
     return all;
   }
 
-  /** Says where the epochs come from, for a diagram's legend. */
-  public String source() {
-    return savedEpoch == null ? "from messages" : "as sent or saved";
-  }
-
   /** True if the lab declares a request with which a server asks to lead. */
   boolean hasCandidates() {
     return leaderFields.hasCandidates();

@@ -71,11 +71,6 @@ public final class ServerStores {
     learned.sort(Comparator.comparingInt(LearnedInstance::instance));
   }
 
-  /** A word for the values, which a buggy server may not have. Nobody expects a repeated write. */
-  public String origin() {
-    return repeatedWrites.isEmpty() ? "expected" : "computed";
-  }
-
   /** The indexes of the events at which a server learns a decision, with their messages. */
   public BitSet changes() {
     BitSet changes = new BitSet();

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.playback.state;
 
 import java.util.List;
+import paxoslab.api.Fate;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -11,7 +12,7 @@ import paxoslab.visualizer.playback.Wording;
  * the timeline, and a {@code lane} is a server's number.
  */
 public sealed interface StateTable {
-  /** The cell for a server about which the {@link #source} has no data. */
+  /** The cell for a server of which the trace has shown nothing. */
   String NOTHING = "–";
 
   /** The cell for a server whose value is unknown, as after a restart. */
@@ -19,9 +20,6 @@ public sealed interface StateTable {
 
   /** The column headings. */
   List<String> headings();
-
-  /** Says how the values were inferred, because a trace doesn't record a server's memory. */
-  String source();
 
   /** A cell right after an event. */
   String at(int index, int lane, int column);
@@ -32,6 +30,12 @@ public sealed interface StateTable {
   /** True if the columns are the promise and the vote of one instance. */
   default boolean hasBallots() {
     return false;
+  }
+
+  /** The number of columns beside the log, whose cell already shows a peer's vote. */
+  default int columnsBesideLog() {
+    boolean endsWithVote = hasBallots() || this instanceof PlainVotes;
+    return headings().size() - (endsWithVote ? 1 : 0);
   }
 
   /** True if the event has changed a cell. */
@@ -47,11 +51,6 @@ public sealed interface StateTable {
     }
 
     @Override
-    public String source() {
-      return "as the replies show";
-    }
-
-    @Override
     public boolean hasBallots() {
       return instance >= 0;
     }
@@ -60,6 +59,12 @@ public sealed interface StateTable {
     public String at(int index, int lane, int column) {
       AcceptorState state = Acceptors.of(timeline).at(index, instance, lane);
       int ballot = column == 0 ? state.np() : state.na();
+      if (state.fate() == Fate.FORGOTTEN
+          || ForgettingTracker.of(timeline).isBelowMin(index, lane, instance)) {
+        return ""; // The log's cell says so.
+      } else if (column == 0 && state.equals(AcceptorState.UNKNOWN) && hasPromised(index, lane)) {
+        return "lost";
+      }
       // A buggy peer may report a value without its ballot.
       if (ballot < 0 && (column == 0 || state.va() == null)) {
         return ballot == AcceptorState.UNSTATED ? UNKNOWN : NOTHING;
@@ -68,6 +73,18 @@ public sealed interface StateTable {
           ? String.valueOf(ballot)
           : ValueLabel.format(state.va(), Wording.LABEL_VALUE, timeline) + " at " + ballot;
     }
+
+    /** True if a peer had a promise at its last crash. */
+    private boolean hasPromised(int index, int lane) {
+      return timeline.size() > 0
+          && timeline
+              .last(index, lane, TraceEvent.Kill.class::isInstance)
+              .map(
+                  crash ->
+                      Acceptors.of(timeline).at(timeline.indexOf(crash.id()) - 1, instance, lane))
+              .filter(before -> before.np() >= 0)
+              .isPresent();
+    }
   }
 
   /** The vote of each acceptor in a protocol without ballots. */
@@ -75,11 +92,6 @@ public sealed interface StateTable {
     @Override
     public List<String> headings() {
       return List.of("accepted");
-    }
-
-    @Override
-    public String source() {
-      return "as the replies show";
     }
 
     @Override
@@ -97,11 +109,6 @@ public sealed interface StateTable {
     }
 
     @Override
-    public String source() {
-      return "highest done() called, last min() returned";
-    }
-
-    @Override
     public String at(int index, int lane, int column) {
       if (column == 0) {
         int done = ForgettingTracker.of(timeline).done(index, lane);
@@ -112,46 +119,11 @@ public sealed interface StateTable {
     }
   }
 
-  /** The values of some keys in a store on Paxos. */
-  record Keys(Timeline timeline, List<String> keys) implements StateTable {
-    /** Number of trailing characters shown of a long value, because the end is most informative. */
-    private static final int MAX_VALUE_LENGTH = 12;
-
-    @Override
-    public List<String> headings() {
-      String origin = ServerStores.of(timeline).origin();
-      return keys.stream().map(key -> origin + " ‘" + key + "’").toList();
-    }
-
-    @Override
-    public String source() {
-      return "computed from the chosen operations";
-    }
-
-    @Override
-    public int instance() {
-      return TraceEvent.NONE;
-    }
-
-    @Override
-    public String at(int index, int lane, int column) {
-      ServerStores stores = ServerStores.of(timeline);
-      return stores.quoted(
-          stores.at(index, lane).getOrDefault(keys.get(column), ""), MAX_VALUE_LENGTH);
-    }
-  }
-
   /** The columns that a lab declares. */
   record Declared(Timeline timeline, int instance) implements StateTable {
     @Override
     public List<String> headings() {
       return ServerTable.of(timeline).headings();
-    }
-
-    @Override
-    public String source() {
-      Roles roles = Roles.of(timeline);
-      return roles.epochName().isEmpty() ? "as last sent" : roles.source();
     }
 
     @Override

@@ -10,17 +10,15 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.wire.Value;
 
 /** Tests the logs beside the lanes, in which only the blamed server has red marks. */
-class LogBoxesTest {
+class LaneLogsTest {
   private static final Theme THEME = Theme.DARK;
 
   /** Figure 8, if its finding says this of a server, so much earlier. */
@@ -37,19 +35,12 @@ class LogBoxesTest {
         .draw(DrawingOptions.of(1920, 1080, THEME), timeline.indexOf(other));
   }
 
-  private static List<String> red(Drawing picture) {
-    return picture.marks(Mark.Words.class).stream()
-        .filter(words -> words.ink() == THEME.violation())
-        .map(Mark.Words::text)
-        .toList();
-  }
-
   @Test
   void anEntryIsRedOnlyAtTheBlamedServer() throws IOException {
     Drawing picture = drawn("s4 committed \"old\" too early.", 4, 0);
 
     assertThat(picture.marks(Mark.Words.class))
-        .filteredOn(words -> words.text().equals("term 1: old"))
+        .filteredOn(words -> words.text().equals("old"))
         .hasSize(4);
     assertThat(picture.marks(Mark.Path.class))
         .filteredOn(frame -> frame.ink() == THEME.violation())
@@ -71,35 +62,9 @@ class LogBoxesTest {
   }
 
   @Test
-  void aDiskWithoutEntriesIsNotNamedAsTheSourceOfTheLogs() throws IOException {
-    Labs.tryLoad("raft", ProjectRoot.ofProcess());
-    Path file = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8b-early-commit.jsonl");
-    Trace run = TraceFile.open(file).trace();
-    List<TraceEvent> events = run.events().stream().map(LogBoxesTest::withEmptyFiles).toList();
-
-    assertThat(LogBoxes.describeSource(new Timeline(run))).contains("disk");
-    assertThat(
-            LogBoxes.describeSource(
-                new Timeline(new Trace(run.header(), List.of(), events, List.of()))))
-        .doesNotContain("disk");
-  }
-
-  private static TraceEvent withEmptyFiles(TraceEvent event) {
-    return event instanceof TraceEvent.Disk d && d.value() != null
-        ? new TraceEvent.Disk(
-            d.id(),
-            d.t(),
-            d.peer(),
-            d.op(),
-            d.name(),
-            new Value.Sequence(List.of()),
-            d.cause(),
-            d.at())
-        : event;
-  }
-
-  @Test
-  void anEmptyLogIsRedIfItsServerLostAnEntryThatOthersKept() throws IOException {
-    assertThat(red(drawn("s3 lost \"old\".", 3, 100))).containsOnlyOnce("empty");
+  void anEmptyCellIsFramedIfItsServerLostAnEntryThatOthersKept() throws IOException {
+    assertThat(drawn("s3 lost \"old\".", 3, 100).marks(Mark.Path.class))
+        .filteredOn(frame -> frame.ink() == THEME.violation())
+        .hasSize(1);
   }
 }

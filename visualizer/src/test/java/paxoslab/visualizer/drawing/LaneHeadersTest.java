@@ -22,7 +22,7 @@ import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
 
 /** A peer's row doesn't say that it holds nothing where that is wrong, or not known. */
-class RowStatusTest {
+class LaneHeadersTest {
   private static Trace gallery(String name) throws IOException {
     return TraceFile.open(ProjectRoot.ofProcess().resolve("docs/gallery/" + name + ".jsonl"))
         .trace();
@@ -36,26 +36,13 @@ class RowStatusTest {
   }
 
   @Test
-  void aLeakedValueIsShownInItsPeersRowAndLaterPeersAsNotChecked() throws IOException {
+  void aLeakedValueIsShownInItsPeersRow() throws IOException {
     Trace run = gallery("09-forgetting");
     int last = run.events().size() - 1;
-    assertThat(texts(run, last)).contains("forgotten").doesNotContain("not checked");
+    assertThat(texts(run, last)).contains("forgotten").doesNotContain("holds a value");
     assertThat(texts(kept(run, 1), last))
-        .as("p0, p1 and p2")
-        .containsOnlyOnce("forgotten", "holds a value", "not checked")
-        .contains("done", "min");
-    assertThat(texts(kept(run, 0), last))
-        .as("each row keeps its done and min")
-        .contains("done", "min")
-        .doesNotContain("forgotten");
-  }
-
-  @Test
-  void theTableHasNoHeadingsIfNoRowHasBallots() throws IOException {
-    Trace run = gallery("17-all-crash");
-
-    assertThat(texts(run, 50)).contains("promised");
-    assertThat(texts(run, 57)).doesNotContain("promised");
+        .containsSubsequence("done", "min", "p1", "holds a value", "p2")
+        .containsOnlyOnce("holds a value");
   }
 
   /** The same run, at whose end a peer still holds a value. */
@@ -72,29 +59,6 @@ class RowStatusTest {
             List.of(end),
             "Peer.java:1");
     return new Trace(run.header(), run.choices(), run.events(), List.of(kept));
-  }
-
-  @Test
-  void aCrashedPeersRowSaysDiskOnlyUntilItReplies() throws IOException {
-    Trace run = gallery("17-all-crash");
-    assertThat(texts(run, 50)).doesNotContain("crashed, disk only");
-    assertThat(texts(run, 57)).contains("crashed, disk only");
-    assertThat(texts(run, 114))
-        .doesNotContain("crashed, disk only")
-        .contains("restarted, disk only");
-  }
-
-  @Test
-  void aRowSaysOnceThatItsPeerHasCrashed() {
-    TraceBuilder run = new TraceBuilder("T", "test", 3);
-    run.start(1, 0, "a");
-    run.write(1, "round/0", 1);
-    int crash = run.kill(1);
-
-    assertThat(texts(run.build(), crash))
-        .as("the row, and the cross on the lane")
-        .filteredOn(text -> text.startsWith("crashed"))
-        .containsExactlyInAnyOrder("crashed, disk only", "crashed");
   }
 
   @Test
@@ -140,7 +104,7 @@ class RowStatusTest {
 
     List<String> ofDisks =
         texts(run, 57).stream().filter(line -> line.startsWith("promised ")).toList();
-    assertThat(words).extracting(Mark.Words::text).contains("crashed, disk only");
+    assertThat(words).extracting(Mark.Words::text).containsSequence("?", "?", "disk");
     assertThat(words)
         .extracting(Mark.Words::text)
         .filteredOn(line -> line.startsWith("promised "))

@@ -1,0 +1,143 @@
+package paxoslab.visualizer.drawing;
+
+import java.util.List;
+import java.util.OptionalInt;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.Sketch;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.logs.LogCells;
+import paxoslab.visualizer.drawing.logs.LogTable;
+import paxoslab.visualizer.drawing.logs.NamedPositions;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.LogTerms;
+import paxoslab.visualizer.playback.protocol.NodeState.Cell;
+import paxoslab.visualizer.playback.protocol.Protocol;
+
+/**
+ * Places the {@link LogTable} in a diagram. A diagram of ballots shows only its own instance. The
+ * entry that a violation is about has a red frame at the blamed server. Constants are pixels at
+ * scale 1.
+ */
+final class LaneLogs extends DiagramPainter {
+  private static final double ONE_LINE_HEIGHT = 26;
+
+  /** Room for a heading such as "instance 12". */
+  private static final double MIN_INSTANCE_WIDTH = 84;
+
+  /** A proof may name the two instances of a repeated write, and that of a read. */
+  private static final int STORE_COLUMNS = 3;
+
+  // The fractions of a diagram's width that logs may take.
+  private static final double MAX_STORE_FRACTION = 0.39;
+  private static final double MAX_WHOLE_LOG_FRACTION = 0.19;
+  private static final double LONG_LOG_FRACTION = 0.15;
+
+  private final LogCells cells = new LogCells(timeline, sketch);
+  private final LogTable table;
+  private final int index;
+
+  /** Lays out the logs after an event, between two x coordinates. */
+  LaneLogs(Plan plan, int index, double left, double right, double maxRowHeight) {
+    super(plan);
+    this.index = index;
+    Box row = new Box(left, 0, right - left, Math.min(maxRowHeight, rowHeight(sketch, timeline)));
+    if (protocol.drawsVoteBoxes()) {
+      table = LogTable.ofOne(cells, index, Math.max(0, plan.lastInstance()), row);
+    } else {
+      Content step = plan.reveal() == null ? content : plan.reveal();
+      List<Integer> named = NamedPositions.of(timeline, index, step, shownViolation().orElse(null));
+      int maxColumns = protocol.longestLog();
+      table = LogTable.of(cells, index, timeline.peerLanes(), named, row, maxColumns);
+    }
+  }
+
+  private static double rowHeight(Sketch sketch, Timeline run) {
+    boolean hasRequests =
+        Protocol.of(run).sampleCells().stream().anyMatch(cell -> !cell.request().isEmpty());
+    return sketch.px(hasRequests ? LogCells.TWO_LINE_HEIGHT : ONE_LINE_HEIGHT);
+  }
+
+  /** The width of the logs, which is the same at every event of a run; 0 if it has none. */
+  static double width(Sketch sketch, Timeline run) {
+    Protocol protocol = Protocol.of(run);
+    if (!protocol.hasLogBesideLanes()) {
+      return 0;
+    }
+    LogCells cells = new LogCells(run, sketch);
+    double height = rowHeight(sketch, run);
+    double column = cells.columnWidth(height);
+    int length = protocol.longestLog();
+    double gaps = sketch.px(2 * LogTable.GAP_WIDTH);
+    double diagram = sketch.frame().width();
+    if (protocol.drawsVoteBoxes()) {
+      double name = run.hasClients() ? 0 : cells.epochNameWidth();
+      return Math.max(sketch.px(MIN_INSTANCE_WIDTH), column + name);
+    } else if (isOnlyColumn(run)) {
+      double wanted = length <= STORE_COLUMNS ? length * column : STORE_COLUMNS * column + gaps;
+      return Math.min(wanted, MAX_STORE_FRACTION * diagram);
+    }
+    double whole = MAX_WHOLE_LOG_FRACTION * diagram;
+    double named = length * (column + cells.epochNameWidth());
+    if (length * cells.narrowColumnWidth(height) <= whole) {
+      return named <= whole ? named : Math.min(whole, length * column);
+    }
+    return Math.max(column + gaps, LONG_LOG_FRACTION * diagram);
+  }
+
+  /** True for a store on Paxos, whose logs stand for all of its servers' state. */
+  private static boolean isOnlyColumn(Timeline run) {
+    return Protocol.of(run).stateTable(/* instance= */ 0, /* index= */ -1).headings().isEmpty();
+  }
+
+  void drawHeadings(double baseline) {
+    for (int position : table.positions()) {
+      table.drawHeading(position, baseline - 0.36 * sketch.px(14), /* reserved= */ 0);
+    }
+  }
+
+  /** Draws a server's row, whose middle is at {@code y}. */
+  void drawRow(int lane, double y) {
+    table.drawRow(lane, y);
+    Finding violation = shownViolation().orElse(null);
+    if (violation != null && violation.peer() == lane && curtain.isOpen() && timeline.size() > 0) {
+      OptionalInt blamed =
+          table.positions().stream()
+              .mapToInt(Integer::intValue)
+              .filter(instance -> plan.chosenInk(instance) == theme.violation())
+              .findFirst();
+      table
+          .cellPlace(
+              lane,
+              blamed.orElse(NamedPositions.ofViolation(timeline, index, violation).orElse(-1)),
+              y)
+          .ifPresent(this::drawViolationFrame);
+    }
+    LogTerms terms = protocol.logTerms().orElseThrow();
+    if (cells.drawnSymbols().contains(LogCells.Symbol.DECIDED)) {
+      addToLegend("filled: " + terms.finalLabel());
+    }
+    if (cells.drawnSymbols().contains(LogCells.Symbol.BARE_EPOCH)) {
+      addToLegend("number: " + terms.epochName());
+    }
+    if (table.positions().stream()
+        .anyMatch(position -> protocol.logCell(index, lane, position).equals(Cell.UNKNOWN))) {
+      addToLegend(Cell.UNKNOWN.text() + ": unknown");
+    }
+  }
+
+  private void drawViolationFrame(Box place) {
+    sketch.frame(place.grown(sketch.px(1)), /* width= */ 2.5, SOLID, theme.violation());
+    addToLegend("thick frame: the violation's entry");
+  }
+
+  /** The instance whose cell in a store's log lies at a point. */
+  OptionalInt instanceAt(Point point) {
+    return view.lanes().stream()
+        .filter(lane -> isOnlyColumn(timeline) && !timeline.isClient(lane))
+        .flatMapToInt(lane -> table.positionAt(point, view.y(lane)).stream())
+        .filter(instance -> instance < protocol.logLength(index, timeline.peerLanes().get(0)))
+        .findFirst();
+  }
+}

@@ -1,0 +1,138 @@
+package paxoslab.visualizer.playback.protocol;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import paxoslab.api.Fate;
+import paxoslab.trace.Header.Group;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.LearnedDecision;
+import paxoslab.visualizer.playback.protocol.NodeState.Cell;
+import paxoslab.visualizer.playback.state.AcceptorState;
+import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.TimelineOperation;
+
+/**
+ * The logs of Paxos peers. An instance's cell has the value that the peer has learned, or else the
+ * one that it has accepted last, until the peer forgets the instance.
+ */
+final class PeerLogs {
+  /** Higher instances don't lengthen a log, because a test may start one with any number. */
+  private static final int MAX_INSTANCES = 10_000;
+
+  private static final int MAX_SAMPLES = 40;
+
+  /** A sample leaves room for a ballot of two digits. */
+  private static final int SAMPLE_BALLOT = 99;
+
+  /** The event at which some peer of a group first knows an instance's value. */
+  private record Decision(int index, int instance, Object value) {}
+
+  private final Timeline run;
+
+  /** By replica group and event, the length of the logs from that event on. */
+  private final Map<Optional<Group>, NavigableMap<Integer, Integer>> lengths = new HashMap<>();
+
+  /** By the pair of replica group and instance. */
+  private final Map<List<Object>, Decision> decisions = new HashMap<>();
+
+  private final Map<TimelineOperation, List<Decision>> decisionsByOperation = new HashMap<>();
+  private final Set<Cell> samples = new LinkedHashSet<>();
+
+  PeerLogs(Timeline run) {
+    this.run = run;
+    Set<Object> values = new LinkedHashSet<>();
+    for (int index = 0; index < run.size(); index++) {
+      int instance = run.matter().paxosInstance(index);
+      Object value = instance < 0 ? null : run.matter().value(index);
+      if (value == null) {
+        continue;
+      }
+      values.add(value);
+      Optional<Group> group = run.group(run.lane(index));
+      boolean isOnlyStarted = PaxosProtocol.isStart(run.event(index));
+      if (!isOnlyStarted
+          && instance < MAX_INSTANCES
+          && instance >= length(index, run.lane(index))) {
+        lengths.computeIfAbsent(group, any -> new TreeMap<>()).put(index, instance + 1);
+      }
+      Decision decision = new Decision(index, instance, value);
+      if (LearnedDecision.at(run, index).isPresent()
+          && decisions.putIfAbsent(List.of(group, instance), decision) == null) {
+        for (var requested : Operations.of(run).encodedIn(value)) {
+          decisionsByOperation
+              .computeIfAbsent(requested.operation(), any -> new ArrayList<>())
+              .add(decision);
+        }
+      }
+    }
+    // The latest operations have the longest numbers.
+    values.stream()
+        .skip(Math.max(0, values.size() - MAX_SAMPLES))
+        .forEach(value -> samples.add(cellOf(value, SAMPLE_BALLOT, Cell.Status.TENTATIVE)));
+    if (ForgettingTracker.of(run).changes().cardinality() > 0) {
+      samples.add(Cell.FORGOTTEN);
+    }
+  }
+
+  int length(int index, int lane) {
+    NavigableMap<Integer, Integer> history = lengths.get(run.group(lane));
+    Map.Entry<Integer, Integer> latest = history == null ? null : history.floorEntry(index);
+    return latest == null ? 0 : latest.getValue();
+  }
+
+  Set<Cell> samples() {
+    return samples;
+  }
+
+  Cell cell(int index, int lane, int instance) {
+    AcceptorState state = Acceptors.of(run).at(index, instance, lane);
+    if (state.fate() == Fate.FORGOTTEN
+        || ForgettingTracker.of(run).isBelowMin(index, lane, instance)) {
+      // A store has executed the operation, and later results depend on it, so the cell names it.
+      Decision decision = decisions.get(List.<Object>of(run.group(lane), instance));
+      return decision != null
+              && decision.index <= index
+              && !Operations.of(run).encodedIn(decision.value).isEmpty()
+          ? cellOf(decision.value, Cell.NO_EPOCH, Cell.Status.FORGOTTEN)
+          : Cell.FORGOTTEN;
+    } else if (state.chosen() != null) {
+      int ballot = state.chosen().equals(state.va()) ? state.na() : Cell.NO_EPOCH;
+      return cellOf(state.chosen(), ballot, Cell.Status.DECIDED);
+    } else if (state.va() != null) {
+      return cellOf(state.va(), state.na(), Cell.Status.TENTATIVE);
+    }
+    return state.isVoteUnknown() ? Cell.UNKNOWN : Cell.EMPTY;
+  }
+
+  /** An operation's number takes the place of the ballot, so that the two aren't confused. */
+  private Cell cellOf(Object value, int ballot, Cell.Status status) {
+    String request =
+        Operations.of(run).encodedIn(value).stream()
+            .findFirst()
+            .map(requested -> Cell.requestOf(requested, run))
+            .orElse("");
+    int epoch = request.isEmpty() && run.hasBallots() ? ballot : Cell.NO_EPOCH;
+    return new Cell(Cell.textOf(value, run), epoch, status, request);
+  }
+
+  /** An event's instance, or those in which its operation is chosen up to the event {@code now}. */
+  List<Integer> instancesOf(int event, int now) {
+    int instance = run.matter().paxosInstance(event);
+    if (instance >= 0) {
+      return List.of(instance);
+    }
+    return Operations.of(run).at(event).map(decisionsByOperation::get).orElse(List.of()).stream()
+        .filter(decision -> decision.index <= now)
+        .map(Decision::instance)
+        .toList();
+  }
+}
