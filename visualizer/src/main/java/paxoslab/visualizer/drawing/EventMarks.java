@@ -103,8 +103,7 @@ final class EventMarks extends DiagramPainter {
         // It ends as it began, with a box; this one is empty.
         sketch.box(box.grown(-sketch.px(2)), 1, theme.ground());
       }
-    } else if (chosen(e)
-        || (protocol.drawsVoteBoxes() && LearnedDecision.unreported(timeline).get(i))) {
+    } else if (chosen(e) || learnsByMessage(i)) {
       int ink = past ? plan.chosenInk(Acceptors.of(timeline).instance(i)) : theme.decided();
       sketch.diamond(at, sketch.px(10), past ? ink : theme.faint(ink, 0.3));
     } else if (e instanceof TraceEvent.Kill && (plan.isSlide() || !plan.hasDisc(i))) {
@@ -136,6 +135,12 @@ final class EventMarks extends DiagramPainter {
     if ((plan.isCurrent(i) || curtain.isCurrent(i) || atPlayhead) && done) {
       sketch.add(new Mark.Ring(at, sketch.px(11), sketch.px(2.5), theme.text()));
     }
+  }
+
+  /** Other diagrams have the diamond where the peer reports the value. */
+  private boolean learnsByMessage(int index) {
+    return Acceptors.of(timeline).learns(index)
+        && (plan.isReplay() || (protocol.drawsVoteBoxes() && timeline.hasClients()));
   }
 
   private boolean hasDot(int index, TraceEvent event) {

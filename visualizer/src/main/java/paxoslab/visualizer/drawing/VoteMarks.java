@@ -22,6 +22,7 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
@@ -133,7 +134,9 @@ final class VoteMarks extends DiagramPainter {
   }
 
   private boolean isCurrent(Vote vote, List<Arrow> messages) {
-    if (isCarried(vote)) {
+    if (content instanceof Content.Replay page && !page.current().votes().isEmpty()) {
+      return page.current().votes().contains(vote);
+    } else if (isCarried(vote)) {
       return false;
     } else if (vote.inferred()) {
       return messages.stream()
@@ -155,6 +158,7 @@ final class VoteMarks extends DiagramPainter {
     if (bright
         && !content.asks()
         && !vote.isCopy()
+        && (vote.inferred() || vote.index() <= plan.atStep().present())
         && votes.hasChosen(vote, plan.atStep().present())) {
       sketch.box(place.grown(4 * view.boxScale()), 3, theme.decided());
     }
@@ -196,12 +200,26 @@ final class VoteMarks extends DiagramPainter {
         .ifPresent(
             right -> {
               Box area = view.area();
-              double width = right + BallotAxis.CARRIED_MARGIN * view.boxScale() - area.x();
+              double width =
+                  drawEarlierLearners(right)
+                      + BallotAxis.CARRIED_MARGIN * view.boxScale()
+                      - area.x();
               sketch.behind(
                   new Box(area.x(), area.y(), width, area.height()),
                   theme.faint(theme.text(), CARRIED_SHADE));
               addToLegend("shaded: earlier");
             });
+  }
+
+  /** Repeats the diamonds of earlier pages after the boxes, and returns where they end. */
+  private double drawEarlierLearners(double left) {
+    Content.Replay page = (Content.Replay) content;
+    List<Integer> lanes = Acceptors.of(timeline).learners(page.firstEvent() - 1, page.instance());
+    double radius = BallotAxis.DIAMOND_RADIUS * view.boxScale();
+    for (int lane : lanes) {
+      sketch.diamond(new Point(left + 1.3 * radius, view.y(lane)), radius, theme.decided());
+    }
+    return lanes.isEmpty() ? left : left + 2.3 * radius;
   }
 
   /** True if an acceptor replies later than it has handled the request. */

@@ -7,15 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.overview.RowItem.Kind;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
-import paxoslab.visualizer.playback.ballots.LearnedDecision;
 import paxoslab.visualizer.playback.ballots.Proposers;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
 /** Builds a row for each Paxos instance, in one pass over the run. */
@@ -60,17 +59,10 @@ final class InstanceRows {
       if (result.number() > 0 && rises.ceilingKey(result.number()) == null) {
         rises.put(result.number(), index);
       }
-    } else {
-      LearnedDecision.at(run, index).ifPresent(decision -> learn(decision, index));
-    }
-  }
-
-  private void learn(LearnedDecision decision, int index) {
-    InstanceFacts facts = facts(decision.instance(), index);
-    boolean isForgotten = minRises(decision.lane()).higherKey(decision.instance()) != null;
-    if (!isForgotten) {
-      facts.learnedAt.putIfAbsent(decision.lane(), index);
-      facts.value = Objects.requireNonNullElse(facts.value, decision.value());
+    } else if (Acceptors.of(run).learns(index)) {
+      InstanceFacts facts = facts(run.matter().instance(index), index);
+      facts.learnedAt.putIfAbsent(run.lane(index), index);
+      facts.value = facts.value == null ? run.matter().value(index) : facts.value;
     }
   }
 

@@ -13,13 +13,16 @@ import paxoslab.visualizer.playback.state.Acceptors;
  * @param index the event after which it has happened
  * @param lane the node that acts, or that gets the replies; -1 for the network or several nodes
  * @param layer the arrows and symbols that it adds to the diagram
+ * @param claims what the caption of a {@link Kind#PHASE} says
  */
-record Action(Kind kind, int index, int lane, Layer layer) {
+record Action(Kind kind, int index, int lane, Layer layer, List<Claim> claims) {
+  Action(Kind kind, int index, int lane, Layer layer) {
+    this(kind, index, lane, layer, List.of());
+  }
+
   enum Kind {
-    /** One phase of a Paxos ballot, or one announcement, with all its messages so far. */
+    /** One phase of a Paxos ballot or one announcement, or some of their stragglers. */
     PHASE,
-    /** Votes that are cast or arrive after the step of their phase. */
-    LATE_VOTES,
     /** A store's servers propose in a Paxos instance and learn its value, or one catches up. */
     INSTANCE,
     /** The same request leaves for one or more nodes. */
@@ -49,7 +52,7 @@ record Action(Kind kind, int index, int lane, Layer layer) {
       case INSTANCE -> index;
       case REPLIES, ARRIVAL -> firstArrow().end();
       case PHASE, REQUESTS, REPLY_SENT -> firstArrow().start();
-      case LATE_VOTES, CHANGE, FAULT, EVENT -> layer.points().stream().reduce(index, Math::min);
+      case CHANGE, FAULT, EVENT -> layer.points().stream().reduce(index, Math::min);
     };
   }
 

@@ -43,15 +43,13 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
     if (otherInstance
         || last().kind() == Action.Kind.INSTANCE
         || next.kind() == Action.Kind.INSTANCE
-        || last().kind() == Action.Kind.PHASE
-        || last().kind() == Action.Kind.LATE_VOTES) {
+        || last().kind() == Action.Kind.PHASE) {
       return null;
     }
     List<Action> joined = new ArrayList<>(actions);
     if (next.kind() == last().kind()
         && actions.size() == 1
         && isAlike(run.event(index()), run.event(next.index()))
-        && NodeActions.ignoresStart(index(), run) == NodeActions.ignoresStart(next.index(), run)
         && !last().layer().lanes(run).contains(next.lane())) {
       // Another node does the same, so merge the two into one action: "p0 and p1 crash".
       joined.set(0, new Action(next.kind(), next.index(), -1, last().layer().and(next.layer())));
@@ -110,7 +108,7 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
       case REPLY_SENT ->
           run.time(index()) == run.time(next.index())
               && (last().kind() == Action.Kind.REPLIES || last().kind() == Action.Kind.CHANGE);
-      case PHASE, LATE_VOTES, INSTANCE, REPLIES, ARRIVAL, EVENT -> false;
+      case PHASE, INSTANCE, REPLIES, ARRIVAL, EVENT -> false;
     };
   }
 
@@ -134,6 +132,10 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
       index = Math.max(index, point.index());
     }
     return index;
+  }
+
+  List<Claim> claims() {
+    return actions.stream().flatMap(action -> action.claims().stream()).toList();
   }
 
   Layer layer() {

@@ -10,6 +10,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.BallotAxis;
@@ -48,7 +49,7 @@ final class BallotPages implements Pages {
 
   private final Map<Integer, Integer> firstSendByBallot = new HashMap<>();
   private final NavigableMap<Integer, Page> pagesByFirstStep = new TreeMap<>();
-  private final Memo<BitSet, Axis> axes = new Memo<>();
+  private final Memo<List<Object>, Axis> axes = new Memo<>();
 
   /** The steps from {@code firstStep} to before {@code endStep}, drawn from an event on. */
   private record Page(int firstStep, int endStep, int firstEvent) {}
@@ -57,7 +58,10 @@ final class BallotPages implements Pages {
     this.run = run;
     this.chapter = chapter;
     this.steps = chapter.steps();
-    steps.forEach(step -> symbols.addAll(step.layer().points()));
+    for (ActionGroup step : steps) {
+      symbols.addAll(step.layer().points());
+      step.claims().forEach(claim -> claim.votes().forEach(this::addSymbols));
+    }
     BitSet sends = new BitSet();
     for (Arrow message : chapter.arrows()) {
       sends.set(message.start());
@@ -93,19 +97,36 @@ final class BallotPages implements Pages {
     }
   }
 
-  /** The votes of earlier pages that still bind their acceptors. */
-  private List<Vote> carried(int firstEvent) {
+  /** The votes of earlier pages that still bind their acceptors, or that a caption is about. */
+  private List<Vote> carried(Page page) {
+    int before = page.firstEvent - 1;
     List<Vote> votes = new ArrayList<>();
     for (int lane : run.peerLanes()) {
-      if (chapter.instance() >= ForgettingTracker.of(run).min(firstEvent - 1, lane)) {
-        votes.addAll(Votes.of(run).grantsInForce(chapter.instance(), lane, firstEvent - 1));
+      if (chapter.instance() >= ForgettingTracker.of(run).min(before, lane)) {
+        votes.addAll(Votes.of(run).grantsInForce(chapter.instance(), lane, before));
       }
     }
-    return votes;
+    claimedVotes(page).filter(vote -> vote.place() <= before).forEach(votes::add);
+    return votes.stream().distinct().sorted(Vote.BY_PLACE).toList();
   }
 
-  private BallotAxis layOut(double width, BitSet events, List<Gap> gaps, int firstEvent) {
-    return BallotAxis.within(width, events, Set.of(), gaps, firstEvent, carried(firstEvent), run);
+  private Stream<Vote> claimedVotes(Page page) {
+    return steps.subList(page.firstStep, page.endStep).stream()
+        .flatMap(step -> step.claims().stream())
+        .flatMap(claim -> claim.votes().stream());
+  }
+
+  /** The first event that a step's caption needs on the time axis. */
+  private int firstClaimedEvent(int number) {
+    ActionGroup step = steps.get(number);
+    return Stream.concat(
+            step.layer().points().stream(),
+            step.claims().stream().flatMap(claim -> claim.events().stream()))
+        .reduce(step.index(), Math::min);
+  }
+
+  private BallotAxis layOut(double width, BitSet events, List<Gap> gaps, Page page) {
+    return BallotAxis.within(width, events, Set.of(), gaps, page.firstEvent, carried(page), run);
   }
 
   private Page pageOf(int number) {
@@ -119,14 +140,16 @@ final class BallotPages implements Pages {
 
   private Page fill(int firstStep, int firstEvent) {
     int end = Math.min(firstStep + 1, steps.size());
-    while (end < steps.size() && fits(new Page(firstStep, end + 1, firstEvent), 1)) {
+    while (end < steps.size()
+        && firstClaimedEvent(end) >= firstEvent
+        && fits(new Page(firstStep, end + 1, firstEvent), 1)) {
       end++;
     }
     return new Page(firstStep, end, firstEvent);
   }
 
   private int firstEventFor(int firstStep) {
-    int turn = Math.min(chapter.indexBefore(firstStep) + 1, steps.get(firstStep).index());
+    int turn = Math.min(chapter.indexBefore(firstStep) + 1, firstClaimedEvent(firstStep));
     NavigableSet<Integer> candidates = new TreeSet<>();
     for (ActionGroup step :
         steps.subList(firstStep, Math.min(steps.size(), firstStep + LOOKAHEAD))) {
@@ -149,7 +172,7 @@ final class BallotPages implements Pages {
     BitSet events = events(page);
     List<Gap> gaps = gaps(page, events);
     double width = share * BallotAxis.slideWidth(run);
-    return gaps.size() <= MAX_GAPS && layOut(width, events, gaps, page.firstEvent).width() <= width;
+    return gaps.size() <= MAX_GAPS && layOut(width, events, gaps, page).width() <= width;
   }
 
   /** The events that any step of a page draws. */
@@ -159,6 +182,7 @@ final class BallotPages implements Pages {
     for (ActionGroup step : steps.subList(page.firstStep, page.endStep)) {
       events.or(step.layer().events().get(0, step.index() + 1));
     }
+
     events.clear(0, page.firstEvent);
     return events;
   }
@@ -180,13 +204,17 @@ final class BallotPages implements Pages {
             current.arrows().stream()
                 .filter(message -> message.end() < 0 || message.end() >= firstEvent)
                 .toList(),
-            current.points().stream().filter(point -> point >= firstEvent).toList());
+            current.points().stream().filter(point -> point >= firstEvent).toList(),
+            current.votes());
     BitSet placed = events(page);
     placed.or(onPage.eventsFrom(firstEvent).get(0, index + 1));
     List<Gap> gaps = gaps(page, placed);
+    Page shown = new Page(page.firstStep, page.endStep, firstEvent);
     int revealed = index >= chapter.indexBefore(steps.size()) ? run.size() : index;
     return new Content.Replay(
-        axes.get(placed, () -> layOut(BallotAxis.slideWidth(run), placed, gaps, firstEvent).page()),
+        axes.get(
+            List.of(placed, shown),
+            () -> layOut(BallotAxis.slideWidth(run), placed, gaps, shown).page()),
         Set.copyOf(run.peerLanes()),
         firstEvent,
         gaps.stream().filter(gap -> gap.after() <= revealed).toList(),

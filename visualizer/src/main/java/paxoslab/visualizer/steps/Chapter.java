@@ -1,13 +1,11 @@
 package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import paxoslab.topology.ActiveFaults;
-import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Phase;
@@ -88,22 +86,19 @@ record Chapter(
             /* omitsFutileResends= */ true);
     phases.futileResends().forEach(resend -> omitted.put(resend.start(), resend));
     List<Arrow> messages = rounds.stream().flatMap(round -> round.messages().stream()).toList();
-    List<Action> actions = mergeNetworkChanges(phases.actions(), messages, run);
+    List<Action> actions = mergeNetworkChanges(phases.actions(), run);
     return new Chapter(
         part.instance(), ActionGroup.join(actions, run), messages, List.of(), omitted);
   }
 
-  /** Consecutive changes of the network need only one step if no message meets them. */
-  private static List<Action> mergeNetworkChanges(
-      List<Action> actions, List<Arrow> messages, Timeline run) {
-    BitSet traffic = new Layer(messages, List.of()).events();
+  /** Consecutive changes of the network are one step. */
+  private static List<Action> mergeNetworkChanges(List<Action> actions, Timeline run) {
     List<Action> merged = new ArrayList<>();
     for (Action action : actions) {
       Action last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
       if (last != null
           && ActiveFaults.concernsWholeNetwork(run.event(last.index()))
-          && ActiveFaults.concernsWholeNetwork(run.event(action.index()))
-          && traffic.get(last.index(), action.index()).isEmpty()) {
+          && ActiveFaults.concernsWholeNetwork(run.event(action.index()))) {
         merged.set(
             merged.size() - 1,
             new Action(

@@ -5,9 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Vote;
+import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.selection.Round;
 
 /**
@@ -15,8 +18,9 @@ import paxoslab.visualizer.playback.selection.Round;
  * may ask the others one by one. Asking anybody a second time begins another exchange.
  *
  * @param isResend true if the peer has sent the same request in an earlier exchange
+ * @param votes the votes for its requests, and the sender's own by a method call
  */
-record Exchange(List<Round> rounds, boolean isResend) {
+record Exchange(List<Round> rounds, boolean isResend, List<Vote> votes) {
   static List<Exchange> group(List<Round> rounds, Timeline run) {
     List<Exchange> exchanges = new ArrayList<>();
     Map<List<Object>, Exchange> latest = new HashMap<>();
@@ -25,11 +29,22 @@ record Exchange(List<Round> rounds, boolean isResend) {
           List.of(round.first().from(), Objects.requireNonNull(run.carries(round.start())));
       Exchange exchange = latest.get(request);
       if (exchange == null || !exchange.isContinuedBy(round, run)) {
-        exchange = new Exchange(new ArrayList<>(), exchange != null);
+        exchange = new Exchange(new ArrayList<>(), exchange != null, new ArrayList<>());
+        if (!exchange.isResend) {
+          Votes.of(run).forRequest(round.start()).stream()
+              .filter(vote -> vote.arrival() < 0)
+              .forEach(exchange.votes::add);
+        }
         exchanges.add(exchange);
         latest.put(request, exchange);
       }
       exchange.rounds.add(round);
+      for (Arrow message : round.messages()) {
+        Vote vote = Votes.of(run).shownBy(message.end());
+        if (vote != null) {
+          exchange.votes.add(vote);
+        }
+      }
     }
     return exchanges;
   }
@@ -40,6 +55,14 @@ record Exchange(List<Round> rounds, boolean isResend) {
         && rounds.stream()
             .flatMap(round -> round.requests().stream())
             .noneMatch(request -> next.asks(request.to()));
+  }
+
+  /** The vote for one of its requests that is cast at an event. */
+  @Nullable Vote voteAt(int index, Votes all) {
+    return votes.stream()
+        .filter(vote -> vote.arrival() >= 0 && all.castAt(vote) == index)
+        .findFirst()
+        .orElse(null);
   }
 
   int start() {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import paxoslab.trace.TraceEvent;
 import paxoslab.util.Phrases;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -41,15 +42,17 @@ final class LogActions {
       } else if (instance < 0) {
         continue; // Forgetting has no step.
       } else if (run.event(index) instanceof TraceEvent.Call) {
-        if (!firstLearned.containsKey(instance)) {
+        if (!firstLearned.containsKey(instance)
+            && NodeActions.start(index, run) == NodeActions.Start.FIRST) {
           proposals.computeIfAbsent(instance, any -> new ArrayList<>()).add(action);
         }
       } else if (firstLearned.putIfAbsent(instance, index) == null) {
         List<Integer> points = new ArrayList<>();
         for (Action proposal : proposals.getOrDefault(instance, List.of())) {
-          points.add(proposal.index());
           if (isSlow(proposal.index(), index)) {
             actions.add(proposal);
+          } else {
+            points.add(proposal.index());
           }
         }
         proposals.remove(instance);
@@ -84,9 +87,13 @@ final class LogActions {
         && run.matter().instance(action.layer().points().get(0)) != action.instance(run);
   }
 
-  String describe(Action action) {
+  /** The caption names only the proposals that the diagram marks. */
+  String describe(Action action, Content.Stepwise diagram) {
     List<Integer> points = action.layer().points();
-    List<Integer> starts = points.subList(0, points.size() - 1);
+    List<Integer> starts =
+        points.subList(0, points.size() - 1).stream()
+            .filter(diagram.current().points()::contains)
+            .toList();
     String server = run.laneName(action.lane());
     String value = label(action.index());
     if (spansInstances(action, run)) {

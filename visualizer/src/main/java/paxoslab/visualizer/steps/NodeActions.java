@@ -2,7 +2,6 @@ package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
@@ -46,12 +45,10 @@ final class NodeActions {
 
   private boolean isChange(int index) {
     TraceEvent event = run.event(index);
-    if (Operations.isCallOrResult(event) || event instanceof TraceEvent.Call) {
+    if (Operations.isCallOrResult(event)
+        || event instanceof TraceEvent.Call
+        || Acceptors.of(run).learns(index)) {
       return true;
-    } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
-      // A peer may have to learn a value again after a crash.
-      return !Objects.equals(
-          result.value(), Acceptors.of(run).at(index - 1, result.seq(), result.peer()).chosen());
     } else if (event instanceof TraceEvent.Result result) {
       return ForgettingTracker.isMinAboveZero(result)
           && result.number() != ForgettingTracker.of(run).min(index - 1, result.peer());
@@ -61,13 +58,27 @@ final class NodeActions {
         && (beginsToLead(index, run) || stepsDown(index, run) || changesLog(index));
   }
 
-  /** True for a start of a forgotten instance, after which the peer sends nothing for it. */
-  static boolean ignoresStart(int index, Timeline run) {
-    return run.event(index) instanceof TraceEvent.Call start
-        && start.op().equals("start")
-        && start.seq() < ForgettingTracker.of(run).min(index, start.peer())
-        && Proposers.of(run).staysSilentAfter(index)
-        && run.trace().failure().filter(violation -> violation.peer() == start.peer()).isEmpty();
+  /** What a call of start means to its peer. Only the first is a proposal. */
+  enum Start {
+    FIRST,
+    REPEATED,
+    ALREADY_LEARNED,
+    /** The instance is forgotten, and the peer sends nothing for it. */
+    IGNORED
+  }
+
+  static Start start(int index, Timeline run) {
+    int lane = run.lane(index);
+    int instance = run.matter().instance(index);
+    if (instance < ForgettingTracker.of(run).min(index, lane)) {
+      boolean isIgnored =
+          Proposers.of(run).staysSilentAfter(index)
+              && run.trace().failure().filter(violation -> violation.peer() == lane).isEmpty();
+      return isIgnored ? Start.IGNORED : Start.FIRST;
+    } else if (Acceptors.of(run).at(index, instance, lane).chosen() != null) {
+      return Start.ALREADY_LEARNED;
+    }
+    return Proposers.of(run).ownValues(index).isEmpty() ? Start.FIRST : Start.REPEATED;
   }
 
   static boolean beginsToLead(int index, Timeline run) {

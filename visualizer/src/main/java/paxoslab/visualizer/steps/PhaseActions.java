@@ -2,7 +2,6 @@ package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,17 +11,13 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import paxoslab.api.AcceptArgs;
-import paxoslab.api.ChooseArgs;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
@@ -32,13 +27,15 @@ import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.selection.Attempt;
 import paxoslab.visualizer.playback.selection.Round;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.wire.Messages;
 
 /**
- * Turns the messages of Paxos peers into one {@link Action} for each {@link Exchange}, at the event
- * that settles its outcome. Later messages of the exchange get a further action only if they are
- * late and matter, such as an old accept that reaches an acceptor.
+ * Turns the messages of Paxos peers into {@link Action}s. An {@link Exchange} has one action for as
+ * long as that can tell it as one moment: until it succeeds or fails, or a rival or a crash
+ * intervenes. Later messages get further actions if they matter, such as an old accept that reaches
+ * an acceptor, or a promise that is lost.
  */
 final class PhaseActions {
   private final Timeline run;
@@ -50,24 +47,26 @@ final class PhaseActions {
 
   private final Set<Integer> evidence;
   private final NavigableMap<Integer, Action> nodeActions = new TreeMap<>();
-  private final List<Outcome> outcomes = new ArrayList<>();
+
+  /** The faults, calls of done and rises of min(), which can make earlier news stale. */
+  private final NavigableSet<Integer> changes = new TreeSet<>();
+
+  /** The events at which an action is due. */
+  private final NavigableSet<Integer> due = new TreeSet<>();
+
+  private final List<Burst> bursts = new ArrayList<>();
   private final List<Attempt> futileResends = new ArrayList<>();
 
   /** By the first event of an exchange, the results with which peers learn or forget through it. */
   private final Map<Integer, List<Integer>> results = new HashMap<>();
 
   /**
-   * An action whose end isn't fixed yet.
+   * Events of an exchange that one action tells. It also tells those that follow promptly, unless
+   * another action is due first.
    *
-   * @param settled the event that settles it
-   * @param trailing the later events that it includes, unless another action comes first
+   * @param outcome the event at which the exchange's phase succeeds; -1 if it never does
    */
-  private record Outcome(
-      Action.Kind kind,
-      Exchange exchange,
-      Layer layer,
-      int settled,
-      NavigableSet<Integer> trailing) {}
+  private record Burst(Exchange exchange, int first, int last, int outcome) {}
 
   PhaseActions(
       Timeline run,
@@ -81,7 +80,12 @@ final class PhaseActions {
     this.proposers = Proposers.of(run);
     this.selected = selected;
     this.evidence = evidence;
-    otherActions.forEach(action -> nodeActions.put(action.index(), action));
+    for (Action action : otherActions) {
+      nodeActions.put(action.index(), action);
+      if (LearnedDecision.at(run, action.index()).isEmpty() && action.instance(run) < 0) {
+        changes.add(action.index());
+      }
+    }
     List<Exchange> exchanges = Exchange.group(rounds, run);
     assignLearners(exchanges);
     exchanges.stream()
@@ -97,25 +101,33 @@ final class PhaseActions {
       }
     }
     Set<Integer> leadToPhaseTwo = new HashSet<>(lastPrepareByAccept.values());
+    due.addAll(nodeActions.keySet());
+    // How an announcement is divided depends on the actions of the votes.
+    exchanges.sort(Comparator.comparing(exchange -> !exchange.phase().isVoting()));
     for (Exchange exchange : exchanges) {
-      if (omitsFutileResends
-          && exchange.isResend()
-          && news(exchange).isEmpty()
-          && !leadToPhaseTwo.contains(exchange.start())) {
+      NavigableSet<Integer> news = news(exchange);
+      int outcome =
+          leadToPhaseTwo.contains(exchange.start())
+              ? proposers.firstAccept(exchange.start())
+              : majority(exchange, news);
+      if (omitsFutileResends && exchange.isResend() && news.isEmpty() && outcome < 0) {
         exchange
             .rounds()
             .forEach(round -> futileResends.add(new Attempt(Attempt.Kind.OTHER, List.of(round))));
       } else {
-        outcomes.add(settle(exchange, leadToPhaseTwo.contains(exchange.start())));
+        divide(exchange, news, outcome);
       }
     }
+    // No later action would show the boxes of the last votes.
     int last =
-        outcomes.stream()
-            .mapToInt(Outcome::settled)
-            .reduce(nodeActions.isEmpty() ? -1 : nodeActions.lastKey(), Math::max);
-    NavigableSet<Integer> settled = settledEvents();
-    List.copyOf(outcomes)
-        .forEach(outcome -> addLateOutcomes(outcome.exchange, end(outcome, settled), last));
+        bursts.stream().mapToInt(this::end).reduce(due.isEmpty() ? -1 : due.last(), Math::max);
+    for (Exchange exchange : exchanges) {
+      exchange.votes().stream()
+          .map(votes::castAt)
+          .filter(cast -> cast > last && selected.test(cast))
+          .sorted()
+          .forEach(cast -> addBurst(exchange, new ArrayList<>(List.of(cast)), /* outcome= */ -1));
+    }
   }
 
   private boolean isInSelectedStep(int index) {
@@ -129,77 +141,79 @@ final class PhaseActions {
 
   /** The actions of the messages and the nodes, in order. */
   List<Action> actions() {
-    NavigableSet<Integer> settled = settledEvents();
     List<Action> actions = new ArrayList<>();
-    for (Outcome outcome : outcomes) {
-      int end = end(outcome, settled);
-      Layer layer =
-          new Layer(
-              outcome.layer.arrows().stream().filter(message -> message.start() <= end).toList(),
-              outcome.layer.points().stream().filter(point -> point <= end).toList());
-      actions.add(new Action(outcome.kind, end, outcome.exchange.sender(), layer));
+    Map<Integer, Integer> toldByExchange = new HashMap<>();
+    for (Burst burst : bursts) {
+      int start = burst.exchange.start();
+      int end = end(burst);
+      Integer told = toldByExchange.put(start, end);
+      int since = told == null ? -1 : Math.max(told, run.firstOfStep(burst.first) - 1);
+      actions.add(
+          new PhaseClaims(run, burst.exchange, since, end)
+              .action(burst.outcome, results.getOrDefault(start, List.of())));
     }
+    actions.removeIf(action -> action.claims().isEmpty());
     actions.addAll(nodeActions.values());
     actions.sort(Comparator.comparingInt(Action::index));
     return actions;
   }
 
-  private NavigableSet<Integer> settledEvents() {
-    NavigableSet<Integer> settled = new TreeSet<>(nodeActions.keySet());
-    outcomes.forEach(outcome -> settled.add(outcome.settled));
-    return settled;
-  }
-
-  private int end(Outcome outcome, NavigableSet<Integer> settled) {
-    int next = Objects.requireNonNullElse(settled.higher(outcome.settled), run.size());
-    return Objects.requireNonNullElse(outcome.trailing.lower(next), outcome.settled);
+  private int end(Burst burst) {
+    Exchange exchange = burst.exchange;
+    if (burst.last == burst.outcome && exchange.phase() == Phase.PREPARE) {
+      return burst.last;
+    }
+    int next = Objects.requireNonNullElse(due.higher(burst.last), run.size());
+    NavigableSet<Integer> events = new TreeSet<>();
+    exchange.messages().forEach(message -> events.addAll(List.of(message.start(), message.end())));
+    int end = burst.last;
+    for (int index : events.subSet(burst.last, false, next, false)) {
+      if (isPrompt(burst.last, index) && selected.test(index)) {
+        end = index;
+        if (exchange.phase().isVoting()
+            && run.event(index) instanceof TraceEvent.DeliverReply
+            && !run.isIdle(index)) {
+          break; // The proposer's reaction belongs to its next phase.
+        }
+      }
+    }
+    return end;
   }
 
   /**
-   * A peer that reports the value that it has just announced or received needs no separate action.
+   * A peer that learns the value that it has just announced or received needs no separate action.
    */
   private void assignLearners(List<Exchange> exchanges) {
-    Map<List<Object>, NavigableMap<Integer, Exchange>> announcements = new HashMap<>();
+    Map<LearnedDecision, NavigableMap<Integer, Exchange>> announcements = new HashMap<>();
+    NavigableSet<Integer> candidates = new TreeSet<>(nodeActions.keySet());
     for (Exchange exchange : exchanges) {
-      for (Arrow message : exchange.messages()) {
-        if (run.carries(message.start()) instanceof ChooseArgs decision) {
-          announcements
-              .computeIfAbsent(List.of(message.from(), decision), any -> new TreeMap<>())
-              .put(message.start(), exchange);
-          if (message.isHeard()) {
-            announcements
-                .computeIfAbsent(List.of(message.to(), decision), any -> new TreeMap<>())
-                .put(message.end(), exchange);
-            if (LearnedDecision.unreported(run).get(message.end())) {
-              results
-                  .computeIfAbsent(exchange.start(), any -> new ArrayList<>())
-                  .add(message.end());
-            }
+      for (Arrow message :
+          exchange.phase() == Phase.DECIDE ? exchange.messages() : List.<Arrow>of()) {
+        for (int index : new int[] {message.start(), Math.max(message.start(), message.end())}) {
+          LearnedDecision.at(run, index)
+              .ifPresent(
+                  decision ->
+                      announcements
+                          .computeIfAbsent(decision, any -> new TreeMap<>())
+                          .put(index, exchange));
+          if (Acceptors.of(run).learns(index) && selected.test(index)) {
+            candidates.add(index);
           }
         }
       }
     }
-    for (int index : List.copyOf(nodeActions.keySet())) {
-      if (run.event(index) instanceof TraceEvent.Result result
-          && result.isChosen()
-          && result.value() != null) {
-        announcements
-            .getOrDefault(
-                List.<Object>of(result.peer(), new ChooseArgs(result.seq(), result.value())),
-                Collections.emptyNavigableMap())
-            .headMap(index)
-            .entrySet()
-            .stream()
-            .filter(source -> isPrompt(source.getKey(), index))
-            .findFirst()
-            .ifPresent(
-                source -> {
-                  results
-                      .computeIfAbsent(source.getValue().start(), any -> new ArrayList<>())
-                      .add(index);
-                  nodeActions.remove(index);
-                });
-      }
+    for (int index : candidates) {
+      LearnedDecision.at(run, index)
+          .map(announcements::get)
+          .map(sources -> sources.floorEntry(index))
+          .filter(source -> isPrompt(source.getKey(), index))
+          .ifPresent(
+              source -> {
+                results
+                    .computeIfAbsent(source.getValue().start(), any -> new ArrayList<>())
+                    .add(index);
+                nodeActions.remove(index);
+              });
     }
   }
 
@@ -229,15 +243,15 @@ final class PhaseActions {
     return run.time(later) - run.time(earlier) < MessageActions.LATE_MICROS;
   }
 
-  /** The events of an exchange at which a peer votes, gets a vote, or learns something. */
+  /** The events of an exchange at which a peer votes or learns something, or a vote's way ends. */
   private NavigableSet<Integer> news(Exchange exchange) {
     NavigableSet<Integer> news = new TreeSet<>(results.getOrDefault(exchange.start(), List.of()));
+    exchange.votes().stream()
+        .filter(vote -> vote.arrival() >= 0)
+        .forEach(vote -> news.add(votes.castAt(vote)));
     for (Arrow message : exchange.messages()) {
       if (message.kind() == Arrow.Kind.REPLY && message.phase().isVoting()) {
-        news.add(message.start());
-        if (message.isHeard()) {
-          news.add(message.end());
-        }
+        news.addAll(List.of(message.start(), Math.max(message.start(), message.end())));
       } else if (message.isHeard() && ForgettingTracker.of(run).bringsNewDone(message)) {
         news.add(message.end());
       }
@@ -246,152 +260,145 @@ final class PhaseActions {
     return news;
   }
 
-  private NavigableSet<Integer> events(List<Arrow> messages) {
-    NavigableSet<Integer> events = new TreeSet<>();
-    for (Arrow message : messages) {
-      events.add(message.start());
-      if (message.end() >= 0 && selected.test(message.end())) {
-        events.add(message.end());
-      }
+  /**
+   * The event at which an exchange gives its proposal a majority of acceptances; -1 if none does.
+   */
+  private int majority(Exchange exchange, Set<Integer> news) {
+    if (!(run.carries(exchange.start()) instanceof AcceptArgs proposal)) {
+      return -1;
     }
-    return events;
+    return votes.forRequest(exchange.start()).stream()
+        .map(Vote::index)
+        .sorted()
+        .filter(index -> votes.acceptors(proposal, index).size() >= votes.quorum())
+        .findFirst()
+        .filter(
+            index ->
+                votes.at(index) != null
+                    ? news.contains(index)
+                    : !exchange.isResend()
+                        && selected.test(index)
+                        && votes.choices().containsKey(index))
+        .orElse(-1);
   }
 
-  private NavigableSet<Integer> promptEventsAfter(int index, List<Arrow> messages) {
-    NavigableSet<Integer> events = events(messages);
-    events.removeIf(event -> event <= index || !isPrompt(index, event));
-    return events;
-  }
-
-  private Outcome settle(Exchange exchange, boolean leadsToPhaseTwo) {
-    List<Arrow> messages = exchange.messages();
-    if (leadsToPhaseTwo) {
-      int accept = proposers.firstAccept(exchange.start());
-      return new Outcome(
-          Action.Kind.PHASE,
-          exchange,
-          new Layer(messages, List.of(accept)),
-          accept,
-          new TreeSet<>());
+  private void divide(Exchange exchange, NavigableSet<Integer> news, int outcome) {
+    NavigableSet<Integer> events = new TreeSet<>(news);
+    if (exchange.phase().isVoting() || news.isEmpty()) {
+      exchange
+          .rounds()
+          .forEach(round -> round.requests().forEach(request -> events.add(request.start())));
     }
-    List<Integer> points = new ArrayList<>(results.getOrDefault(exchange.start(), List.of()));
-    NavigableSet<Integer> news = news(exchange);
-    exchange
-        .rounds()
-        .forEach(round -> round.requests().forEach(request -> news.add(request.start())));
-    // A ballot has failed once its proposer begins the next one.
-    int settled =
-        exchange.phase().isVoting()
-            ? lastDecisiveEvent(news.headSet(proposers.nextBallot(exchange.start())))
-            : news.last();
-    if (run.carries(exchange.start()) instanceof AcceptArgs proposal) {
-      List<Vote> replies =
-          new ArrayList<>(votes.inPhase(proposal.seq(), proposal.n(), Phase.ACCEPT));
-      replies.sort(Comparator.comparingInt(Vote::index));
-      for (Vote vote : replies) {
-        boolean isOwn =
-            vote.inferred()
-                ? !exchange.isResend()
-                    && selected.test(vote.index())
-                    && votes.choices().containsKey(vote.index())
-                : news.contains(vote.index()) && vote.index() <= settled;
-        if (isOwn
-            && vote.accepts(proposal)
-            && votes.acceptors(proposal, vote.index()).size() >= votes.quorum()) {
-          settled = vote.index();
-          points.add(settled);
-          break;
-        }
-      }
+    if (outcome >= 0) {
+      events.add(outcome);
     }
-    NavigableSet<Integer> trailing = promptEventsAfter(settled, messages);
-    if (exchange.phase().isVoting()) {
-      // The proposer's reaction belongs to its next phase.
-      trailing.stream()
-          .filter(
-              index ->
-                  run.lane(index) == exchange.sender()
-                      && run.event(index) instanceof TraceEvent.DeliverReply
-                      && !run.isIdle(index))
-          .findFirst()
-          .ifPresent(reaction -> trailing.tailSet(reaction, false).clear());
-    }
-    return new Outcome(Action.Kind.PHASE, exchange, new Layer(messages, points), settled, trailing);
-  }
-
-  /** Once too many peers have rejected a request, further rejections change nothing. */
-  private int lastDecisiveEvent(SortedSet<Integer> events) {
-    Set<Integer> rejecting = new HashSet<>();
-    int last = events.first();
-    for (int index : events) {
-      Record reply = run.matter().replyMessage(index);
-      Vote vote = votes.at(index);
-      boolean isRejection = vote == null ? reply != null && !Replies.isOk(reply) : !vote.granted();
-      if (!isRejection || evidence.contains(index)) {
-        last = index;
-      } else if (vote != null && run.peerLanes().size() - rejecting.size() >= votes.quorum()) {
-        rejecting.add(run.lane(index));
-        last = index;
-      }
-    }
-    return last;
-  }
-
-  /** Adds an action for each burst of notable events after an exchange's own step. */
-  private void addLateOutcomes(Exchange exchange, int end, int lastSettled) {
+    int firstBurst = bursts.size();
     List<Integer> burst = new ArrayList<>();
-    for (int index : news(exchange).tailSet(end, false)) {
-      if (isNotable(index, exchange, end, lastSettled)) {
-        if (!burst.isEmpty() && !isPrompt(burst.get(0), index)) {
-          addLateOutcome(exchange, burst);
-          burst.clear();
-        }
-        burst.add(index);
+    for (int event : events) {
+      if (!burst.isEmpty() && isStale(exchange, burst, event, bursts.size() == firstBurst)) {
+        addBurst(exchange, burst, outcome);
+      }
+      if (event == outcome
+          || evidence.contains(event)
+          || !exchange.phase().isVoting()
+          || (bursts.size() == firstBurst
+              ? isDecisive(exchange, event)
+              : isNotable(exchange, event, outcome))) {
+        burst.add(event);
+      }
+      if (event == outcome) {
+        addBurst(exchange, burst, outcome);
       }
     }
     if (!burst.isEmpty()) {
-      addLateOutcome(exchange, burst);
+      addBurst(exchange, burst, outcome);
     }
   }
 
-  private boolean isNotable(int index, Exchange exchange, int end, int lastSettled) {
-    Vote vote = votes.at(index);
-    if (evidence.contains(index)) {
-      return true;
-    } else if (vote == null) {
-      // A proposer could mistake this vote for one of its new ballot.
-      return index > proposers.nextBallot(exchange.start())
-          && index < lastSettled
-          && !isPrompt(run.sent(index), index)
-          && Messages.isYes(run.carries(run.sent(index)));
-    }
-    boolean matters = !vote.isCopy() && (vote.granted() || vote.phase() == Phase.ACCEPT);
-    return (matters && !isPrompt(end, index))
-        || index > lastSettled
-        || votes.choices(vote.instance()).containsKey(index);
+  private void addBurst(Exchange exchange, List<Integer> events, int outcome) {
+    int last = events.get(events.size() - 1);
+    bursts.add(new Burst(exchange, events.get(0), last, outcome));
+    due.add(last);
+    events.clear();
   }
 
-  private void addLateOutcome(Exchange exchange, List<Integer> burst) {
-    List<Arrow> messages = new ArrayList<>();
-    for (Arrow message : exchange.messages()) {
-      if (burst.stream()
-          .anyMatch(
-              index ->
-                  message.start() == index
-                      || message.end() == index
-                      || (votes.at(index) != null
-                          && message.isHeard()
-                          && message.end() == Origins.trigger(run, index)))) {
-        messages.add(message);
+  /** True if an action at a later event could no longer tell a burst as one moment. */
+  private boolean isStale(Exchange exchange, List<Integer> burst, int later, boolean isFirstBurst) {
+    int first = burst.get(0);
+    for (int change : changes.subSet(first, later)) {
+      if (!burst.contains(change)
+          && burst.stream()
+              .anyMatch(event -> event < change && affects(change, run.lane(event), exchange))) {
+        return true;
       }
     }
-    int last = burst.get(burst.size() - 1);
-    outcomes.add(
-        new Outcome(
-            Action.Kind.LATE_VOTES,
-            exchange,
-            new Layer(messages, List.copyOf(burst)),
-            last,
-            promptEventsAfter(last, messages)));
+    if (!exchange.phase().isVoting()) {
+      return exchange.phase() == Phase.DECIDE
+          && !isPrompt(first, later)
+          && !due.subSet(first, later).isEmpty();
+    }
+    int nextBallot = proposers.nextBallot(exchange.start());
+    if (first < nextBallot && nextBallot < later) {
+      return true;
+    }
+    // The ballots of a quick duel overlap, and each is still one step.
+    return !isPrompt(first, later)
+        && (!isFirstBurst
+            || !votes
+                .choices(run.matter().instance(exchange.start()))
+                .subMap(first, later)
+                .isEmpty()
+            || exchange.votes().stream()
+                .anyMatch(
+                    vote ->
+                        vote.granted()
+                            && votes.castAt(vote) < later
+                            && votes.overtaking(vote, later).isPresent()));
+  }
+
+  /** True if a change happens on a lane, or cuts it off from an exchange's sender. */
+  private boolean affects(int change, int lane, Exchange exchange) {
+    return run.lane(change) == lane
+        || run.cuts().stream()
+            .anyMatch(cut -> cut.start() == change && cut.parts(lane, exchange.sender()));
+  }
+
+  /** Once too many peers have rejected a request, further rejections change nothing. */
+  private boolean isDecisive(Exchange exchange, int event) {
+    Vote vote = exchange.voteAt(event, votes);
+    if (vote == null) {
+      Record reply = run.matter().replyMessage(event);
+      return reply == null || Replies.isOk(reply);
+    }
+    long rejections =
+        exchange.votes().stream()
+            .filter(other -> !other.granted() && !other.isCopy() && votes.castAt(other) < event)
+            .count();
+    return !vote.isCopy()
+        && (vote.granted() || run.peerLanes().size() - rejections >= votes.quorum());
+  }
+
+  /** True for an event that deserves an action after the exchange's first. */
+  private boolean isNotable(Exchange exchange, int event, int outcome) {
+    Vote vote = exchange.voteAt(event, votes);
+    boolean isOpen = outcome < 0 || event < outcome;
+    if (vote != null) {
+      boolean isLate = !isPrompt(bursts.get(bursts.size() - 1).last, event);
+      return !vote.isCopy()
+          && (vote.granted() ? isOpen || isLate : isLate && vote.phase() == Phase.ACCEPT);
+    } else if (!Messages.isYes(run.carries(run.sent(event)))) {
+      return false;
+    } else if (run.event(event) instanceof TraceEvent.Drop drop) {
+      // A reply that merely comes too late is no news once its proposer has moved on.
+      boolean hasMovedOn =
+          event > proposers.nextBallot(exchange.start())
+              || Acceptors.of(run)
+                  .learners(event, run.matter().instance(event))
+                  .contains(exchange.sender());
+      return proposers.lacks(run.sent(event), event)
+          && !(hasMovedOn && drop.why() == TraceEvent.Why.LATE);
+    }
+    // A proposer could mistake this vote for one of its new ballot.
+    return event > proposers.nextBallot(exchange.start()) && !isPrompt(run.sent(event), event);
   }
 }

@@ -1,19 +1,14 @@
 package paxoslab.visualizer.steps;
 
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
-import paxoslab.api.ChooseArgs;
-import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
-import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
@@ -24,11 +19,10 @@ import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.wire.Brief;
-import paxoslab.wire.Messages;
 
 /**
- * States the outcome of a Paxos phase, such as "p3 gets 2 promises for ballot 8, and needs 3". It
- * says only what the messages show, and never assumes that a peer follows the protocol.
+ * Words the {@link Claim}s of a Paxos phase, such as "p3 gets 2 promises for ballot 8, and needs
+ * 3". The first clause names the ballot, and the others refer to it.
  */
 final class PhaseCaptions {
   private final Timeline run;
@@ -40,6 +34,9 @@ final class PhaseCaptions {
   /** The index of the action's first request. */
   private final int send;
 
+  private final int ballot;
+  private final boolean isPrepare;
+
   PhaseCaptions(Timeline run, Action action) {
     this.run = run;
     this.votes = Votes.of(run);
@@ -47,134 +44,142 @@ final class PhaseCaptions {
     this.action = action;
     this.sender = run.laneName(action.lane());
     this.send = run.matter().requestIndex(action.firstArrow().start());
+    this.ballot = run.matter().ballot(send);
+    this.isPrepare = action.firstArrow().phase() == Phase.PREPARE;
   }
 
-  String outcome() {
-    Record request = run.carries(send);
-    if (request instanceof PrepareArgs prepare) {
-      return action.layer().points().isEmpty() ? promiseCount(prepare) : proposal(prepare);
-    } else if (request instanceof AcceptArgs accept) {
-      return choice(accept).orElseGet(() -> acceptanceCount(accept));
-    } else if (request instanceof ChooseArgs decision) {
-      return announcement(decision);
+  String caption() {
+    StringJoiner text = new StringJoiner("; ");
+    for (Claim claim : action.claims()) {
+      if (claim.kind() != Claim.Kind.ADOPTED) {
+        text.add(clause(claim, /* isFirst= */ text.length() == 0));
+      }
     }
-    List<Integer> rises = action.layer().points();
-    if (!rises.isEmpty()) {
-      return new StepCaptions(run).describeRisesOfMin(rises);
-    }
-    List<Integer> receivers = receivers();
-    String news = "%s is done up to instance %d".formatted(sender, run.matter().instance(send));
-    return receivers.isEmpty() ? sent() : subject(receivers, "hear") + " that " + news;
+    return text.toString();
   }
 
-  /** The other peers that the requests have reached so far. */
-  private List<Integer> receivers() {
-    return requests()
-        .filter(request -> request.isHeard() && request.end() <= action.index())
-        .map(Arrow::to)
-        .distinct()
+  private String clause(Claim claim, boolean isFirst) {
+    List<Integer> voters = claim.votes().stream().map(Vote::acceptor).toList();
+    List<Integer> lanes = claim.events().stream().map(run::lane).toList();
+    String name = requestName();
+    return switch (claim.kind()) {
+      case SENT -> sender + " sends " + ReplyCaptions.quotedLabel(action.firstArrow(), run);
+      case MISSED ->
+          "%s's %s doesn't reach %s"
+              .formatted(sender, name, names(arrows(claim).stream().map(Arrow::to).toList()));
+      case GRANTED -> grant(claim, voters) + delay(claim);
+      case REJECTED ->
+          subject(voters, "reject") + (isFirst ? " " + owner(voters) + name + delay(claim) : " it");
+      case REPEATED ->
+          subject(voters, "get") + " " + owner(voters) + name + " again" + delay(claim);
+      case COUNTED ->
+          isFirst
+              ? promiseCount(voters.size())
+              : sender + " has " + count(voters.size()) + verdict(voters.size());
+      case PROPOSED, ADOPTED -> proposal(claim.events().get(0), voters.size());
+      case MAJORITY -> majority(claim.events().get(0), voters);
+      case MINORITY -> "that is no majority";
+      case ARRIVED ->
+          "%s gets a late reply to %s from %s"
+              .formatted(sender, name, names(arrows(claim).stream().map(Arrow::from).toList()));
+      case DROPPED -> drop(claim, voters, isFirst);
+      case STRANDED -> sender + " has crashed";
+      case OVERTAKEN -> overtaking(claim, voters);
+      case LEARNED -> subject(lanes, "learn") + " " + label(run.matter().value(send));
+      case INFORMED ->
+          "%s that %s is done up to instance %d"
+              .formatted(subject(lanes, "hear"), sender, run.matter().instance(send));
+      case FORGOT -> new StepCaptions(run).describeRisesOfMin(claim.events());
+    };
+  }
+
+  private String requestName() {
+    return MessageLabel.of(Objects.requireNonNull(run.carries(send)), run).name();
+  }
+
+  private List<Arrow> arrows(Claim claim) {
+    return action.layer().arrows().stream()
+        .filter(message -> claim.events().contains(message.end()))
         .toList();
   }
 
-  private Stream<Arrow> requests() {
-    return action.layer().arrows().stream()
-        .filter(message -> message.kind() == Arrow.Kind.REQUEST && !message.loopback());
-  }
-
-  /** Describes requests that have had no effect so far. */
-  private String sent() {
-    List<Integer> missed =
-        requests()
-            .filter(request -> !request.isHeard() && !request.isUnderWay(action.index()))
-            .map(Arrow::to)
+  /** Says how long a single straggler's request took. */
+  private String delay(Claim claim) {
+    List<Arrow> requests =
+        action.layer().arrows().stream()
+            .filter(message -> message.kind() == Arrow.Kind.REQUEST)
             .toList();
-    String request = ReplyCaptions.quotedLabel(action.firstArrow(), run);
-    return missed.isEmpty() || !receivers().isEmpty()
-        ? sender + " sends " + request
-        : "%s's %s doesn't reach %s"
-            .formatted(sender, request, StepCaptions.listNames(missed, run));
+    return requests.size() == 1
+            && requests.get(0).end() == claim.votes().get(0).arrival()
+            && requests.get(0).isHeard()
+        ? new ReplyCaptions(run).delaySuffix(requests.get(0))
+        : "";
   }
 
-  private int promises() {
-    return (int)
-        proposers.promises(send, action.index()).stream().map(Arrow::from).distinct().count();
+  private String owner(List<Integer> voters) {
+    return voters.equals(List.of(action.lane())) ? "its own " : sender + "'s ";
   }
 
-  /**
-   * The votes that the trace must show, which lacks those that a proposer casts by a method call.
-   */
-  private int needed() {
-    return votes.quorum() - (hidesOwnVote() ? 1 : 0);
+  private String inBallot() {
+    return run.hasBallots() ? " in ballot " + ballot : "";
+  }
+
+  private String grant(Claim claim, List<Integer> voters) {
+    boolean isOvertaken =
+        action.claims().stream().anyMatch(other -> other.kind() == Claim.Kind.OVERTAKEN);
+    String grant =
+        isOvertaken
+            ? names(voters) + (isPrepare ? " promised" : " accepted")
+            : subject(voters, isPrepare ? "promise" : "accept");
+    return grant
+        + " "
+        + (isPrepare
+            ? owner(voters) + "ballot " + ballot
+            : label(claim.votes().get(0).value()) + inBallot());
   }
 
   private boolean hidesOwnVote() {
-    Phase phase = action.firstArrow().phase();
-    return !proposers.asksItself(action.lane())
-        || votes.inPhase(run.matter().instance(send), run.matter().ballot(send), phase).stream()
-            .anyMatch(vote -> vote.inferred() && vote.arrival() < 0);
+    return proposers.needed(send) < votes.quorum();
   }
 
-  private String count(int number, String noun) {
-    return (number == 0 ? "no" : String.valueOf(number))
-        + " "
-        + noun
-        + (number == 1 ? "" : "s")
-        + (needed() < votes.quorum() ? " from others" : "");
+  private String count(int promises) {
+    return (promises == 0 ? "no" : String.valueOf(promises))
+        + (promises == 1 ? " promise" : " promises")
+        + (hidesOwnVote() ? " from others" : "");
   }
 
   private String need() {
-    return needed() + (needed() < votes.quorum() ? " besides " + sender + "'s" : "");
+    return "needs " + proposers.needed(send) + (hidesOwnVote() ? " besides its own" : "");
   }
 
-  /** True if no vote has been cast, and one may still come. */
-  private boolean isUnanswered() {
-    return action.layer().arrows().stream().noneMatch(message -> message.kind() == Arrow.Kind.REPLY)
-        && action.layer().arrows().stream()
-            .anyMatch(message -> message.isHeard() || message.isUnderWay(action.index()));
+  private String verdict(int promises) {
+    if (promises < proposers.needed(send)) {
+      return ", and " + need();
+    }
+    return promises >= votes.quorum() ? ", a majority" : "";
   }
 
-  private String promiseCount(PrepareArgs prepare) {
-    String tally = count(promises(), "promise") + " for ballot " + prepare.n();
-    if (run.faultsAfter(action.index()).isDown(action.lane())) {
-      return sender + " has crashed with " + tally;
-    } else if (promises() >= needed()) {
-      return sender + " gets " + tally + (promises() >= votes.quorum() ? ", a majority" : "");
-    }
-    List<Integer> promising =
-        action.layer().arrows().stream()
-            .filter(
-                reply ->
-                    Messages.isYes(run.carries(reply.start()))
-                        && (reply.isHeard() || reply.isUnderWay(action.index())))
-            .map(Arrow::from)
-            .distinct()
-            .toList();
-    if (promising.size() >= needed()) {
-      // Enough promises are on their way, so a count would wrongly suggest a failure.
-      return subject(promising, "promise") + " ballot " + prepare.n();
-    }
-    return isUnanswered() ? sent() : "%s gets %s, and needs %s".formatted(sender, tally, need());
+  private String promiseCount(int promises) {
+    return "%s gets %s for ballot %d%s"
+        .formatted(sender, count(promises), ballot, verdict(promises));
   }
 
   /** Describes how a proposer begins phase 2. */
-  private String proposal(PrepareArgs prepare) {
-    int accept = action.index();
+  private String proposal(int accept, int promises) {
     Object value = run.matter().value(accept);
     List<Object> ownValues = proposers.ownValues(accept);
     PrepareReply ignored = proposers.ignoredReport(accept).orElse(null);
-    if (promises() < needed()) {
-      return "%s begins phase 2 with %s for ballot %d, but needs %s"
-          .formatted(sender, count(promises(), "promise"), prepare.n(), need());
+    if (promises < proposers.needed(send)) {
+      return "%s begins phase 2 with %s for ballot %d, but %s"
+          .formatted(sender, count(promises), ballot, need());
     } else if (ignored != null) {
       return "%s proposes %s, although a promise reports %s from ballot %d"
           .formatted(sender, label(value), label(ignored.va()), ignored.na());
     } else if (ownValues.isEmpty() || ownValues.contains(value)) {
-      return promiseCount(prepare);
+      return promiseCount(promises);
     }
     String change =
-        label(value)
-            + " instead of "
-            + Phrases.joinWithAnd(ownValues.stream().map(this::label).toList());
+        "%s instead of %s for ballot %d".formatted(label(value), label(ownValues.get(0)), ballot);
     return proposers
         .source(accept)
         .map(
@@ -188,104 +193,58 @@ final class PhaseCaptions {
         .orElse(sender + " proposes " + change);
   }
 
-  private Optional<String> choice(AcceptArgs accept) {
+  private String majority(int index, List<Integer> members) {
+    AcceptArgs accept = (AcceptArgs) Objects.requireNonNull(run.carries(send));
     NavigableMap<Integer, AcceptArgs> choices = votes.choices(accept.seq());
-    int index =
-        action.layer().points().stream()
-            .filter(point -> accept.equals(choices.get(point)))
-            .findFirst()
-            .orElse(-1);
-    if (index < 0) {
-      return Optional.empty();
-    }
-    List<Integer> members = Objects.requireNonNull(votes.choices().get(index)).members();
-    AcceptArgs first = choices.firstEntry().getValue();
-    String text =
-        label(accept.v())
-            + " is chosen"
-            + (run.hasBallots() ? " in ballot " + accept.n() : "")
-            + " by "
-            + StepCaptions.listNames(members, run);
-    if (!first.equals(accept)) {
-      return Optional.of(text + ", although " + label(first.v()) + " already was");
-    }
-    boolean mayLackOwnVote = hidesOwnVote() && !members.contains(action.lane());
-    return Optional.of(
-        mayLackOwnVote ? text + ", or earlier with " + sender + "'s own vote" : text);
-  }
-
-  private String acceptanceCount(AcceptArgs accept) {
-    Set<Integer> acceptors = new HashSet<>(votes.acceptors(accept, action.index()));
-    String ballot = run.hasBallots() ? " in ballot " + accept.n() : "";
-    if (acceptors.size() >= votes.quorum()) {
+    if (!accept.equals(choices.get(index))) {
       return "A majority has accepted "
           + label(accept.v())
-          + ballot
-          + (votes.choices(accept.seq()).containsValue(accept) ? "" : " too");
+          + inBallot()
+          + (choices.containsValue(accept) ? "" : " too");
     }
-    if (hidesOwnVote()) {
-      acceptors.remove(action.lane());
+    String text = label(accept.v()) + " is chosen" + inBallot() + " by " + names(members);
+    AcceptArgs first = choices.firstEntry().getValue();
+    if (!first.equals(accept)) {
+      return text + ", although " + label(first.v()) + " already was";
     }
-    int acceptances = acceptors.size();
-    String tally =
-        "%s gets %s%s".formatted(label(accept.v()), count(acceptances, "acceptance"), ballot);
-    if (acceptances >= needed()) {
-      return tally;
-    }
-    return isUnanswered() ? sent() : tally + ", and needs " + need();
+    boolean mayLackOwnVote = hidesOwnVote() && !members.contains(action.lane());
+    return mayLackOwnVote ? text + ", or earlier with " + sender + "'s own vote" : text;
   }
 
-  private String announcement(ChooseArgs decision) {
-    List<Integer> learners = action.layer().points().stream().map(run::lane).distinct().toList();
-    if (learners.isEmpty()) {
-      return sent();
-    }
-    return subject(learners, "learn") + " " + label(decision.v());
+  private String drop(Claim claim, List<Integer> voters, boolean isFirst) {
+    boolean isSingle = voters.size() == 1;
+    String noun =
+        isPrepare ? (isSingle ? "promise" : "promises") : (isSingle ? "reply" : "replies");
+    String request = isPrepare ? " for ballot " + ballot : " to " + requestName();
+    String replies = "the %s from %s%s".formatted(noun, names(voters), isFirst ? request : "");
+    return switch (PhaseClaims.whyDropped(claim.events().get(0), run)) {
+      case LOSS, PARTITION -> replies + (isSingle ? " is lost" : " are lost");
+      case LATE ->
+          "%s %s after %s has stopped waiting"
+              .formatted(replies, isSingle ? "arrives" : "arrive", sender);
+      case DEAD -> "%s crashed before %s reached it".formatted(sender, replies);
+    };
   }
 
-  /** Describes the votes that are cast, or arrive, after their phase's step. */
-  String lateVotes() {
-    List<Integer> granting = new ArrayList<>();
-    List<Integer> rejecting = new ArrayList<>();
-    for (int index : action.layer().points()) {
-      Vote vote = votes.at(index);
-      if (vote != null) {
-        (vote.granted() ? granting : rejecting).add(vote.acceptor());
-      }
-    }
-    String request = MessageLabel.of(Objects.requireNonNull(run.carries(send)), run).name();
-    if (granting.isEmpty() && rejecting.isEmpty()) {
-      List<Integer> voters = action.layer().arrows().stream().map(Arrow::from).toList();
-      return "%s gets a late reply to %s from %s"
-          .formatted(sender, request, StepCaptions.listNames(voters, run));
-    }
-    boolean isDuplicate = requests().findAny().isPresent() && requests().allMatch(Arrow::copy);
-    List<String> clauses = new ArrayList<>();
-    if (!granting.isEmpty()) {
-      clauses.add(subject(granting, run.carries(send) instanceof AcceptArgs ? "accept" : "grant"));
-    }
-    if (!rejecting.isEmpty()) {
-      clauses.add(subject(rejecting, "reject"));
-    }
-    String text =
-        "%s %s's %s %s"
-            .formatted(
-                String.join(" and ", clauses), sender, isDuplicate ? "duplicate" : "late", request);
-    Optional<String> choice =
-        run.carries(send) instanceof AcceptArgs accept ? choice(accept) : Optional.empty();
-    if (choice.isPresent()) {
-      return text + ", so " + choice.get();
-    }
-    List<Arrow> requests = requests().toList();
-    return requests.size() == 1 ? text + new ReplyCaptions(run).delaySuffix(requests.get(0)) : text;
+  private String overtaking(Claim claim, List<Integer> voters) {
+    Set<Integer> ballots = claim.votes().stream().map(Vote::ballot).collect(Collectors.toSet());
+    return "%s %s since promised %s"
+        .formatted(
+            names(voters),
+            voters.size() == 1 ? "has" : "have",
+            ballots.size() == 1 ? "ballot " + ballots.iterator().next() : "higher ballots");
+  }
+
+  private String names(List<Integer> lanes) {
+    return StepCaptions.listNames(lanes, run);
   }
 
   private String subject(List<Integer> lanes, String verb) {
     int count = Set.copyOf(lanes).size();
     if (count > 2 && count == run.peerLanes().size()) {
-      return "All peers " + verb;
+      return "all peers " + verb;
     }
-    return StepCaptions.listNames(lanes, run) + " " + verb + (count == 1 ? "s" : "");
+    return names(lanes) + " " + verb + (count == 1 ? "s" : "");
   }
 
   private String label(@Nullable Object value) {

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
@@ -149,7 +150,7 @@ final class ReplaySteps implements Steps {
       int previous = chapters.containsKey(number) ? -1 : index(number - 1);
       String caption = new StepCaptions(run).caption(group, previous, page);
       String ending = number == size() - 1 ? ". The run has no violation." : "";
-      return step(group.index(), Slide.of(caption + ending), page);
+      return step(group.index(), Slide.of(caption + ending), page, group.claims());
     }
     int revealed = position == 0 ? startIndex : story.lastRevealed(position - 1);
     Content.Reveal diagram = story.diagram(revealed, story.lastRevealed(position), group.layer());
@@ -157,11 +158,19 @@ final class ReplaySteps implements Steps {
     List<ProofPoint> evidence =
         groups.subList(0, position + 1).stream()
             .flatMap(earlier -> earlier.evidence().stream())
+            .map(this::withoutHindsight)
             .toList();
     Slide text =
         new Slide(
             caption, Slide.Kind.STATEMENT, /* violation= */ null, evidence, /* correctChoice= */ 0);
-    return step(group.index(), text, diagram);
+    return step(group.index(), text, diagram, group.claims());
+  }
+
+  /** At a client's call, a proof sums up the whole operation, which the verdict may tell. */
+  private ProofPoint withoutHindsight(ProofPoint point) {
+    return run.event(point.index()) instanceof TraceEvent.Call call && call.isStores()
+        ? new ProofPoint(point.number(), point.index(), new Captions(run).clause(point.index()))
+        : point;
   }
 
   private Step openingStep() {
@@ -169,10 +178,10 @@ final class ReplaySteps implements Steps {
       return OverviewStep.of(run);
     }
     Slide text = Slide.of(new OpeningCaption(run).after(startIndex).orElseThrow());
-    return step(index(0), text, story.diagram(startIndex, startIndex, Layer.EMPTY));
+    return step(index(0), text, story.diagram(startIndex, startIndex, Layer.EMPTY), List.of());
   }
 
-  private static Step step(int index, Slide text, Content.Stepwise diagram) {
+  private static Step step(int index, Slide text, Content.Stepwise diagram, List<Claim> claims) {
     List<Integer> events =
         diagram
             .current()
@@ -182,7 +191,7 @@ final class ReplaySteps implements Steps {
             .boxed()
             .toList();
     int shown = diagram instanceof Content.Reveal reveal ? Math.max(index, reveal.last()) : index;
-    return new Step(index, shown, events, text, diagram, /* code= */ null);
+    return new Step(index, shown, events, text, diagram, /* code= */ null, claims);
   }
 
   @Override
@@ -208,7 +217,7 @@ final class ReplaySteps implements Steps {
         story != null && story.shows(event)
             ? story.diagram(index, index, event.layer())
             : page(stepWithPageOf(index), index, event.layer(), event.instance(run));
-    return step(index, Slide.of(new Captions(run).at(index)), diagram);
+    return step(index, Slide.of(new Captions(run).at(index)), diagram, List.of());
   }
 
   /** The step on whose page an event lies, within the chapter of its instance if there is one. */

@@ -14,6 +14,7 @@ import paxoslab.visualizer.playback.source.Snippet;
  * @param events the events that the text is about
  * @param diagram the content of the space-time diagram
  * @param code the source lines that replace the diagram after a violation; otherwise null
+ * @param claims the data from which the caption of a Paxos phase is made
  */
 public record Step(
     int index,
@@ -21,7 +22,18 @@ public record Step(
     List<Integer> events,
     Slide text,
     Content diagram,
-    @Nullable Snippet code) {
+    @Nullable Snippet code,
+    List<Claim> claims) {
+  public Step(
+      int index,
+      int shown,
+      List<Integer> events,
+      Slide text,
+      Content diagram,
+      @Nullable Snippet code) {
+    this(index, shown, events, text, diagram, code, List.of());
+  }
+
   /** True for the first step of a whole run. */
   public boolean isOverview() {
     return diagram.equals(Content.Run.OVERVIEW);

@@ -5,8 +5,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +19,6 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
@@ -78,7 +80,7 @@ record StepCaptions(Timeline run) {
    *     chapter
    */
   String caption(ActionGroup step, int previousIndex, Content.Stepwise diagram) {
-    StringBuilder text = new StringBuilder(joinClauses(step));
+    StringBuilder text = new StringBuilder(joinClauses(step, diagram));
     for (Action action : step.actions()) {
       if (action.kind() == Action.Kind.REQUESTS) {
         text.append(lossSuffix(action));
@@ -166,11 +168,11 @@ record StepCaptions(Timeline run) {
         : "; instance %d stayed undecided at %s".formatted(instance, listNames(lanes, run));
   }
 
-  private String joinClauses(ActionGroup step) {
+  private String joinClauses(ActionGroup step, Content.Stepwise diagram) {
     StringBuilder text = new StringBuilder();
     String previousSubject = null;
     for (Action action : step.actions()) {
-      Clause clause = clause(action, step);
+      Clause clause = clause(action, step, diagram);
       if (previousSubject != null && previousSubject.equals(clause.subject)) {
         text.append(action.equals(step.last()) ? " and " : ", ").append(clause.rest);
       } else {
@@ -181,11 +183,10 @@ record StepCaptions(Timeline run) {
     return text.toString();
   }
 
-  private Clause clause(Action action, ActionGroup step) {
+  private Clause clause(Action action, ActionGroup step, Content.Stepwise diagram) {
     return switch (action.kind()) {
-      case PHASE -> Clause.whole(new PhaseCaptions(run, action).outcome());
-      case INSTANCE -> Clause.whole(new LogActions(run).describe(action));
-      case LATE_VOTES -> Clause.whole(new PhaseCaptions(run, action).lateVotes());
+      case PHASE -> Clause.whole(new PhaseCaptions(run, action).caption());
+      case INSTANCE -> Clause.whole(new LogActions(run).describe(action, diagram));
       case REQUESTS ->
           new Clause(
               ReplyCaptions.senderName(action.firstArrow(), run),
@@ -200,7 +201,7 @@ record StepCaptions(Timeline run) {
               ReplyCaptions.receiverName(action.firstArrow(), run),
               describeArrival(action.firstArrow()));
 
-      case CHANGE, FAULT -> changeClause(action, step);
+      case CHANGE, FAULT -> changeClause(action);
       case EVENT -> Clause.whole(describeEvent(action.index()));
     };
   }
@@ -351,7 +352,7 @@ record StepCaptions(Timeline run) {
   }
 
   /** Describes a call, a result, a fault or a change of state, at one node or several. */
-  private Clause changeClause(Action action, ActionGroup step) {
+  private Clause changeClause(Action action) {
     int index = action.index();
     TraceEvent event = run.event(index);
     Set<Integer> lanes = action.layer().lanes(run);
@@ -365,19 +366,17 @@ record StepCaptions(Timeline run) {
         Operations.isCallOrResult(event) ? Operations.of(run).at(index).orElse(null) : null;
     if (operation != null) {
       return operationClause(subject, operation, event);
-    } else if (NodeActions.ignoresStart(index, run)) {
-      return new Clause(
-          subject,
-          "ignore%s the start, because instance %d is forgotten"
-              .formatted(verbEnding, action.instance(run)));
     } else if (event instanceof TraceEvent.Call call && call.op().equals("start")) {
-      return new Clause(
-          subject, singular ? describeProposal(call, action, step) : describeProposals(action));
+      return startsClause(action);
     } else if (event instanceof TraceEvent.Call call) {
       return new Clause(subject, "call%s %s(%d)".formatted(verbEnding, call.op(), call.seq()));
-    } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
+    } else if (Acceptors.of(run).learns(index)
+        || (event instanceof TraceEvent.Result result && result.isChosen())) {
+      String verb = Acceptors.of(run).learns(index) ? "learn" : "report";
       return new Clause(
-          subject, "learn%s that %s is chosen".formatted(verbEnding, formatValue(result.value())));
+          subject,
+          "%s%s that %s is chosen"
+              .formatted(verb, verbEnding, formatValue(run.matter().value(index))));
     } else if (event instanceof TraceEvent.Result) {
       // The only other result that gets a step is a rise of min().
       return Clause.whole(describeRisesOfMin(action.layer().points()));
@@ -415,25 +414,51 @@ record StepCaptions(Timeline run) {
             : "");
   }
 
-  private String describeProposal(TraceEvent.Call start, Action action, ActionGroup step) {
-    // If nothing follows the call in this step, the peer hasn't proposed anything yet.
-    String verb =
-        action.equals(step.last()) && run.isPaxosAlone() ? "is asked to propose " : "proposes ";
-    boolean forgotten = start.seq() < ForgettingTracker.of(run).min(action.index(), start.peer());
-    return verb + formatValue(start.value()) + (forgotten ? " in a forgotten instance" : "");
-  }
-
-  private String describeProposals(Action action) {
-    List<String> values =
+  private Clause startsClause(Action action) {
+    Map<NodeActions.Start, List<Integer>> byKind =
         action.layer().points().stream()
             .sorted(Comparator.comparingInt(run::lane))
-            .map(start -> formatValue(eventMessages().value(start)))
-            .distinct()
-            .toList();
-    return "are asked to propose "
-        + (values.size() <= MAX_LISTED_VALUES
-            ? Phrases.joinWithAnd(values)
-            : values.size() + " values");
+            .collect(
+                Collectors.groupingBy(
+                    index -> NodeActions.start(index, run), TreeMap::new, Collectors.toList()));
+    List<Clause> clauses = new ArrayList<>();
+    byKind.forEach(
+        (kind, starts) ->
+            clauses.add(
+                new Clause(
+                    listNames(starts.stream().map(run::lane).toList(), run),
+                    describeStarts(kind, starts))));
+    return clauses.size() == 1
+        ? clauses.get(0)
+        : Clause.whole(clauses.stream().map(Clause::text).collect(Collectors.joining("; ")));
+  }
+
+  private String describeStarts(NodeActions.Start kind, List<Integer> starts) {
+    int first = starts.get(0);
+    int instance = run.matter().instance(first);
+    boolean singular = starts.size() == 1;
+    List<String> values =
+        starts.stream().map(start -> formatValue(run.matter().value(start))).distinct().toList();
+    return switch (kind) {
+      case FIRST ->
+          (!singular
+                  ? "are asked to propose "
+                  : run.isPaxosAlone() ? "is asked to propose " : "proposes ")
+              + (values.size() <= MAX_LISTED_VALUES
+                  ? Phrases.joinWithAnd(values)
+                  : values.size() + " values")
+              + (instance < ForgettingTracker.of(run).min(first, run.lane(first))
+                  ? " in a forgotten instance"
+                  : "");
+      case REPEATED -> (singular ? "gets" : "get") + " a repeated start";
+      case ALREADY_LEARNED ->
+          singular
+              ? "is asked to propose, but has already learned the value"
+              : "are asked to propose, but have already learned the value";
+      case IGNORED ->
+          "ignore%s the start, because instance %d is forgotten"
+              .formatted(singular ? "s" : "", instance);
+    };
   }
 
   private Clause roleOrLogClause(String subject, Action action) {
@@ -523,10 +548,5 @@ record StepCaptions(Timeline run) {
     return names.size() <= Wording.MAX_NAMES
         ? Phrases.joinWithAnd(names)
         : names.size() + (run.hasClients() ? " servers" : " peers");
-  }
-
-  /** Looks up the message that an event sends, delivers, drops or replies to. */
-  private EventMessages eventMessages() {
-    return run.matter();
   }
 }

@@ -139,7 +139,7 @@ final class StepPages implements Pages {
           case REQUESTS -> awaited.at(action.firstEvent()).isEmpty();
           case CHANGE -> event instanceof TraceEvent.Call;
           case FAULT -> !(event instanceof TraceEvent.Restart);
-          case PHASE, LATE_VOTES, INSTANCE, REPLIES, REPLY_SENT, ARRIVAL, EVENT -> false;
+          case PHASE, INSTANCE, REPLIES, REPLY_SENT, ARRIVAL, EVENT -> false;
         };
     long inFlight = earlierArrows.stream().filter(arrow -> arrow.end() > last).count();
     return Math.min(inFlight, REACTION_COST) + (beginsRound ? 0 : REACTION_COST);

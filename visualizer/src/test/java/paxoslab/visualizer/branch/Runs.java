@@ -36,10 +36,14 @@ public final class Runs {
 
   /** Runs a test with its first seed. */
   public static Trace of(String lesson, Solution solution) {
+    return of(lesson, solution, 1);
+  }
+
+  public static Trace of(String lesson, Solution solution, long seed) {
     LessonMethod method =
         Part.all().stream().filter(l -> l.id().equals(lesson)).findFirst().orElseThrow();
     try (CarrierPool pool = new CarrierPool()) {
-      return new LessonRunner(solution, pool).run(method, 1).trace();
+      return new LessonRunner(solution, pool).run(method, seed).trace();
     }
   }
 

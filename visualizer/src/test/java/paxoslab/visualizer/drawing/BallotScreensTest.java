@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareArgs;
@@ -50,6 +51,14 @@ class BallotScreensTest {
     return new StepPictureAudit(run).check(steps.get(number));
   }
 
+  /** The first step that has a box for such a vote. */
+  private int stepWith(Predicate<Vote> which) {
+    return IntStream.range(1, steps.size())
+        .filter(number -> layOut(number).boxes().keySet().stream().anyMatch(which))
+        .findFirst()
+        .orElseThrow();
+  }
+
   private List<String> texts(int number) {
     return LabPictureTest.texts(layOut(number).drawing());
   }
@@ -57,14 +66,15 @@ class BallotScreensTest {
   @Test
   void aPromiseThatWaitsForTheDiskStandsBeforeTheRejectionsThatItCauses() throws IOException {
     open("P05-14");
-    Map<Vote, Box> boxes = layOut(9).boxes();
+    int number = stepWith(vote -> vote.acceptor() == 1 && vote.ballot() == 8);
+    Map<Vote, Box> boxes = layOut(number).boxes();
     assertThat(
             boxes.keySet().stream()
                 .filter(vote -> vote.acceptor() == 1 && vote.ballot() > 5)
                 .sorted(Comparator.comparingDouble(vote -> boxes.get(vote).x())))
         .extracting(Vote::ballot, Vote::granted)
         .containsExactly(tuple(6, true), tuple(9, true), tuple(7, false), tuple(8, false));
-    assertThat(Acceptors.of(run).at(steps.index(9), 0, 1).np()).isEqualTo(9);
+    assertThat(Acceptors.of(run).at(steps.index(number), 0, 1).np()).isEqualTo(9);
   }
 
   @Test
@@ -126,7 +136,7 @@ class BallotScreensTest {
   }
 
   @Test
-  void changesOfTheNetworkThatNoMessageMeetsAreOneStep() {
+  void consecutiveChangesOfTheNetworkAreOneStep() {
     TraceBuilder trace = new TraceBuilder("T", "test", 3);
     trace.start(0, 0, "x");
     trace.after(1_000).partition("0 | 1 2");

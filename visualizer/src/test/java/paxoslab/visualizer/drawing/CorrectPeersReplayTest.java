@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
+import paxoslab.junit.TestLevel;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.visualizer.branch.Runs;
@@ -31,7 +34,11 @@ import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.Steps;
 
-/** Replays correct solutions of many styles. {@code -Dlab.screens=N} reads N diagrams of a run. */
+/**
+ * Replays random runs of every correct solution. CI reads a sample of the slides of a sample of the
+ * runs. {@code -Dlab.random.seed=N} draws other runs, and {@code -Dlab.screens=N} reads N slides of
+ * each.
+ */
 @Tag("slow")
 class CorrectPeersReplayTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
@@ -39,7 +46,9 @@ class CorrectPeersReplayTest {
 
   private static final List<String> BUILT_IN = List.of("reference", "durable");
   private static final DrawingOptions SLIDE = new DrawingOptions(1280, 520, Theme.DARK, 1.3);
-  private static final int SCREENS = Integer.getInteger("lab.screens", 20);
+  private static final int SCREENS =
+      Integer.getInteger("lab.screens", TestLevel.NIGHTLY ? 300 : 30);
+  private static final long SEED = Long.getLong("lab.random.seed", 1);
 
   static List<String> styles() throws IOException {
     List<String> styles = new ArrayList<>(BUILT_IN);
@@ -58,20 +67,19 @@ class CorrectPeersReplayTest {
 
   @ParameterizedTest
   @MethodSource("styles")
-  void everyLaneOfACorrectPeerIsAPossibleAcceptor(String style) {
-    Solution solution = solution(style);
-    List<String> tests = new ArrayList<>(List.of("B02", "C09", "D11"));
+  void everySlideOfACorrectPeerShowsOneMoment(String style) {
+    List<String> tests = new ArrayList<>(List.of("B02", "C09", "C12", "D11", "F07"));
     if (style.startsWith("durable")) {
-      tests.addAll(List.of("P05", "P09", "S06"));
+      tests.addAll(List.of("P05", "P09", "S03", "S04", "S06"));
     }
-    for (String test : tests) {
-      assertLegal(new Timeline(Runs.of(test, solution)));
-    }
+    Solution solution = solution(style);
+    check(new Timeline(Runs.of("A01", solution)));
+    randomRuns(style, solution, tests).forEach(CorrectPeersReplayTest::check);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"abovemax", "askall", "batching", "eachhandler", "patient"})
-  void soIsEveryLaneBelowACorrectStore(String style, @TempDir Path sources) throws IOException {
+  void soDoesEverySlideOfACorrectStore(String style, @TempDir Path sources) throws IOException {
     // A style may have only a server or only a client.
     for (String folder : List.of("peers/callbacks", "stores/batching", "stores/" + style)) {
       try (Stream<Path> files = Files.list(STYLES.resolve(folder))) {
@@ -82,25 +90,34 @@ class CorrectPeersReplayTest {
       }
     }
     Solution solution = SolutionFinder.find(sources.toString(), ROOT);
-    for (String test : List.of("M08", "N06")) {
-      assertLegal(new Timeline(Runs.of(test, solution)).unfolded());
-    }
+    randomRuns(style, solution, List.of("M08", "N06", "N12")).forEach(run -> check(run.unfolded()));
   }
 
-  /** Reads all captions, and the diagrams of steps at even distances. */
-  private static void assertLegal(Timeline run) {
+  private static Stream<Timeline> randomRuns(String style, Solution solution, List<String> tests) {
+    Random random = new Random(SEED * style.hashCode());
+    List<String> shuffled = new ArrayList<>(tests);
+    Collections.shuffle(shuffled, random);
+    return shuffled.stream()
+        .limit(TestLevel.NIGHTLY ? tests.size() : (tests.size() + 1) / 3)
+        .map(test -> new Timeline(Runs.of(test, solution, random.nextInt(100_000))));
+  }
+
+  /** Reads the slides at even distances. */
+  private static void check(Timeline run) {
     Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
     Diagram diagram = new Diagram(run, ImagePainter.measure());
     assertThat(run.trace().findings()).isEmpty();
     assertThat(steps.size()).isGreaterThan(1);
-    for (int number = 1; number < steps.size(); number++) {
+    for (int number = 1; number < steps.size(); number += 1 + steps.size() / SCREENS) {
       Step step = steps.get(number);
-      String where = run.title() + ", step " + number;
-      assertThat(step.text().sentence()).as(where).doesNotMatch(".*, (but needs|although) .*");
-      if (number % (1 + steps.size() / SCREENS) == 0) {
-        DiagramLayout layout = diagram.layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
-        assertThat(new LaneAudit(layout).problems()).as(where).isEmpty();
-      }
+      String where =
+          "%s, seed %d, step %d: %s"
+              .formatted(run.title(), run.trace().header().seed(), number, step.text().sentence());
+      DiagramLayout layout = diagram.layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
+      assertThat(new LaneAudit(layout).problems()).as(where).isEmpty();
+      ClaimAudit claims = new ClaimAudit(run, step, layout);
+      assertThat(claims.problems()).as(where).isEmpty();
+      assertThat(claims.unshownLosses(steps)).as(where).isEmpty();
     }
   }
 

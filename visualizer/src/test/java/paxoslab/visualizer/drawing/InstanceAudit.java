@@ -78,9 +78,8 @@ final class InstanceAudit {
         layout.boxes().keySet().stream().map(Vote::index).collect(Collectors.toSet());
     new LaneAudit(layout).problems().forEach(problem -> require(false, problem, number));
     for (int index : page.earlier().points()) {
-      boolean arrivesOnPage = isVote(index) && run.cause(index) >= page.firstEvent();
       require(
-          !arrivesOnPage || boxes.contains(index) || isRepeated(index),
+          !isVote(index) || boxes.contains(index) || isDrawnAsCopy(index, layout),
           "no box for event " + index,
           number);
     }
@@ -100,16 +99,10 @@ final class InstanceAudit {
         && Replies.isAcceptorReply(reply.msg());
   }
 
-  /** True for a reply to a request that reaches its acceptor more than once. */
-  private boolean isRepeated(int reply) {
-    TraceEvent.Send request = run.run().request(run.event(reply)).orElseThrow();
-    return run.trace().events().stream()
-                .filter(TraceEvent.Deliver.class::isInstance)
-                .map(arrival -> run.run().request(arrival).orElseThrow())
-                .filter(send -> send.to() == request.to() && send.msg().equals(request.msg()))
-                .count()
-            > 1
-        || request.from() == request.to();
+  /** A request that its acceptor has handled before has a copy's mark instead of a second box. */
+  private boolean isDrawnAsCopy(int reply, DiagramLayout layout) {
+    return layout.view().axis().boxes().keySet().stream()
+        .anyMatch(vote -> vote.index() == reply && vote.isCopy());
   }
 
   /** Each call is drawn, each ballot is drawn or counted, and a drawn request has its vote. */

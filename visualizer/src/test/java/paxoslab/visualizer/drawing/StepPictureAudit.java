@@ -105,7 +105,7 @@ final class StepPictureAudit {
     if (run.isPaxosAlone()
         && step.diagram() instanceof Content.Stepwise content
         && content.instance() >= 0) {
-      new CaptionAudit(run, step, content.instance())
+      new ClaimAudit(run, step, layout)
           .problems()
           .forEach(problem -> require(false, problem, step));
     }
@@ -231,7 +231,7 @@ final class StepPictureAudit {
         double tick = label.left().x() + 10 * SLIDE.scale();
         for (int index : step.events()) {
           require(
-              Math.abs(layout.x(index) - tick) > 0.2
+              Math.abs(layout.x(index) - tick) > 1
                   || TextAudit.isTime(label.text(), run.time(index)),
               "wrong time",
               step);

@@ -20,7 +20,6 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
-import paxoslab.visualizer.playback.ballots.LearnedDecision;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -46,9 +45,12 @@ public final class BallotAxis {
   private static final double SPACING = 3;
   private static final double REQUEST_FLIGHT = 24;
   private static final double REPLY_FLIGHT = 12;
-  private static final double DIAMOND_RADIUS = 10;
+  public static final double DIAMOND_RADIUS = 10;
   private static final double MIN_TAIL = 9;
   private static final double FAULT_WIDTH = 16;
+
+  /** Events that are so far apart must not seem simultaneous, even without the mark of a pause. */
+  private static final long LONG_WAIT_MICROS = 100_000;
 
   /** After so many changes of the network with nothing in between, the rest get little room. */
   private static final int MAX_WIDE_FAULTS = 6;
@@ -149,7 +151,7 @@ public final class BallotAxis {
     this.marked = marked;
     this.namesInstances = Acceptors.of(run).manyInstances(selected);
     selected.stream().forEach(index -> collectVotes(index, firstEvent));
-    carry(carried);
+    carry(carried, firstEvent);
     this.pauses =
         Pause.find(events, run, Pause.Detail.FEW).stream()
             .filter(pause -> density != Density.TIGHT || pause.after() == run.size())
@@ -170,6 +172,8 @@ public final class BallotAxis {
         position += SPACING;
       } else if (run.lane(index) < 0 || (previous >= 0 && run.lane(previous) < 0)) {
         position += FAULT_WIDTH;
+      } else if (previous >= 0 && run.time(index) - run.time(previous) >= LONG_WAIT_MICROS) {
+        position += REQUEST_FLIGHT;
       } else if (previous >= 0 && run.time(index) > run.time(previous)) {
         position++; // Each place on the ruler has one time.
       }
@@ -193,7 +197,7 @@ public final class BallotAxis {
     }
   }
 
-  private void carry(List<Vote> votes) {
+  private void carry(List<Vote> votes, int firstEvent) {
     Map<Integer, Double> rightByLane = new HashMap<>();
     for (Vote vote : votes) {
       VoteBox box = VoteBox.of(vote, namesInstances, run);
@@ -201,6 +205,10 @@ public final class BallotAxis {
       boxes.put(vote, box.beginningAt(left));
       rightByLane.put(vote.acceptor(), left + box.width() + frame(vote));
       edge = Math.max(edge, left + box.width() + frame(vote) + 2 * CARRIED_MARGIN);
+    }
+    if (!votes.isEmpty()
+        && !Acceptors.of(run).learners(firstEvent - 1, votes.get(0).instance()).isEmpty()) {
+      edge += 2 * DIAMOND_RADIUS + SPACING;
     }
     position += edge;
     run.peerLanes().forEach(lane -> freeFromByLane.put(lane, edge));
@@ -246,9 +254,7 @@ public final class BallotAxis {
         radius =
             Math.max(
                 radius,
-                LearnedDecision.unreported(run).get(index)
-                    ? DIAMOND_RADIUS
-                    : symbolRadius(run.event(index)));
+                Acceptors.of(run).learns(index) ? DIAMOND_RADIUS : symbolRadius(run.event(index)));
         radius = Math.max(radius, marked.contains(index) ? VoteBox.HEIGHT / 2 : 0);
         leaveRoomForTail(Votes.of(run).at(index));
       }

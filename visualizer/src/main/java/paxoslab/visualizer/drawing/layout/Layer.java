@@ -8,19 +8,26 @@ import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Vote;
 
 /**
  * The arrows and event symbols that one or more steps of a replay add to a diagram.
  *
  * @param points the indexes of the events that have a symbol
+ * @param votes the votes that a caption is about, which may be those of an earlier page
  */
-public record Layer(List<Arrow> arrows, List<Integer> points) {
+public record Layer(List<Arrow> arrows, List<Integer> points, List<Vote> votes) {
   public static final Layer EMPTY = new Layer(List.of(), List.of());
+
+  public Layer(List<Arrow> arrows, List<Integer> points) {
+    this(arrows, points, List.of());
+  }
 
   public Layer and(Layer other) {
     return new Layer(
         Stream.concat(arrows.stream(), other.arrows.stream()).distinct().toList(),
-        Stream.concat(points.stream(), other.points.stream()).distinct().toList());
+        Stream.concat(points.stream(), other.points.stream()).distinct().toList(),
+        Stream.concat(votes.stream(), other.votes.stream()).distinct().toList());
   }
 
   /** The indexes of the points and of both ends of the arrows. */

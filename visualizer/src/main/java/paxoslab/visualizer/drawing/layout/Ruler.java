@@ -50,13 +50,25 @@ public record Ruler(
       double left = left(index, font);
       double right = left + sketch.width(text(index), font);
       boolean crowdsFavoured = index < favoured && right + spacing > left(favoured, font);
-      if (left >= free - spacing && !crowdsFavoured) {
+      if (left >= free - spacing
+          && !crowdsFavoured
+          && (index == favoured || !misdates(index, events))) {
         Point top = new Point(eventX.applyAsDouble(index), row.y() + sketch.px(2));
         sketch.line(top, top.plus(0, sketch.px(5)), 1, sketch.theme().muted());
         sketch.words(left, row.y() + sketch.px(22), text(index), font, sketch.theme().muted());
         free = right + spacing + sketch.px(10);
       }
     }
+  }
+
+  /** True if an event's tick would also seem to be that of a much later event. */
+  private boolean misdates(int index, int[] events) {
+    double limit = eventX.applyAsDouble(index) + sketch.px(10);
+    return IntStream.of(events)
+        .anyMatch(
+            later ->
+                run.time(later) - run.time(index) >= Pause.MIN_MICROS
+                    && eventX.applyAsDouble(later) < limit);
   }
 
   private double left(int index, Font font) {

@@ -1,13 +1,9 @@
 package paxoslab.visualizer.playback.ballots;
 
-import java.util.BitSet;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import paxoslab.api.ChooseArgs;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -28,30 +24,6 @@ public record LearnedDecision(int lane, int instance, Object value) {
     return isMessage && timeline.matter().requestMessage(index) instanceof ChooseArgs choose
         ? Optional.of(new LearnedDecision(event.peer(), choose.seq(), choose.v()))
         : Optional.empty();
-  }
-
-  /**
-   * The events at which a store's peer first receives a decision, if it doesn't report it then.
-   * Only its server asks for a status.
-   */
-  public static BitSet unreported(Timeline run) {
-    return run.cached(
-        LearnedDecision.class,
-        () -> {
-          BitSet arrivals = new BitSet();
-          Set<LearnedDecision> known = new HashSet<>();
-          for (int index = 0; run.hasClients() && index < run.size(); index++) {
-            if (at(run, index).filter(known::add).isPresent()
-                && run.event(index) instanceof TraceEvent.Deliver) {
-              arrivals.set(index);
-            } else if (run.event(index) instanceof TraceEvent.Result result
-                && result.isChosen()
-                && run.matter().isJustLearned(index)) {
-              arrivals.clear(Origins.trigger(run, index));
-            }
-          }
-          return arrivals;
-        });
   }
 
   /**

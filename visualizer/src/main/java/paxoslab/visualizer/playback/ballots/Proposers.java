@@ -136,6 +136,22 @@ public final class Proposers {
     return selfCallers.contains(lane);
   }
 
+  /** The votes for a request that the trace must show, which lacks any by a method call. */
+  public int needed(int send) {
+    Votes votes = Votes.of(run);
+    boolean hidesOwnVote =
+        !asksItself(run.lane(send))
+            || votes.forRequest(send).stream().anyMatch(vote -> vote.arrival() < 0);
+    return votes.quorum() - (hidesOwnVote ? 1 : 0);
+  }
+
+  /** True if a proposer has neither a reply's vote nor a majority without it, after an event. */
+  public boolean lacks(int reply, int last) {
+    int send = run.matter().requestIndex(reply);
+    List<Integer> voters = received(send, last).stream().map(Arrow::from).distinct().toList();
+    return voters.size() < needed(send) && !voters.contains(run.lane(reply));
+  }
+
   /** The promises for the ballot of a send that have reached the proposer up to an event. */
   public List<Arrow> promises(int send, int last) {
     return received(ballotAt(send), Phase.PREPARE, last);

@@ -64,7 +64,7 @@ public record Vote(
   }
 
   /** True if a promise of that ballot is a reason to reject this request. */
-  boolean isPreemptedBy(int promised) {
+  public boolean isPreemptedBy(int promised) {
     return promised > ballot || (promised == ballot && phase == Phase.PREPARE);
   }
 

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -123,6 +124,22 @@ public final class Votes {
 
   public List<Vote> inPhase(int instance, int ballot, Phase phase) {
     return byPoll.getOrDefault(new Poll(instance, ballot, phase), List.of());
+  }
+
+  /** The votes for the request that leaves at an event, and for its sender's equal ones. */
+  public List<Vote> forRequest(int send) {
+    Phase phase = Objects.requireNonNull(run.phase(send));
+    Object value = run.matter().value(send);
+    return inPhase(run.matter().instance(send), run.matter().ballot(send), phase).stream()
+        .filter(vote -> vote.proposer() == run.lane(send) && Objects.equals(vote.value(), value))
+        .toList();
+  }
+
+  /** The latest grant of a vote's acceptor up to an event, if that has a higher ballot. */
+  public Optional<Vote> overtaking(Vote vote, int last) {
+    return grantsInForce(vote.instance(), vote.acceptor(), last).stream()
+        .filter(grant -> grant.ballot() > vote.ballot() && castAt(grant) <= last)
+        .reduce((earlier, later) -> later);
   }
 
   /** An acceptor's latest acceptance up to an event, and its latest promise since, if any. */

@@ -1,6 +1,8 @@
 package paxoslab.visualizer.playback.state;
 
 import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
@@ -13,6 +15,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.LearnedDecision;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
@@ -29,6 +32,7 @@ public final class Acceptors {
   /** Those events, without the results that say "pending". */
   private final BitSet active = new BitSet();
 
+  private final BitSet learnings = new BitSet();
   private final boolean manyInstances;
 
   private record Acceptor(int instance, int peer) {}
@@ -50,9 +54,16 @@ public final class Acceptors {
         Acceptor acceptor = new Acceptor(vote.instance(), vote.acceptor());
         states.set(i, acceptor, after(states.at(i, acceptor), vote, i));
       }
-      if (event instanceof TraceEvent.Result result && result.op().equals("status")) {
+      LearnedDecision decision = LearnedDecision.at(timeline, i).orElse(null);
+      if (decision != null) {
+        learn(decision, i);
+      } else if (event instanceof TraceEvent.Result result && result.op().equals("status")) {
         Acceptor acceptor = new Acceptor(result.seq(), result.peer());
-        states.set(i, acceptor, states.at(i, acceptor).answered(result.fate(), result.value()));
+        AcceptorState before = states.at(i, acceptor);
+        // A proposer's status may be pending until its own announcement reaches it.
+        if (!(isPending(result) && before.chosen() != null && messagesShowLearning())) {
+          states.set(i, acceptor, before.answered(result.fate(), result.value()));
+        }
       } else if (disks.areUsed() && mayAcceptUnseen(i)) {
         // The table would otherwise contradict the disk below it.
         Acceptor acceptor = new Acceptor(instance, timeline.lane(i));
@@ -62,6 +73,51 @@ public final class Acceptors {
       }
     }
     manyInstances = areMany(ofInstances.stream());
+  }
+
+  /** A peer with a bug may ignore a decision. Only a store's peers aren't all asked for it. */
+  private boolean messagesShowLearning() {
+    return timeline.isPaxos() && (timeline.hasClients() || timeline.trace().failure().isEmpty());
+  }
+
+  private void learn(LearnedDecision decision, int index) {
+    Acceptor acceptor = new Acceptor(decision.instance(), decision.lane());
+    AcceptorState before = states.at(index, acceptor);
+    boolean isNew =
+        timeline.event(index) instanceof TraceEvent.Result
+            ? !decision.value().equals(before.chosen())
+            : before.chosen() == null && learnsByMessage(decision, index);
+    if (isNew) {
+      learnings.set(index);
+      states.set(index, acceptor, before.answered(Fate.CHOSEN, decision.value()));
+    }
+  }
+
+  /**
+   * A peer may ignore a decision once it is done. If it reports one immediately, it learns there.
+   */
+  private boolean learnsByMessage(LearnedDecision decision, int index) {
+    return messagesShowLearning()
+        && !timeline.isScripted(index, decision.lane())
+        && ForgettingTracker.of(timeline).done(index, decision.lane()) < decision.instance()
+        && IntStream.rangeClosed(index, timeline.lastOfStep(index))
+            .filter(later -> timeline.event(later) instanceof TraceEvent.Result)
+            .noneMatch(later -> LearnedDecision.at(timeline, later).equals(Optional.of(decision)));
+  }
+
+  /** True where a peer learns a value, for the first time since it has last lost its memory. */
+  public boolean learns(int index) {
+    return learnings.get(index);
+  }
+
+  /** The peers that know an instance's value after an event. */
+  public List<Integer> learners(int index, int instance) {
+    return timeline.peerLanes().stream()
+        .filter(
+            lane ->
+                at(index, instance, lane).chosen() != null
+                    && !ForgettingTracker.of(timeline).isBelowMin(index, lane, instance))
+        .toList();
   }
 
   /** True where a proposer begins phase 2, and nothing ever shows how it has voted itself. */
@@ -149,11 +205,16 @@ public final class Acceptors {
               ? state.accepted(vote.ballot(), vote.value()).names(vote.ballot())
               : withReport(state, vote).promised(vote.ballot());
     }
-    Record reply = vote.index() == index && !vote.inferred() ? timeline.carries(index) : null;
-    if (reply instanceof AcceptReply answer) {
-      return state.names(answer.n());
+    if (vote.index() != index || vote.inferred() || vote.isPreemptedBy(state.np())) {
+      return state;
     }
-    return reply instanceof PrepareReply answer && !answer.ok() ? state.names(answer.n()) : state;
+    // A rejection may name any higher ballot, so that counts only if no known promise explains it.
+    if (timeline.carries(index) instanceof AcceptReply answer) {
+      return state.names(answer.ok() ? vote.ballot() : answer.n());
+    }
+    return timeline.carries(index) instanceof PrepareReply answer && !answer.ok()
+        ? state.names(answer.n())
+        : state;
   }
 
   private AcceptorState withReport(AcceptorState before, Vote promise) {

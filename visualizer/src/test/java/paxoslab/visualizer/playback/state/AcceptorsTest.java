@@ -115,6 +115,14 @@ class AcceptorsTest {
   }
 
   @Test
+  void aRejectionThatAPromiseExplainsMayNameAnyBallot() {
+    answer(new PrepareArgs(0, 3), new PrepareReply(true, 3, -1, null));
+    int reject = answer(new PrepareArgs(0, 2), new PrepareReply(false, 40, -1, null));
+
+    assertThat(Acceptors.of(new Timeline(builder.build())).at(reject, 0, 1).np()).isEqualTo(3);
+  }
+
+  @Test
   void aRejectionClaimsItsPromiseEvenForTheBallotThatItRejects() {
     answer(new PrepareArgs(0, 3), new PrepareReply(true, 3, -1, null));
     int reject = answer(new PrepareArgs(0, 8), new PrepareReply(false, 8, -1, null));

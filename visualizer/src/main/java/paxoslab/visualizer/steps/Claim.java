@@ -1,0 +1,44 @@
+package paxoslab.visualizer.steps;
+
+import java.util.List;
+import paxoslab.visualizer.playback.ballots.Vote;
+
+/**
+ * One clause of the caption of a Paxos phase, as data. It holds at the end of its step, and the
+ * step's page has a box for each of its votes and a place for each of its events.
+ */
+public record Claim(Kind kind, List<Vote> votes, List<Integer> events) {
+  public enum Kind {
+    /** Requests leave, and have had no effect yet. */
+    SENT,
+    /** All requests to other peers are dropped. */
+    MISSED,
+    GRANTED,
+    REJECTED,
+    /** Acceptors get a request that they have handled before. */
+    REPEATED,
+    /** These are all the promises that have reached the proposer. */
+    COUNTED,
+    /** With these promises, the proposer begins phase 2. */
+    PROPOSED,
+    /** The proposer adopts the value of this acceptance. */
+    ADOPTED,
+    /** These acceptances are a majority. */
+    MAJORITY,
+    /** These are all the acceptances, and no more are to come. */
+    MINORITY,
+    /** Replies arrive after the step of their votes. */
+    ARRIVED,
+    /** The replies of these votes are dropped, all for the same reason. */
+    DROPPED,
+    /** The proposer of these votes is down. */
+    STRANDED,
+    /** Acceptors that the other claims name have since cast these votes, in higher ballots. */
+    OVERTAKEN,
+    LEARNED,
+    /** Peers receive a higher done number. */
+    INFORMED,
+    /** The min() of peers rises. */
+    FORGOT
+  }
+}

@@ -1,0 +1,248 @@
+package paxoslab.visualizer.steps;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import paxoslab.api.AcceptArgs;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.layout.Layer;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Proposers;
+import paxoslab.visualizer.playback.ballots.Vote;
+import paxoslab.visualizer.playback.ballots.Votes;
+import paxoslab.visualizer.steps.Claim.Kind;
+import paxoslab.wire.Messages;
+
+/** Finds what one step of an {@link Exchange} claims, and marks exactly that. */
+final class PhaseClaims {
+  private final Timeline run;
+  private final Votes votes;
+  private final Proposers proposers;
+  private final Exchange exchange;
+
+  /** The step tells the events after this one; -1 in the exchange's first step. */
+  private final int since;
+
+  private final int end;
+
+  /** By lane, the votes for the request so far, in this exchange or an earlier one. */
+  private final Map<Integer, Vote> grants = new TreeMap<>();
+
+  private final List<Claim> claims = new ArrayList<>();
+
+  PhaseClaims(Timeline run, Exchange exchange, int since, int end) {
+    this.run = run;
+    this.votes = Votes.of(run);
+    this.proposers = Proposers.of(run);
+    this.exchange = exchange;
+    this.since = since;
+    this.end = end;
+    for (Vote vote : votes.forRequest(exchange.start())) {
+      if (vote.granted() && !vote.isCopy() && votes.castAt(vote) <= end) {
+        grants.put(vote.acceptor(), vote);
+      }
+    }
+  }
+
+  /**
+   * Returns the step's action, which has no claims if there is nothing to tell.
+   *
+   * @param outcome the event at which the phase succeeds; -1 if it never does
+   * @param results the events at which peers learn or forget through the exchange
+   */
+  Action action(int outcome, Collection<Integer> results) {
+    List<Integer> points = results.stream().filter(this::isTold).sorted().toList();
+    if (isTold(outcome)) {
+      points = List.of(outcome);
+      addSuccess(outcome);
+    } else if (exchange.phase().isVoting()) {
+      addVotes();
+    } else if (!points.isEmpty()) {
+      add(exchange.phase() == Phase.DECIDE ? Kind.LEARNED : Kind.FORGOT, List.of(), points);
+    } else if (exchange.phase() == Phase.FORGET) {
+      add(Kind.INFORMED, List.of(), ends(requests().filter(Arrow::isHeard)));
+    }
+    if (claims.isEmpty() && since < 0) {
+      boolean areDropped =
+          requests().noneMatch(request -> request.isHeard() || request.isUnderWay(end));
+      add(Kind.MISSED, List.of(), areDropped ? ends(requests()) : List.of());
+      add(Kind.SENT, List.of(), claims.isEmpty() ? List.of(exchange.start()) : List.of());
+    }
+    List<Vote> named = claims.stream().flatMap(claim -> claim.votes().stream()).toList();
+    addOvertaking();
+    Layer layer = new Layer(messages(isTold(outcome), named), points, named);
+    return new Action(Action.Kind.PHASE, end, exchange.sender(), layer, claims);
+  }
+
+  private boolean isTold(int index) {
+    return since < index && index <= end;
+  }
+
+  private void add(Kind kind, List<Vote> named, List<Integer> events) {
+    if (!named.isEmpty() || !events.isEmpty()) {
+      claims.add(new Claim(kind, named, events));
+    }
+  }
+
+  private Stream<Arrow> requests() {
+    return exchange.messages().stream()
+        .filter(message -> message.kind() == Arrow.Kind.REQUEST && !message.loopback());
+  }
+
+  private Stream<Arrow> positiveReplies() {
+    return exchange.messages().stream().filter(reply -> Messages.isYes(run.carries(reply.start())));
+  }
+
+  private List<Integer> ends(Stream<Arrow> messages) {
+    return messages.map(Arrow::end).filter(this::isTold).toList();
+  }
+
+  private List<Vote> grantsIn(Stream<Arrow> replies) {
+    return grantsOf(replies.map(Arrow::from).collect(Collectors.toSet()));
+  }
+
+  private List<Vote> grantsOf(Set<Integer> lanes) {
+    return grants.values().stream().filter(vote -> lanes.contains(vote.acceptor())).toList();
+  }
+
+  private List<Vote> promises() {
+    return grantsIn(proposers.promises(exchange.start(), end).stream());
+  }
+
+  private List<Vote> cast(Predicate<Vote> which) {
+    return exchange.votes().stream()
+        .filter(which)
+        .filter(vote -> isTold(votes.castAt(vote)))
+        .toList();
+  }
+
+  private void addSuccess(int outcome) {
+    if (run.carries(exchange.start()) instanceof AcceptArgs accept) {
+      add(Kind.MAJORITY, grantsOf(votes.acceptors(accept, end)), List.of(outcome));
+      return;
+    }
+    add(Kind.PROPOSED, promises(), List.of(outcome));
+    if (proposers.adopts(outcome)) {
+      Arrow source = proposers.source(outcome).orElseThrow();
+      int instance = run.matter().instance(outcome);
+      add(
+          Kind.ADOPTED,
+          votes.inPhase(instance, proposers.report(source).na(), Phase.ACCEPT).stream()
+              .filter(vote -> vote.acceptor() == source.from() && vote.granted())
+              .limit(1)
+              .toList(),
+          List.of());
+    }
+  }
+
+  private void addVotes() {
+    List<Vote> granted = cast(vote -> vote.granted() && !vote.isCopy());
+    List<Arrow> dropped =
+        positiveReplies().filter(reply -> !reply.isHeard() && isTold(reply.end())).toList();
+    boolean hasCrashed =
+        IntStream.rangeClosed(exchange.start(), end)
+            .anyMatch(
+                index ->
+                    run.event(index) instanceof TraceEvent.Kill kill
+                        && kill.peer() == exchange.sender());
+    // A count would suggest a failure while votes are on their way.
+    boolean counts =
+        !hasCrashed && isOver() && (since < 0 ? !cast(any -> true).isEmpty() : !dropped.isEmpty());
+    Claim count = new Claim(Kind.COUNTED, promises(), List.of());
+    boolean beginsWithCount = counts && since < 0 && exchange.phase() == Phase.PREPARE;
+    if (beginsWithCount) {
+      claims.add(count);
+    } else {
+      add(Kind.GRANTED, granted, List.of());
+    }
+    if (dropped.isEmpty()) {
+      add(Kind.REJECTED, cast(vote -> !vote.granted() && !vote.isCopy()), List.of());
+    }
+    dropped.stream()
+        .collect(
+            Collectors.groupingBy(
+                reply -> whyDropped(reply.end(), run), TreeMap::new, Collectors.toList()))
+        .forEach(
+            (why, replies) ->
+                add(Kind.DROPPED, grantsIn(replies.stream()), ends(replies.stream())));
+    if (dropped.isEmpty() && run.faultsAfter(end).isDown(exchange.sender())) {
+      add(Kind.STRANDED, granted, List.of());
+    }
+    if (claims.isEmpty()) {
+      add(Kind.REPEATED, cast(Vote::isCopy), List.of());
+    }
+    if (claims.isEmpty()) {
+      add(
+          Kind.ARRIVED,
+          List.of(),
+          ends(
+              exchange.messages().stream()
+                  .filter(reply -> reply.kind() == Arrow.Kind.REPLY && reply.isHeard())));
+    }
+    if (counts && !beginsWithCount && exchange.phase() == Phase.PREPARE) {
+      claims.add(count);
+    } else if (counts
+        && since < 0
+        && exchange.phase() == Phase.ACCEPT
+        && grants.size() < proposers.needed(exchange.start())) {
+      add(Kind.MINORITY, List.copyOf(grants.values()), List.of());
+    }
+  }
+
+  /** A partition loses a message like any other loss. */
+  static TraceEvent.Why whyDropped(int drop, Timeline run) {
+    TraceEvent.Why why = ((TraceEvent.Drop) run.event(drop)).why();
+    return why == TraceEvent.Why.PARTITION ? TraceEvent.Why.LOSS : why;
+  }
+
+  /** True if no further vote of this exchange can reach the proposer. */
+  private boolean isOver() {
+    return exchange.messages().stream()
+        .noneMatch(
+            message ->
+                !message.rejected()
+                    && !message.copy()
+                    && (message.end() < 0 || message.end() > end));
+  }
+
+  /** The table has each acceptor's latest vote, so a caption about an earlier one must say so. */
+  private void addOvertaking() {
+    add(
+        Kind.OVERTAKEN,
+        claims.stream()
+            .filter(claim -> claim.kind() != Kind.ADOPTED)
+            .flatMap(claim -> claim.votes().stream())
+            .filter(vote -> vote.granted() && !vote.isCopy())
+            .flatMap(vote -> votes.overtaking(vote, end).stream())
+            .distinct()
+            .toList(),
+        List.of());
+  }
+
+  /** A step for stragglers has only their messages. */
+  private List<Arrow> messages(boolean succeeds, List<Vote> named) {
+    List<Arrow> sent =
+        exchange.messages().stream().filter(message -> message.start() <= end).toList();
+    List<Arrow> own =
+        sent.stream()
+            .filter(
+                message ->
+                    isTold(message.start())
+                        || isTold(message.end())
+                        || named.stream()
+                            .anyMatch(
+                                vote ->
+                                    vote.arrival() == message.end() && isTold(votes.castAt(vote))))
+            .toList();
+    return succeeds || own.isEmpty() ? sent : own;
+  }
+}
