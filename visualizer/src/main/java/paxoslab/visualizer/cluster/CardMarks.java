@@ -1,9 +1,7 @@
 package paxoslab.visualizer.cluster;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Collectors;
@@ -14,7 +12,6 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
-import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
  * Draws the open {@link NodeCard}s below each other. A card shows one node: a title line, a line of
@@ -92,59 +89,10 @@ final class CardMarks {
     if (node.down()) {
       drawNotice("The crash has erased its fields.", body);
     } else if (rows.isEmpty()) {
-      drawInferredState(card, node, body);
+      drawNotice(fields.whyNoFields(card.lane(), eventIndex), body);
     } else {
       drawRows(card, rows, body);
     }
-  }
-
-  /**
-   * If the node's real fields can't be read, draws the state inferred from its messages, and says
-   * why.
-   */
-  private void drawInferredState(NodeCard card, NodeState node, Box body) {
-    int instance = Math.max(0, node.log().size() - 1); // The node's latest instance.
-    List<Field> rows = inferredFields(card.lane(), instance);
-    double height =
-        Math.min(
-            ROW_HEIGHT * rows.size(), Math.max(2 * ROW_HEIGHT, body.height() - 2 * ROW_HEIGHT));
-    Box rowsArea = new Box(body.x(), body.y(), body.width(), height);
-    drawRows(card, rows, rowsArea);
-    String source = rows.isEmpty() ? "" : "Inferred from messages. ";
-    Box noticeArea = new Box(body.x(), rowsArea.bottom(), body.width(), body.height() - height);
-    drawNotice(source + fields.whyNoFields(card.lane(), eventIndex), noticeArea);
-  }
-
-  /** The inferred state as rows. Those that the node's last step changed come first. */
-  private List<Field> inferredFields(int lane, int instance) {
-    int lastStepStart =
-        run.last(eventIndex, lane, any -> true)
-            .map(event -> run.firstOfStep(run.indexOf(event.id())))
-            .orElse(0);
-    Map<String, String> previousState = inferredState(lane, lastStepStart - 1, instance);
-    List<Field> rows = new ArrayList<>();
-    inferredState(lane, eventIndex, instance)
-        .forEach(
-            (name, text) -> {
-              String before = previousState.getOrDefault(name, "");
-              String oldText = before.equals(text) ? null : before; // Null means unchanged.
-              rows.add(
-                  new Field(
-                      /* path= */ name,
-                      name,
-                      text,
-                      /* level= */ 0,
-                      /* hasParts= */ false,
-                      oldText));
-            });
-    rows.sort(Comparator.comparing(row -> row.before() == null));
-    return rows;
-  }
-
-  private Map<String, String> inferredState(int lane, int event, int instance) {
-    return event < 0 || run.isClient(lane)
-        ? Map.of()
-        : Protocol.of(run).summary(event, lane, instance);
   }
 
   /** Draws the controls from the right, and the node's name and status from the left. */

@@ -5,14 +5,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
 /** Describes the cluster view after the event at {@code index} in sentences, for screen readers. */
 record RingDescription(Timeline run, int index, List<NodeState> nodes) {
-  /** Only the end of a long log is described, as in the drawn table. */
-  private static final int MAX_ENTRIES = 5;
 
   /** Describes the nodes and the partition, and appends the given sentences. */
   String describe(List<String> extraSentences) {
@@ -38,25 +35,8 @@ record RingDescription(Timeline run, int index, List<NodeState> nodes) {
             .orElse(node.role());
     List<String> parts = new ArrayList<>(node.down() ? List.of("crashed") : List.of(state, role));
     parts.removeIf(String::isEmpty);
-    protocol.logTerms().ifPresent(terms -> parts.addAll(describeEntries(node.log(), terms)));
+    protocol.logTerms().ifPresent(terms -> parts.addAll(terms.describeEnd(node.log())));
     String name = (run.isClient(lane) ? "Client " : "Server ") + run.laneName(lane);
     return parts.isEmpty() ? name : name + ": " + String.join("; ", parts);
-  }
-
-  private static List<String> describeEntries(List<NodeState.Cell> log, LogTerms terms) {
-    List<String> entries = new ArrayList<>();
-    for (int position = Math.max(0, log.size() - MAX_ENTRIES); position < log.size(); position++) {
-      NodeState.Cell cell = log.get(position);
-      if (cell.status() == NodeState.Cell.Status.FORGOTTEN) {
-        entries.add("value forgotten" + terms.positionSuffix(position));
-      } else if (!cell.isEmpty()) {
-        String status = cell.decided() ? terms.finalLabel() : terms.tentativeLabel();
-        String number = cell.epoch() < 0 ? "" : ", " + terms.epochName() + " " + cell.epoch();
-        String request = cell.request().isEmpty() ? "" : cell.request() + ": ";
-        entries.add(
-            request + cell.label() + " " + status + terms.positionSuffix(position) + number);
-      }
-    }
-    return entries;
   }
 }

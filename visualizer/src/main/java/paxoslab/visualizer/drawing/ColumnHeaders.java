@@ -2,26 +2,20 @@ package paxoslab.visualizer.drawing;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
-import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.state.StateTable;
-import paxoslab.wire.Value;
 
 /**
  * Draws the header of the vertical diagram for phones, in which time runs down and each node's lane
  * is a column. The header has a table of the servers' state, and below it each lane's name and
- * status. In the code, a {@code column} is always one of that table. Constants are in pixels at
- * scale 1.
+ * status. Constants are in pixels at scale 1.
  */
 final class ColumnHeaders extends DiagramPainter {
   /** The height of the lanes' names and statuses. */
@@ -33,10 +27,6 @@ final class ColumnHeaders extends DiagramPainter {
   private static final int MAX_ROWS = 5;
 
   private static final double NAME_WIDTH = 40;
-  private static final double COLUMN_WIDTH = 68;
-
-  /** The fraction of the page's width that shows the disks of Paxos peers. */
-  private static final double DISK_WIDTH_FRACTION = 0.5;
 
   /**
    * The sketch in page coordinates. The inherited one swaps x and y, so a lane's y is its x here.
@@ -116,78 +106,19 @@ final class ColumnHeaders extends DiagramPainter {
     }
   }
 
-  /** Draws a row for each server: its name, its cells, its log and its disk, if any. */
+  /** Draws a row for each server: its name, and its {@link StateColumns}. */
   private void drawTable() {
-    StateTable table = plan.holdings();
-    boolean showsLogs = protocol.hasLogBesideLanes();
-    int columns =
-        Math.min(
-            showsLogs && table instanceof StateTable.Declared ? 1 : 2, table.columnsBesideLog());
-    boolean showsDisks =
-        content instanceof Content.Lecture
-            && table.hasBallots()
-            && ReconstructedDisks.of(timeline).areUsed();
-    double right = page.frame().width() * (showsDisks ? 1 - DISK_WIDTH_FRACTION : 1);
-    LaneLogs logs =
-        showsLogs
-            ? new LaneLogs(
-                plan.upright(),
-                plan.present(),
-                columnLeft(columns),
-                right - page.px(4),
-                page.px(ROW_HEIGHT))
-            : null;
-    Font small = plainFont(14);
+    double left = page.px(NAME_WIDTH);
+    Box row = new Box(left, 0, page.frame().width() - left - page.px(4), page.px(ROW_HEIGHT));
+    StateColumns columns = new StateColumns(plan.upright(), plan.present(), row);
     double baseline = page.px(16);
-    for (int column = 0; column < columns; column++) {
-      page.fitted(
-          columnLeft(column),
-          baseline,
-          page.px(COLUMN_WIDTH),
-          table.headings().get(column),
-          small,
-          theme.muted());
-    }
-    if (logs != null) {
-      logs.drawHeadings(baseline);
-    }
-    if (showsDisks) {
-      page.words(right, baseline, "on disk", small, theme.muted());
-    }
+    columns.drawHeadings(baseline);
     for (int lane : tableLanes()) {
-      baseline += page.px(ROW_HEIGHT);
+      baseline += row.height();
       page.fitted(
-          0,
-          baseline,
-          page.px(NAME_WIDTH - 4),
-          timeline.laneName(lane),
-          boldFont(15),
-          theme.text());
-      for (int column = 0; column < columns; column++) {
-        drawCell(table, lane, column, baseline);
-      }
-      if (logs != null && !timeline.isScripted(plan.present(), lane)) {
-        logs.drawRow(lane, baseline - page.px(5));
-      }
-      if (showsDisks) {
-        page.fitted(
-            right,
-            baseline,
-            page.frame().width() - right,
-            syncedRecords(lane),
-            small,
-            theme.second());
-      }
+          0, baseline, left - page.px(4), timeline.laneName(lane), boldFont(15), theme.text());
+      columns.drawRow(lane, baseline - page.px(5));
     }
-  }
-
-  private String syncedRecords(int lane) {
-    String saved =
-        ReconstructedDisks.of(timeline).at(plan.present(), lane).stream()
-            .filter(entry -> entry.durable() instanceof Value.Struct)
-            .flatMap(entry -> protocol.describeDurable(entry, /* onOneLine= */ true).stream())
-            .collect(Collectors.joining("; "));
-    return saved.isEmpty() ? StateTable.NOTHING : saved;
   }
 
   /**
@@ -200,22 +131,5 @@ final class ColumnHeaders extends DiagramPainter {
         .limit(MAX_ROWS)
         .sorted()
         .toList();
-  }
-
-  private double columnLeft(int column) {
-    return page.px(NAME_WIDTH + column * COLUMN_WIDTH);
-  }
-
-  private void drawCell(StateTable table, int lane, int column, double baseline) {
-    boolean changed = table.changes(plan.present(), lane, column);
-    boolean isViolation =
-        plan.findings().stream().anyMatch(finding -> timeline.indexOf(finding) == plan.present());
-    int ink = theme.second();
-    if (changed) {
-      ink = isViolation ? theme.violation() : theme.text();
-    }
-    String text = table.at(plan.present(), lane, column);
-    page.fitted(
-        columnLeft(column), baseline, page.px(COLUMN_WIDTH - 4), text, page.font(15, changed), ink);
   }
 }

@@ -14,6 +14,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.narration.Captions;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ShardHistory;
@@ -87,6 +88,11 @@ record DiagramDescription(Plan plan) {
         if (!cell.isEmpty() && !cell.equals(StateTable.NOTHING)) {
           facts.add(table.headings().get(column) + " " + cell);
         }
+      }
+      Protocol protocol = Protocol.of(run);
+      if (protocol.hasLogBesideLanes()) {
+        facts.addAll(
+            protocol.logTerms().orElseThrow().describeEnd(protocol.log(plan.present(), lane)));
       }
       if (!facts.isEmpty() && !plan.view().isFolded(lane)) {
         sentences.add(run.laneName(lane) + ": " + String.join(", ", facts));

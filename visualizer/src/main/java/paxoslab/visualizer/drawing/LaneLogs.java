@@ -38,11 +38,12 @@ final class LaneLogs extends DiagramPainter {
   private final LogTable table;
   private final int index;
 
-  /** Lays out the logs after an event, between two x coordinates. */
-  LaneLogs(Plan plan, int index, double left, double right, double maxRowHeight) {
+  /** Lays out the logs after an event, with rows of at most the given width and height. */
+  LaneLogs(Plan plan, int index, Box room) {
     super(plan);
     this.index = index;
-    Box row = new Box(left, 0, right - left, Math.min(maxRowHeight, rowHeight(sketch, timeline)));
+    Box row =
+        new Box(room.x(), 0, room.width(), Math.min(room.height(), rowHeight(sketch, timeline)));
     if (protocol.drawsVoteBoxes()) {
       table = LogTable.ofOne(cells, index, Math.max(0, plan.lastInstance()), row);
     } else {
@@ -88,7 +89,8 @@ final class LaneLogs extends DiagramPainter {
 
   /** True for a store on Paxos, whose logs stand for all of its servers' state. */
   private static boolean isOnlyColumn(Timeline run) {
-    return Protocol.of(run).stateTable(/* instance= */ 0, /* index= */ -1).headings().isEmpty();
+    return !Protocol.of(run).drawsVoteBoxes()
+        && Protocol.of(run).stateTable(/* instance= */ 0, /* index= */ -1).headings().isEmpty();
   }
 
   void drawHeadings(double baseline) {

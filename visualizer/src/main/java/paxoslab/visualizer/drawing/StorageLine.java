@@ -3,57 +3,65 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.wire.Value;
 
 /**
- * A line below a peer's name that shows the contents of its disk.
+ * A line below a Paxos peer's name that shows a file on its disk.
  *
- * @param tag the word before the text: "disk" for a synced value, or "writing" for an unsynced one;
- *     null on a continuation line
+ * @param tag the word before the text: "disk" for a synced value, or "writing" for an unsynced one
  * @param bold true if the value has just changed
  * @param muted true if the text is drawn in grey
  */
-record StorageLine(@Nullable String tag, String text, boolean bold, boolean muted) {
+record StorageLine(String tag, String text, boolean bold, boolean muted) {
+  private static final int MAX_TEXT_LENGTH = 36;
 
-  /**
-   * A peer's lines, with its disk as it is after an event.
-   *
-   * @param wide true if the fields of a record share one line
-   */
-  static List<StorageLine> forPeer(Plan plan, int index, int lane, boolean wide) {
-    Timeline timeline = plan.timeline();
+  /** A peer's lines, with its disk as it is after an event. */
+  static List<StorageLine> forPeer(Plan plan, int index, int lane) {
+    Timeline run = plan.timeline();
     List<StorageLine> lines = new ArrayList<>();
-    Protocol protocol = Protocol.of(timeline);
-    // A lecture on Paxos lists only records, and so omits a proposer's own ballot.
-    Predicate<@Nullable Value> isListed =
-        value -> !plan.isSlide() || !protocol.drawsVoteBoxes() || value instanceof Value.Struct;
-    for (ReconstructedDisks.Entry entry : ReconstructedDisks.of(timeline).at(index, lane)) {
-      boolean changed = entry.changedAt() >= plan.present();
-      TraceEvent.Disk unsynced = entry.unsynced();
-      if (isListed.test(entry.durable())) {
-        String tag = "disk";
-        for (String part : protocol.describeDurable(entry, wide)) {
-          lines.add(new StorageLine(tag, part, changed && unsynced == null, /* muted= */ false));
-          tag = null;
-        }
+    for (ReconstructedDisks.Entry file : ReconstructedDisks.of(run).at(index, lane)) {
+      boolean changed = file.changedAt() >= plan.present();
+      TraceEvent.Disk unsynced = file.unsynced();
+      if (file.durable() != null && isListed(plan, file.durable())) {
+        String text = describe(run, file.name(), file.durable());
+        lines.add(new StorageLine("disk", text, changed && unsynced == null, /* muted= */ false));
       }
       // The events that undo a write follow the crash.
       if (unsynced != null
-          && !timeline.faultsAfter(index).isDown(lane)
-          && isListed.test(unsynced.value())) {
-        lines.add(
-            new StorageLine(
-                "writing", protocol.describeUnsynced(entry), changed, /* muted= */ true));
+          && !run.faultsAfter(index).isDown(lane)
+          && isListed(plan, unsynced.value())) {
+        String text = describe(run, file.name(), unsynced.value());
+        lines.add(new StorageLine("writing", text, changed, /* muted= */ true));
       }
     }
-    lines.removeIf(line -> line.text().isEmpty());
     return lines;
+  }
+
+  /** A lecture lists only records, and so omits a proposer's own ballot. */
+  private static boolean isListed(Plan plan, @Nullable Value value) {
+    return !plan.isSlide() || value instanceof Value.Struct;
+  }
+
+  /**
+   * Describes a file, as in {@code promised 3, nothing accepted}. If the run has several instances
+   * and the file's name ends with a number, the text includes that part of the name, because it
+   * probably identifies the instance.
+   */
+  private static String describe(Timeline run, String name, @Nullable Value value) {
+    if (value == null) {
+      return name + ": deleted";
+    } else if (!Acceptors.of(run).manyInstances() || !name.matches(".*\\d")) {
+      return Wording.kept(name, value, MAX_TEXT_LENGTH);
+    }
+    return value instanceof Value.Struct
+        ? name.replaceFirst(".*/", "…/") + ": " + Wording.kept(name, value, MAX_TEXT_LENGTH)
+        : name + ": " + Wording.value(value, MAX_TEXT_LENGTH);
   }
 
   /**
@@ -74,7 +82,7 @@ record StorageLine(@Nullable String tag, String text, boolean bold, boolean mute
     }
     List<StorageLine> lines = new ArrayList<>(changedFirst.subList(0, maxLines - 1));
     String omitted = "and " + (all.size() - lines.size()) + " more";
-    lines.add(new StorageLine(/* tag= */ null, omitted, /* bold= */ false, /* muted= */ true));
+    lines.add(new StorageLine(/* tag= */ "", omitted, /* bold= */ false, /* muted= */ true));
     return lines;
   }
 }

@@ -78,7 +78,7 @@ class LaneHeadersTest {
 
   @Test
   void stateThatARestartedPeerMayHaveRestoredIsShownAsUnknown() throws IOException {
-    var holdings = new StateTable.Votes(new Timeline(gallery("17-all-crash")), 0);
+    var holdings = new StateTable.Promises(new Timeline(gallery("17-all-crash")), 0);
     int crash = holdings.timeline().where(TraceEvent.Kill.class::isInstance).nextSetBit(0);
     int lane = holdings.timeline().lane(crash);
 

@@ -317,21 +317,6 @@ class ReplayScreensTest {
   }
 
   @Test
-  void aCrashedServerDoesNotListItsLostWrites() throws IOException {
-    open("T23");
-    Step crash =
-        steps.stream()
-            .filter(
-                step ->
-                    run.event(step.shown()).peer() == 1 && run.faultsAfter(step.shown()).isDown(1))
-            .findFirst()
-            .orElseThrow();
-
-    // The two servers that are up have such a line.
-    assertThat(texts(crash)).filteredOn("wrote"::equals).hasSize(2);
-  }
-
-  @Test
   void aMessageInFlightEndsNearestToItsReceiver() throws IOException {
     open("W01");
     DiagramLayout layout = pictures.check(steps.get(0));

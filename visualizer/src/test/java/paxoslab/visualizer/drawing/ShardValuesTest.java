@@ -21,7 +21,6 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.narration.ShardCaptions;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.WrongValue;
 import paxoslab.visualizer.sample.ShardRuns;
@@ -78,16 +77,6 @@ class ShardValuesTest {
     Timeline run = edited(folder, "\"value\":\"2\"", "\"other\":\"b\",\"value\":\"2\"");
 
     assertThat(ShardHistory.of(run).orElseThrow().moves().get(0).values()).containsEntry("a", "");
-  }
-
-  @Test
-  void aServersValueIsMarkedUnconfirmedUnlessItReportedIt(@TempDir Path folder) throws IOException {
-    Timeline run = new Timeline(ShardRuns.readAndHandedOver("1", "1", folder));
-    ShardCaptions words = new ShardCaptions(run, ShardHistory.of(run).orElseThrow());
-
-    assertThat(words.valueLabel("a", 5, 3, 8)).contains("\"1\"?");
-    assertThat(words.valueLabel("a", 9, 3, 8)).contains("\"1\"");
-    assertThat(words.valueLabel("a", 9, 4, 8)).contains("\"1\"?");
   }
 
   @Test

@@ -108,10 +108,7 @@ public final class LogCells {
   }
 
   private static String oneLine(Cell cell) {
-    if (cell.status() == Cell.Status.FORGOTTEN) {
-      return FORGOTTEN;
-    }
-    return cell.request().isEmpty() ? cell.label() : cell.request() + ": " + cell.label();
+    return cell.status() == Cell.Status.FORGOTTEN ? FORGOTTEN : cell.labelWithRequest();
   }
 
   private static String shortEpoch(Cell cell) {

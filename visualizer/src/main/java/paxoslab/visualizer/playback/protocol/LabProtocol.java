@@ -1,14 +1,11 @@
 package paxoslab.visualizer.playback.protocol;
 
-import java.util.BitSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
@@ -19,19 +16,14 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.ReplyCounts;
 import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.MessageLabel;
-import paxoslab.visualizer.playback.narration.ShardCaptions;
 import paxoslab.visualizer.playback.protocol.NodeState.Cell;
 import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Operations;
-import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.RequestedOperation;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
-import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.StateTable;
-import paxoslab.wire.Brief;
 import paxoslab.wire.LabRequest;
-import paxoslab.wire.Value;
 import paxoslab.wire.ValueText;
 
 /**
@@ -262,53 +254,6 @@ final class LabProtocol extends Protocol {
   @Override
   public StateTable stateTable(int instance, int present) {
     return new StateTable.Declared(run, instance);
-  }
-
-  @Override
-  public Map<String, String> summary(int index, int lane, int instance) {
-    Map<String, String> summary = new LinkedHashMap<>();
-    Roles.Role role = Roles.of(run).at(index, lane);
-    if (role.epoch() >= 0) {
-      summary.put(role.leads() ? "leads" : "in", role.epochName() + " " + role.epoch());
-    }
-    ShardHistory shards = ShardHistory.of(run).orElse(null);
-    if (shards != null) {
-      ShardCaptions captions = new ShardCaptions(run, shards);
-      for (String object : shards.objects()) {
-        captions
-            .valueLabel(object, index, lane, MAX_VALUE_LENGTH)
-            .ifPresent(value -> summary.put(object + " =", value));
-      }
-    }
-    putCells(
-        summary, index, lane, instance, /* skippedHeadings= */ Set.of(Roles.of(run).epochName()));
-    LogHistory log = ServerTable.of(run).log();
-    if (!log.at(index, lane).isEmpty()) {
-      summary.put(log.name(), log.describe(index, lane));
-    }
-    return summary;
-  }
-
-  /** Shows a disk from its server's first drawn restart on. Until then, messages show enough. */
-  @Override
-  public int listsDiskFrom(int lane, IntPredicate drawn) {
-    BitSet restarts =
-        run.cached(TraceEvent.Restart.class, () -> run.where(TraceEvent.Restart.class::isInstance));
-    return restarts.stream()
-        .filter(i -> run.lane(i) == lane)
-        .filter(drawn)
-        .findFirst()
-        .orElse(run.size());
-  }
-
-  @Override
-  public List<String> describeDurable(ReconstructedDisks.Entry file, boolean onOneLine) {
-    if (file.durable() == null) {
-      return List.of();
-    }
-    String name = file.durable() instanceof Value.Scalar ? file.name() + " " : "";
-    // A record reads like "current term 1, voted for nobody", so a comma separates its fields.
-    return List.of((name + Brief.parts(file.durable())).split(onOneLine ? "\n" : ", "));
   }
 
   @Override

@@ -1,5 +1,8 @@
 package paxoslab.visualizer.playback.protocol;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * A protocol's terminology for its log.
  *
@@ -17,8 +20,28 @@ public record LogTerms(
     String tentativeLabel,
     String finalLabel,
     String epochName) {
+  private static final int MAX_DESCRIBED = 5;
+
   /** The end of a phrase about a position, counted from 0, such as {@code " in slot 1"}. */
   public String positionSuffix(int offset) {
     return positionName.isEmpty() ? "" : " in " + positionName + " " + (offset + firstPosition);
+  }
+
+  /** Describes the last entries of a log for screen readers, as in "a learned in slot 1". */
+  public List<String> describeEnd(List<NodeState.Cell> log) {
+    List<String> entries = new ArrayList<>();
+    for (int position = Math.max(0, log.size() - MAX_DESCRIBED);
+        position < log.size();
+        position++) {
+      NodeState.Cell cell = log.get(position);
+      if (cell.status() == NodeState.Cell.Status.FORGOTTEN) {
+        entries.add("value forgotten" + positionSuffix(position));
+      } else if (!cell.isEmpty()) {
+        String status = cell.decided() ? finalLabel : tentativeLabel;
+        String number = cell.epoch() < 0 ? "" : ", " + epochName + " " + cell.epoch();
+        entries.add(cell.labelWithRequest() + " " + status + positionSuffix(position) + number);
+      }
+    }
+    return entries;
   }
 }

@@ -83,6 +83,10 @@ public record NodeState(
       return text.isEmpty() && epoch < 0 && !decided();
     }
 
+    public String labelWithRequest() {
+      return request.isEmpty() ? label() : request + ": " + label();
+    }
+
     public String label() {
       return text.isEmpty() ? "no-op" : text;
     }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
@@ -18,10 +17,8 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
-import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
-import paxoslab.wire.Value;
 
 /**
  * Supplies the visualizer with state and labels for a run of Paxos, either alone ({@link
@@ -40,8 +37,6 @@ import paxoslab.wire.Value;
  * lectures have no ballots at all.
  */
 abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, StoreProtocol {
-
-  private static final int MAX_DISK_TEXT_LENGTH = 36;
 
   /** The indexes of the first report of each decision. */
   private final BitSet firstDecisionReports = new BitSet();
@@ -180,36 +175,6 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     String positionName = hasSingleInstance ? "" : "instance";
     return Optional.of(
         new LogTerms(positionName, /* firstPosition= */ 0, "accepted", "learned", epochName));
-  }
-
-  @Override
-  public final int listsDiskFrom(int lane, IntPredicate drawn) {
-    return 0;
-  }
-
-  @Override
-  public final List<String> describeDurable(ReconstructedDisks.Entry file, boolean onOneLine) {
-    return file.durable() == null ? List.of() : List.of(describeFile(file.name(), file.durable()));
-  }
-
-  @Override
-  public final String describeUnsynced(ReconstructedDisks.Entry file) {
-    Value written = file.unsynced() == null ? null : file.unsynced().value();
-    return written == null ? super.describeUnsynced(file) : describeFile(file.name(), written);
-  }
-
-  /**
-   * Describes a file on a peer's disk, as in {@code promised 3, nothing accepted}. If the run has
-   * several instances and the file's name ends with a number, the text includes that part of the
-   * name, because it probably identifies the instance.
-   */
-  private String describeFile(String name, Value value) {
-    if (!Acceptors.of(run).manyInstances() || !name.matches(".*\\d")) {
-      return Wording.kept(name, value, MAX_DISK_TEXT_LENGTH);
-    }
-    return value instanceof Value.Struct
-        ? name.replaceFirst(".*/", "…/") + ": " + Wording.kept(name, value, MAX_DISK_TEXT_LENGTH)
-        : name + ": " + Wording.value(value, MAX_DISK_TEXT_LENGTH);
   }
 
   @Override

@@ -110,28 +110,6 @@ public sealed class LogHistory permits SlotLog {
     snapshotLengths.resetFrom(index, lane);
   }
 
-  /** A server's log as text, such as {@code snapshot 3, x (term 1), y (term 2)}. */
-  public String describe(int index, int lane) {
-    List<String> items = new ArrayList<>();
-    int snapshotLength = snapshotLength(index, lane);
-    // The snapshot's last entry stands for the snapshot, and supplies its term.
-    List<Entry> entries = at(index, lane).stream().skip(Math.max(0, snapshotLength - 1)).toList();
-    for (int i = 0; i < entries.size(); i++) {
-      Entry entry = entries.get(i);
-      // Entries of one term name it once, after the last of them.
-      boolean sameTermFollows =
-          i + 1 < entries.size() && entries.get(i + 1).epoch() == entry.epoch();
-      String termSuffix =
-          sameTermFollows || entry.epoch() < 0
-              ? ""
-              : " (" + epochName + "\u00a0" + entry.epoch() + ")";
-      items.add(
-          (snapshotLength > 0 && items.isEmpty() ? "snapshot " + snapshotLength : entry.text())
-              + termSuffix);
-    }
-    return String.join(", ", items);
-  }
-
   /**
    * Stores entries in a server's log from an event on. A conflicting entry truncates the log.
    *

@@ -19,13 +19,10 @@ import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.wire.Brief;
-import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
 
 /**
- * Reconstructs the contents of each node's simulated disk after every event of a run, and describes
- * changes to them.
+ * Reconstructs the contents of each node's simulated disk after every event of a run.
  *
  * <p>A disk maps file names to values. A write or deletion is <i>unsynced</i> at first, and becomes
  * <i>durable</i> when a sync that began after it completes. In a crash, the simulator undoes some
@@ -38,9 +35,6 @@ public final class ReconstructedDisks {
   private static final Entry ABSENT =
       new Entry(/* name= */ "", /* durable= */ null, /* unsynced= */ null, /* changedAt= */ -1);
 
-  /** A description of a list shows only this many of its last items. */
-  private static final int MAX_LIST_ITEMS = 3;
-
   private final List<TraceEvent> events;
   private final Map<Integer, PeerDiskState> disksByPeer = new HashMap<>();
 
@@ -48,9 +42,6 @@ public final class ReconstructedDisks {
   private final Set<Integer> lostWriteIds;
 
   private final Map<Integer, Integer> unsyncedCountByCrash = new HashMap<>();
-
-  /** By peer, the index of the event at which it last sent a request or a reply. */
-  private final ChangingValues<Integer, Integer> lastSent = new ChangingValues<>(-1);
 
   /**
    * The state of one file.
@@ -133,9 +124,6 @@ public final class ReconstructedDisks {
       } else if (events.get(i) instanceof Kill kill && disksByPeer.containsKey(kill.peer())) {
         unsyncedCountByCrash.put(i, disksByPeer.get(kill.peer()).unsyncedWrites.size());
         disksByPeer.get(kill.peer()).makeDurable(i, write -> !lostWriteIds.contains(write.id()));
-      } else if (disksByPeer.containsKey(timeline.lane(i)) && timeline.carries(i) != null) {
-        // A message sent before the peer's first write can't reveal anything on its disk.
-        lastSent.set(i, timeline.lane(i), i);
       }
     }
   }
@@ -201,58 +189,6 @@ public final class ReconstructedDisks {
             .findFirst()
             .map(restart -> !restart.memory())
             .orElse(disksByPeer.containsKey(kill.peer()));
-  }
-
-  /**
-   * Describes what a server has written but can't have revealed in a message yet. This is the
-   * difference between its disk now and its durable state when it last sent a message.
-   *
-   * @return a text such as {@code current term 5}, latest change first; "" if nothing differs
-   */
-  public String describeUnsentChanges(int index, int peer) {
-    int sent = lastSent.at(index, peer);
-    ChangingValues<String, Entry> entries =
-        disksByPeer.getOrDefault(peer, new PeerDiskState()).entries;
-    return at(index, peer).stream()
-        .filter(entry -> entry.latest() != null)
-        .map(entry -> describeChange(entry, entries.at(sent, entry.name()).durable()))
-        .filter(text -> !text.isEmpty())
-        .collect(Collectors.joining(", "));
-  }
-
-  /** Describes how an entry's latest value differs from an earlier one; "" if it doesn't. */
-  public static String describeChange(Entry entry, @Nullable Value before) {
-    Value now = entry.latest();
-    if (now == null) {
-      return entry.name() + ": deleted";
-    }
-    Stream<Value.Field> fields =
-        now.equals(before) ? Stream.of() : changedFields(entry.name(), now, before);
-    return fields.map(ReconstructedDisks::describeField).collect(Collectors.joining(", "));
-  }
-
-  /** The changed fields of a record. Other values, and records that a lab labels, are one field. */
-  private static Stream<Value.Field> changedFields(String name, Value now, @Nullable Value before) {
-    if (!(now instanceof Value.Struct record) || RecordLabels.template(record).isPresent()) {
-      return Stream.of(new Value.Field(name, now));
-    }
-    List<Value.Field> old =
-        before instanceof Value.Struct oldRecord ? oldRecord.fields() : List.of();
-    return record.fields().stream().filter(field -> !old.contains(field));
-  }
-
-  /** Describes a field. For a list, shows only the end, which is the part that changes. */
-  private static String describeField(Value.Field field) {
-    if (field.value() instanceof Value.Sequence list && !list.items().isEmpty()) {
-      int hidden = Math.max(0, list.items().size() - MAX_LIST_ITEMS);
-      return list.items().stream()
-          .skip(hidden)
-          .map(Records::label)
-          .collect(Collectors.joining(" ", field.name() + (hidden > 0 ? " [… " : " ["), "]"));
-    }
-    return field.value() instanceof Value.Struct record && RecordLabels.template(record).isPresent()
-        ? Brief.of(record)
-        : Brief.parts(new Value.Struct("", List.of(field)));
   }
 
   /** The files on a peer's disk right after an event, with the most recently changed first. */

@@ -14,14 +14,11 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.rules.StoreRules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.LearnedDecision;
 
 /**
- * Computes the contents of each server's key-value store by applying the Paxos instances that it
- * has learned, up to the first gap. This is what the server should have; the trace doesn't show
- * what it really applied. An {@code index} is an event's position in the timeline, and a {@code
- * lane} is a server's number.
+ * Collects the operations that the servers of a key-value store learn from Paxos. An {@code index}
+ * is an event's position in the timeline, and a {@code lane} is a server's number.
  */
 public final class ServerStores {
   private final Timeline timeline;
@@ -117,12 +114,6 @@ public final class ServerStores {
         .orElse(value);
   }
 
-  /** A server's value in quotes. A long one is cut to its end, or to the text written twice. */
-  public String quoted(String value, int limit) {
-    String shown = value.length() > limit ? abbreviate(value) : value;
-    return Wording.quotedEnd(shown, shown.equals(value) ? limit : shown.length());
-  }
-
   /** Maps each chosen operation, in log order, to the form in which its server proposed it. */
   Map<TimelineOperation, TimelineOperation> operationsInLogOrder() {
     Map<TimelineOperation, TimelineOperation> logged = new LinkedHashMap<>();
@@ -132,30 +123,5 @@ public final class ServerStores {
       }
     }
     return logged;
-  }
-
-  /** The value of each key by a server's log, right after an event. */
-  public Map<String, String> at(int index, int lane) {
-    Map<String, String> store = new LinkedHashMap<>();
-    Set<RequestedOperation.Id> appliedIds = new HashSet<>();
-    int nextInstance = 0;
-    for (LearnedInstance entry : learned) {
-      if (entry.lane() == lane && entry.instance() == nextInstance && entry.at() <= index) {
-        nextInstance++;
-        entry.operations().stream()
-            .filter(
-                requested ->
-                    appliedIds.add(requested.id())
-                        || repeatedWrites.contains(requested.operation()))
-            .map(requested -> requested.asProposedIn(entry.value()))
-            .filter(operation -> !operation.isRead())
-            .forEach(
-                operation ->
-                    store.put(
-                        operation.key(),
-                        operation.applyTo(store.getOrDefault(operation.key(), ""))));
-      }
-    }
-    return store;
   }
 }

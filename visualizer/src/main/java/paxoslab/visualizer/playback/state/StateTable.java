@@ -4,7 +4,6 @@ import java.util.List;
 import paxoslab.api.Fate;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 
 /**
  * The table of server state that the visualizer shows beside a diagram, with one row for each
@@ -27,51 +26,37 @@ public sealed interface StateTable {
   /** The Paxos instance that the table is about; -1 for none. */
   int instance();
 
-  /** True if the columns are the promise and the vote of one instance. */
+  /** True if the table has the promises of one instance. */
   default boolean hasBallots() {
     return false;
   }
 
-  /** The number of columns beside the log, whose cell already shows a peer's vote. */
-  default int columnsBesideLog() {
-    boolean endsWithVote = hasBallots() || this instanceof PlainVotes;
-    return headings().size() - (endsWithVote ? 1 : 0);
-  }
-
-  /** True if the event has changed a cell. */
-  default boolean changes(int index, int lane, int column) {
-    return !at(index, lane, column).equals(at(index - 1, lane, column));
-  }
-
-  /** The promise and the vote of each acceptor in one instance. */
-  record Votes(Timeline timeline, int instance) implements StateTable {
+  /** The promise of each acceptor in one instance; no column if there is no such instance. */
+  record Promises(Timeline timeline, int instance) implements StateTable {
     @Override
     public List<String> headings() {
-      return hasBallots() ? List.of("promised", "accepted") : List.of();
+      return hasBallots() ? List.of("promised") : List.of();
     }
 
     @Override
     public boolean hasBallots() {
-      return instance >= 0;
+      return instance >= 0 && timeline.hasBallots();
     }
 
     @Override
     public String at(int index, int lane, int column) {
       AcceptorState state = Acceptors.of(timeline).at(index, instance, lane);
-      int ballot = column == 0 ? state.np() : state.na();
+
       if (state.fate() == Fate.FORGOTTEN
           || ForgettingTracker.of(timeline).isBelowMin(index, lane, instance)) {
         return ""; // The log's cell says so.
-      } else if (column == 0 && state.equals(AcceptorState.UNKNOWN) && hasPromised(index, lane)) {
+      } else if (state.equals(AcceptorState.UNKNOWN) && hasPromised(index, lane)) {
         return "lost";
       }
-      // A buggy peer may report a value without its ballot.
-      if (ballot < 0 && (column == 0 || state.va() == null)) {
-        return ballot == AcceptorState.UNSTATED ? UNKNOWN : NOTHING;
+      if (state.np() < 0) {
+        return state.isPromiseUnknown() ? UNKNOWN : NOTHING;
       }
-      return column == 0
-          ? String.valueOf(ballot)
-          : ValueLabel.format(state.va(), Wording.LABEL_VALUE, timeline) + " at " + ballot;
+      return String.valueOf(state.np());
     }
 
     /** True if a peer had a promise at its last crash. */
@@ -84,20 +69,6 @@ public sealed interface StateTable {
                       Acceptors.of(timeline).at(timeline.indexOf(crash.id()) - 1, instance, lane))
               .filter(before -> before.np() >= 0)
               .isPresent();
-    }
-  }
-
-  /** The vote of each acceptor in a protocol without ballots. */
-  record PlainVotes(Timeline timeline, int instance) implements StateTable {
-    @Override
-    public List<String> headings() {
-      return List.of("accepted");
-    }
-
-    @Override
-    public String at(int index, int lane, int column) {
-      Object vote = Acceptors.of(timeline).at(index, instance, lane).va();
-      return vote == null ? NOTHING : ValueLabel.format(vote, Wording.LABEL_VALUE, timeline);
     }
   }
 

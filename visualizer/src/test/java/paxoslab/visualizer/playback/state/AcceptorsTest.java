@@ -141,8 +141,7 @@ class AcceptorsTest {
   void aValueThatIsReportedWithoutItsBallotIsShown() {
     int promise = answer(new PrepareArgs(0, 5), new PrepareReply(true, 5, -1, X));
 
-    assertThat(new StateTable.Votes(new Timeline(builder.build()), 0).at(promise, 1, 1))
-        .contains("-1");
+    assertThat(Acceptors.of(new Timeline(builder.build())).at(promise, 0, 1).va()).isEqualTo(X);
   }
 
   @Test

@@ -12,7 +12,6 @@ import paxoslab.history.OperationText;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.ShardCaptions;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.ShardRuns;
 
@@ -37,14 +36,6 @@ class ClausesTest {
     assertThat(told("g2a isn't told, and would do it again")).isEmpty();
     assertThat(told("g2a has it, c1 asks, and g2b refuses")).isEmpty();
     assertThat(told("g2a has it")).isEmpty();
-  }
-
-  @Test
-  void aServerThatKeepsRejectingAClientShowsNoValue() throws IOException {
-    Timeline run = new Timeline(ShardRuns.toldToOne(folder));
-    ShardCaptions words = new ShardCaptions(run, ShardHistory.of(run).orElseThrow());
-    assertThat(words.valueLabel("a", 2, 6, 8)).contains("\"\"?");
-    assertThat(words.valueLabel("a", 2, 7, 8)).isEmpty();
   }
 
   @Test

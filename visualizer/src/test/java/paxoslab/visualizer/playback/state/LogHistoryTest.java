@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
@@ -40,23 +39,13 @@ class LogHistoryTest {
   private record Entry(int term, String word) {}
 
   @Test
-  void consecutiveEntriesOfOneTermNameTheTermOnce() {
-    List<Value> entries =
-        Stream.of(new Entry(1, "a"), new Entry(1, "a"), new Entry(2, "b"))
-            .map(Encoder::encode)
-            .toList();
-    log.put(1, 0, 0, 0, entries);
-    assertThat(log.describe(1, 0)).isEqualTo("a, a (term\u00a01), b (term\u00a02)");
-  }
-
-  @Test
-  void aSnapshotIsDescribedAsOneItemBeforeTheRemainingEntries() {
+  void aSnapshotSurvivesACrashThatErasesLaterEntries() {
     log.put(1, 0, 0, 0, entries("a", "b"));
     log.recordSnapshot(2, 0, 2);
     log.recordSnapshot(3, 1, 2);
     log.put(4, 1, 0, 2, entries("c"));
     log.recordCrash(5, 1, List.of());
-    assertThat(log.describe(4, 1)).isEqualTo("snapshot 2, c");
+    assertThat(texts(4, 1)).containsExactly("a", "b", "c");
     assertThat(log.updateAt(3, 1).label()).isEqualTo("snapshot up to 2");
     assertThat(texts(5, 1)).containsExactly("a", "b");
   }

@@ -5,18 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.AppendArgs;
 import paxoslab.api.ChooseArgs;
-import paxoslab.api.GetArgs;
-import paxoslab.api.GetReply;
-import paxoslab.api.KvResult;
 import paxoslab.api.PutArgs;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
+import paxoslab.visualizer.playback.protocol.NodeState.Cell;
 import paxoslab.visualizer.playback.selection.EventQuery;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.StoreSample;
@@ -91,7 +88,7 @@ class OperationsTest {
 
     assertThat(ValueLabel.format(value, 40, timeline)).contains("put(k, \"ab\")");
     assertThat(ValueLabel.format(value, 12, timeline)).contains("\"ab\"");
-    assertThat(ServerStores.of(timeline).at(timeline.size() - 1, 0)).isEqualTo(Map.of("k", "ab"));
+    assertThat(Cell.textOf(value, timeline)).isEqualTo("k = ab");
   }
 
   @Test
@@ -141,7 +138,7 @@ class OperationsTest {
     b.knows(0, 0, both, b.proposes(0, 0, both, TraceEvent.NONE));
     Timeline timeline = new Timeline(b.build());
     assertThat(Operations.of(timeline).encodedIn(both)).hasSize(2);
-    assertThat(ServerStores.of(timeline).at(timeline.size() - 1, 0)).isEqualTo(Map.of("k", "c1"));
+    assertThat(Cell.textOf(both, timeline)).isEqualTo("k = c0 +1");
   }
 
   @Test
@@ -158,7 +155,6 @@ class OperationsTest {
     b.knows(0, 0, batch, b.proposes(0, 0, batch, TraceEvent.NONE));
     Timeline timeline = new Timeline(b.build());
 
-    assertThat(ServerStores.of(timeline).at(timeline.size() - 1, 0)).containsEntry("k", "c1c0");
     assertThat(ObjectHistory.of(timeline).values())
         .extracting(ObjectHistory.Version::value)
         .endsWith("\"c1c0\"");
@@ -216,17 +212,6 @@ class OperationsTest {
   // ---- the servers ----
 
   @Test
-  void aStoreAppliesLearnedInstancesUpToTheFirstGap() {
-    ServerStores stores = ServerStores.of(run);
-    int end = run.size() - 1;
-    assertThat(stores.at(end, 0)).isEqualTo(Map.of("k", "a"));
-    assertThat(stores.at(end, 1)).isEqualTo(Map.of("k", "ab"));
-    int first = at("kind:result seq=0 peer:s0");
-    assertThat(stores.at(first - 1, 0)).isEmpty();
-    assertThat(stores.at(first, 0)).isEqualTo(Map.of("k", "a"));
-  }
-
-  @Test
   void aServerLearnsADecisionBySendingOrReceivingIt() {
     TraceBuilder b = TraceBuilder.store("T", "test", 2, 1);
     Value value = StoreSample.op("c0", 1, "put");
@@ -235,38 +220,8 @@ class OperationsTest {
     int tells = b.send(0, 1, new ChooseArgs(0, value), b.proposes(0, 0, value, got));
     int told = b.after(1_000).deliver(tells);
     Timeline timeline = new Timeline(b.build());
-    ServerStores stores = ServerStores.of(timeline);
-    assertThat(stores.at(tells, 0)).isEqualTo(Map.of("k", "v"));
-    assertThat(stores.at(tells, 1)).isEmpty();
-    assertThat(stores.at(told, 1)).isEqualTo(Map.of("k", "v"));
+    assertThat(ServerStores.of(timeline).changes().stream()).contains(tells, told);
     assertThat(Operations.of(timeline).counterpart(ask)).isEqualTo(tells);
-  }
-
-  @Test
-  void anOperationThatIsChosenTwiceTakesEffectOnce() {
-    TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
-    int ask = b.asks(1, "append", 0, "k", "v");
-    b.deliver(b.send(1, 0, new AppendArgs("k", "v", "c0", 1), ask));
-    Value value = StoreSample.op("c0", 1, "append");
-    b.proposes(0, 0, value, ask);
-    b.knows(0, 0, value, ask);
-    b.knows(0, 1, value, ask);
-    b.knows(0, 3, value, ask);
-    Timeline timeline = new Timeline(b.build());
-    assertThat(ServerStores.of(timeline).at(timeline.size() - 1, 0)).isEqualTo(Map.of("k", "v"));
-  }
-
-  @Test
-  void anOperationWithTheNumberOfAnEarlierOneIsADuplicate() {
-    TraceBuilder b = TraceBuilder.store("T", "test", 1, 1);
-    for (int seq = 0; seq < 2; seq++) {
-      int ask = b.asks(1, "put", seq, "k" + seq, "v");
-      int got = b.deliver(b.send(1, 0, new PutArgs("k" + seq, "v", "c0", 1), ask));
-      Value value = Encoder.encode(new Op(Kind.PUT, "k" + seq, "v", "c0", 1));
-      b.knows(0, seq, value, b.proposes(0, seq, value, got));
-    }
-    Timeline timeline = new Timeline(b.build());
-    assertThat(ServerStores.of(timeline).at(timeline.size() - 1, 0)).containsOnlyKeys("k0");
   }
 
   @Test
@@ -279,24 +234,6 @@ class OperationsTest {
     b.finding("kv-once", ask, 1, "c0's append took effect more than once.", List.of(ask));
     assertThat(ServerStores.of(new Timeline(b.build())).abbreviate(value))
         .isEqualTo("\"(1.0)…(1.0)…\"");
-  }
-
-  /** Its peer knows the decision, but the server has not applied it. */
-  @Test
-  void aStoreIsComputedFromTheLogRegardlessOfReplies() {
-    TraceBuilder b = TraceBuilder.store("T", "test", 2, 2);
-    Value value = StoreSample.op("c0", 1, "put");
-    int ask = b.asks(2, "put", 0, "k", "v");
-    int got = b.deliver(b.send(2, 0, new PutArgs("k", "v", "c0", 1), ask));
-    int told = b.deliver(b.send(0, 1, new ChooseArgs(0, value), b.proposes(0, 0, value, got)));
-    int read = b.after(1_000).asks(3, "get", 0, "k", null);
-    int asked = b.deliver(b.send(3, 1, new GetArgs("k", "c1", 1), read));
-    b.completes(3, "get", 0, "", b.reply(asked, new GetReply(KvResult.DONE, "")));
-    Timeline timeline = new Timeline(b.build());
-    ServerStores stores = ServerStores.of(timeline);
-    assertThat(stores.at(timeline.size() - 1, 0)).isEqualTo(Map.of("k", "v"));
-    assertThat(stores.at(told - 1, 1)).isEmpty();
-    assertThat(stores.at(timeline.size() - 1, 1)).isEqualTo(Map.of("k", "v"));
   }
 
   // ---- words ----

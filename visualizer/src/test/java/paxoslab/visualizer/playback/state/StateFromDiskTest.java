@@ -20,11 +20,6 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.drawing.Diagram;
-import paxoslab.visualizer.drawing.canvas.Drawing;
-import paxoslab.visualizer.drawing.canvas.DrawingOptions;
-import paxoslab.visualizer.drawing.canvas.Mark;
-import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.wire.Value;
@@ -44,59 +39,6 @@ class StateFromDiskTest {
     Finding thrown =
         new Finding(rule, Severity.HARD, last.id(), last.peer(), "Thrown.", List.of(), null);
     return new Timeline(new Trace(run.trace().header(), List.of(), events, List.of(thrown)));
-  }
-
-  @Test
-  void aVoteIsShownOnceWrittenIfTheRunEndsBeforeItsReply() throws IOException {
-    Timeline whole = recorded("snapshots", "late-snapshot");
-    int replied =
-        whole
-            .where(
-                e ->
-                    e instanceof TraceEvent.Reply r
-                        && r.from() != r.to()
-                        && ServerTable.of(whole).isVote(whole.indexOf(r.id())))
-            .nextSetBit(0);
-    TraceEvent.Reply vote = (TraceEvent.Reply) whole.event(replied);
-
-    Timeline run = failsAfter(whole, whole.trace().events().subList(0, replied));
-
-    assertThat(ReconstructedDisks.of(run).describeUnsentChanges(replied - 1, vote.from()))
-        .contains("voted for " + run.laneName(vote.to()));
-    assertThat(ReconstructedDisks.of(whole).describeUnsentChanges(replied, vote.from())).isEmpty();
-  }
-
-  @Test
-  void entriesThatAServerDropsAreShownAsAWriteInTheDiagram() throws IOException {
-    Timeline whole = recorded("snapshots", "late-snapshot");
-    int full =
-        whole
-            .where(
-                e ->
-                    e instanceof TraceEvent.Disk disk
-                        && Records.findNested(disk.value(), Value.Sequence.class)
-                            .anyMatch(list -> list.items().size() == 3))
-            .nextSetBit(0);
-    TraceEvent.Disk write = (TraceEvent.Disk) whole.event(full);
-    List<TraceEvent> events = new ArrayList<>(whole.trace().events().subList(0, full + 1));
-    events.add(
-        new TraceEvent.Disk(
-            write.id() + 1,
-            write.t(),
-            write.peer(),
-            write.op(),
-            write.name(),
-            withoutLog(write.value()),
-            write.cause(),
-            null));
-
-    Drawing diagram =
-        new Diagram(failsAfter(whole, events), (text, font) -> text.length() * 7)
-            .draw(DrawingOptions.of(1920, 1080, Theme.DARK), full + 1);
-
-    assertThat(diagram.marks(Mark.Words.class))
-        .extracting(Mark.Words::text)
-        .containsSequence("wrote", "no log");
   }
 
   @Test
@@ -149,15 +91,5 @@ class StateFromDiskTest {
     events.set(synced, new TraceEvent.Timer(old.id(), old.t(), old.peer(), TraceEvent.NONE));
 
     assertThat(Roles.of(failsAfter(whole, events)).at(synced - 1, old.peer()).epoch()).isEqualTo(2);
-  }
-
-  private static Value withoutLog(Value kept) {
-    Value.Struct record = (Value.Struct) kept;
-    Value none = new Value.Sequence(List.of());
-    return new Value.Struct(
-        record.type(),
-        record.fields().stream()
-            .map(f -> f.value() instanceof Value.Sequence ? new Value.Field(f.name(), none) : f)
-            .toList());
   }
 }
