@@ -2,6 +2,7 @@ package paxoslab.visualizer.image;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.InFlightMessage;
 import paxoslab.visualizer.branch.NamedMessage;
@@ -11,7 +12,9 @@ import paxoslab.visualizer.branch.WhatIfChange;
 import paxoslab.visualizer.branch.WhatIfDiagram;
 import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.drawing.Diagram;
+import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.source.RunSources;
 
@@ -27,6 +30,10 @@ record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
   /** A what-if has few events, so its wide diagram has room for larger letters. */
   private static final double SCALE = 1.3;
 
+  // A narrow diagram shrinks its symbols to fit, so it gets more height until they can be read.
+  private static final double MIN_FONT_PIXELS = 11;
+  private static final double MAX_NARROW_HEIGHT = 1_000;
+
   /**
    * A message whose fate the reader may choose, as {@code replay.js} reads it.
    *
@@ -39,9 +46,9 @@ record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
 
   /**
    * The ids of a screen's heading, side panel, description and shapes, as in {@link
-   * PageFrames.Frame}.
+   * PageFrames.Frame}, and the height of its narrow diagram.
    */
-  record Screen(int head, int side, int description, List<List<Integer>> drawings) {}
+  record Screen(int head, int side, int description, List<List<Integer>> drawings, double height) {}
 
   static List<Offer> render(Timeline lecture, PageParts parts) {
     return RecordedWhatIfs.of(lecture)
@@ -98,13 +105,22 @@ record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
   private Screen screen(String heading, String side, Timeline run, WhatIfDiagram shown) {
     Diagram diagram = new Diagram(run, SvgPainter.measure());
     DrawingOptions wide = parts.wide.scaled(SCALE);
+    Function<DrawingOptions, Drawing> columns =
+        size -> diagram.drawColumns(size, shown.last(), shown.content());
+    DrawingOptions narrow = parts.narrow;
+    while (narrow.height() < MAX_NARROW_HEIGHT
+        && columns.apply(narrow).marks(Mark.Words.class).stream()
+            .anyMatch(words -> words.font().size() < MIN_FONT_PIXELS)) {
+      narrow =
+          new DrawingOptions(narrow.width(), narrow.height() + 100, narrow.theme(), narrow.scale());
+    }
     return new Screen(
         parts.textId(PageText.escape(heading)),
         parts.textId(side),
         parts.textId(diagram.layOut(wide, shown.last(), shown.content()).description()),
         List.of(
             parts.draw(wide, size -> diagram.drawLanes(size, shown.last(), shown.content())),
-            parts.draw(
-                parts.narrow, size -> diagram.drawColumns(size, shown.last(), shown.content()))));
+            parts.draw(narrow, columns)),
+        narrow.height());
   }
 }

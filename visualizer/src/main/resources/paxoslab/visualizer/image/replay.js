@@ -8,6 +8,7 @@ const isLecture = page.slides.length > 0;
 const instances = stops.filter((stop, i) => steps[stop].instance >= 0 && steps[stop].instance !== steps[stops[i - 1]]?.instance);
 const pictures = [element("diagram"), element("columns")];
 const side = element("side"), fates = element("fates"), slider = element("slider"), scroller = element("sheets");
+const narrowBox = pictures[1].viewBox.baseVal, usualHeight = narrowBox.height;
 const USUAL_PAUSE = 900, MAX_TICKS = 60, MEASURED_STEPS = 60, SCROLL_PER_SHEET = 100;
 // The reader's choice on each slide. The browser's history keeps it through a reload, with the slide under a what-if.
 const chosen = history.state?.chosen ?? {};
@@ -95,7 +96,9 @@ function playFilm({rate, frames}) {
   animation = requestAnimationFrame(next);
 }
 
-function showTexts({head, side: beside, description, question, code}) {
+function showTexts({head, side: beside, description, question, code, height = usualHeight}) {
+  narrowBox.height = height;
+  document.body.style.setProperty("--height", `${height}px`);
   element("source").innerHTML = page.words[code] ?? "";
   element("asked").textContent = page.words[question] ?? "";
   element("head").innerHTML = page.words[head];

@@ -26,6 +26,7 @@ import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
@@ -245,6 +246,24 @@ class ReplayPageTest {
   }
 
   @Tag("ci")
+  @Test
+  void aLongWhatIfIsReadableOnAPhone() throws IOException {
+    Path file = ProjectRoot.ofProcess().resolve("docs/gallery/04-why-the-highest.jsonl");
+    Timeline lecture = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
+    PageParts parts =
+        new PageParts(
+            DrawingOptions.of(1200, 470, Theme.DARK), DrawingOptions.of(358, 400, Theme.DARK));
+
+    List<PageWhatIfs.Fate> fates = PageWhatIfs.render(lecture, parts).get(0).fates();
+
+    List<String> shapes = List.copyOf(parts.shapeIds.keySet());
+    assertThat(fates)
+        .flatMap(fate -> fate.outcome().drawings().get(1))
+        .map(shapes::get)
+        .anyMatch(shape -> shape.contains("font-size"))
+        .noneMatch(shape -> shape.matches(".*font-size=\"(\\d|10)[.\"].*"));
+  }
+
   @Test
   void aRunWithManyLanesHasALargerPicture() throws IOException {
     Path many = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8b-early-commit.jsonl");
