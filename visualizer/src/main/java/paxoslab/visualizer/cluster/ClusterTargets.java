@@ -14,31 +14,15 @@ import paxoslab.visualizer.playback.Timeline;
  * Finds the node, link, message or button under the mouse in a frame that {@link ClusterDrawing}
  * has drawn. Points are in pixels of the frame, and a lane is a node's index.
  */
-public final class ClusterTargets {
+public record ClusterTargets(
+    Timeline run,
+    double scale,
+    Ring ring,
+    MessageMarks messages,
+    CardMarks cards,
+    Map<Box, ClusterHeadlines.Item> headlines) {
   /** A click within this many pixels of a link selects it. */
   private static final double MAX_LINK_DISTANCE = 7;
-
-  private final Timeline run;
-  private final double scale;
-  private final Ring ring;
-  private final MessageMarks messages;
-  private final CardMarks cards;
-  private final Map<Box, ClusterHeadlines.Item> headlines;
-
-  ClusterTargets(
-      Timeline run,
-      double scale,
-      Ring ring,
-      MessageMarks messages,
-      CardMarks cards,
-      Map<Box, ClusterHeadlines.Item> headlines) {
-    this.run = run;
-    this.scale = scale;
-    this.ring = ring;
-    this.messages = messages;
-    this.cards = cards;
-    this.headlines = headlines;
-  }
 
   private Point unscaled(Point point) {
     return new Point(point.x() / scale, point.y() / scale);

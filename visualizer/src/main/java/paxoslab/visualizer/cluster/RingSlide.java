@@ -165,23 +165,22 @@ public final class RingSlide {
 
   /** The duration of the animation from the slide that showed an earlier event. */
   public double secondsFrom(int fromEvent) {
-    return Math.max(0, Math.min(MAX_ANIMATION_SECONDS, naturalSecondsFrom(fromEvent)));
+    return Math.max(
+        0, Math.min(MAX_ANIMATION_SECONDS, secondsAt(lastShownEvent) - secondsAt(fromEvent)));
   }
 
-  /** The duration that the animation would have if it weren't sped up. */
-  private double naturalSecondsFrom(int fromEvent) {
-    return RunAnimation.of(run).secondsAt(RunAnimation.of(run).stillFrameAt(lastShownEvent))
-        - RunAnimation.of(run).secondsAt(RunAnimation.of(run).stillFrameAt(fromEvent));
+  /** When an event's still frame would appear if the whole run were played. */
+  private double secondsAt(int event) {
+    return RunAnimation.of(run).secondsAt(RunAnimation.of(run).stillFrameAt(event));
   }
 
   /** Draws the frame at a given second of the animation from an earlier event. */
   public Drawing drawAnimationFrame(
       DrawingOptions frame, TextMeasure measure, int fromEvent, double second) {
     RunAnimation animation = RunAnimation.of(run);
-    double naturalSeconds = naturalSecondsFrom(fromEvent) * second / secondsFrom(fromEvent);
-    PlaybackMoment at =
-        animation.atSecond(
-            animation.secondsAt(RunAnimation.of(run).stillFrameAt(fromEvent)) + naturalSeconds);
+    double start = secondsAt(fromEvent);
+    double elapsed = (secondsAt(lastShownEvent) - start) * second / secondsFrom(fromEvent);
+    PlaybackMoment at = animation.atSecond(start + elapsed);
     // Later events at the same virtual time would reveal an answer.
     PlaybackMoment now =
         new PlaybackMoment(at.micros(), Math.max(fromEvent, Math.min(at.index(), lastShownEvent)));

@@ -26,8 +26,16 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  * them by replaying the nodes, and decides which may be shown. A few fields are the columns of the
  * table beside the ring, and a node's card lists them all. Events are given by index, and nodes by
  * lane (their index).
+ *
+ * @param run null if the fields are missing
+ * @param validEventCount the number of events for which the fields are valid
  */
-public final class RunFields {
+public record RunFields(
+    @Nullable Timeline run,
+    List<Node> nodes,
+    List<Column> columns,
+    String whyMissing,
+    int validEventCount) {
   /**
    * A lab declares a column as a field's selector, or as a heading followed by the selector in
    * braces.
@@ -37,32 +45,9 @@ public final class RunFields {
   /** If the servers have no log, changing fields are added until there are this many columns. */
   private static final int MAX_AUTOMATIC_COLUMNS = 3;
 
-  /** Null if the fields are missing. */
-  private final @Nullable Timeline run;
+  record Node(NodeFields fields, NodeTimeouts deadlines) {}
 
-  private final List<Node> nodes;
-  private final List<Column> columns;
-  private final String whyMissing;
-
-  /** The number of events for which the fields are valid. */
-  private final int validEventCount;
-
-  private record Node(NodeFields fields, NodeTimeouts deadlines) {}
-
-  private record Column(String heading, String selector) {}
-
-  private RunFields(
-      @Nullable Timeline run,
-      List<Node> nodes,
-      List<Column> columns,
-      String whyMissing,
-      int validEventCount) {
-    this.run = run;
-    this.nodes = nodes;
-    this.columns = columns;
-    this.whyMissing = whyMissing;
-    this.validEventCount = validEventCount;
-  }
+  record Column(String heading, String selector) {}
 
   /** No fields, for a reason that the cards show instead. */
   public static RunFields missing(String whyMissing) {
