@@ -9,6 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.debug.ExecutedLine;
@@ -18,6 +20,7 @@ import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
 import paxoslab.debug.VariableChange;
 import paxoslab.trace.TraceEvent;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.view.debugger.Excerpts.Excerpt;
 import paxoslab.visualizer.view.debugger.Row.Span;
 import paxoslab.wire.Place;
@@ -44,7 +47,7 @@ final class LineList extends RowList {
   /** The indentation level of the rows below a source line. */
   private static final int DETAIL_DEPTH = 3;
 
-  /** The number of latest changes shown for a line that ran often. A click lists all. */
+  /** The number of latest changes shown for one execution. A click lists all. */
   private static final int MAX_CHANGES = 3;
 
   /**
@@ -89,6 +92,8 @@ final class LineList extends RowList {
   private Content content = Content.EMPTY;
   private Map<Place, List<ExecutedLine>> executionsByLine = Map.of();
 
+  private Map<Place, ExecutedLine> shownExecutions = Map.of();
+
   /** The line whose executions are listed; null for none. */
   private @Nullable Place expandedLine;
 
@@ -107,21 +112,52 @@ final class LineList extends RowList {
       return;
     }
     content = newContent;
-    executionsByLine = new LinkedHashMap<>();
-    if (newContent.step != null) {
-      Stream.concat(newContent.step.earlierLines().stream(), newContent.step.lines().stream())
-          .forEach(
-              line ->
-                  executionsByLine
-                      .computeIfAbsent(line.place(), any -> new ArrayList<>())
-                      .add(line));
-    }
+    List<ExecutedLine> lines =
+        newContent.step == null
+            ? List.of()
+            : Stream.concat(
+                    newContent.step.earlierLines().stream(), newContent.step.lines().stream())
+                .toList();
+    executionsByLine =
+        lines.stream()
+            .collect(
+                Collectors.groupingBy(
+                    ExecutedLine::place, LinkedHashMap::new, Collectors.toList()));
+    shownExecutions = ShownExecutions.around(focus(lines), lines);
     rebuildRows();
     // Scroll to the most relevant line, which is found by the classes that styleClasses gave it.
     firstRowWithStyle("pointed", "suspect")
         .ifPresentOrElse(
             this::scrollToMiddle,
             () -> firstRowWithStyle("ran", "failing", "line").ifPresent(this::scrollNearTop));
+  }
+
+  /**
+   * The position of the execution that matters most: the last change made by a line that the user
+   * was led to, or else the execution that got furthest in the blamed statement, or else the end.
+   */
+  private int focus(List<ExecutedLine> lines) {
+    Place pointed = content.position.line();
+    Place blamed = content.blamedLine;
+    List<Place> places = lines.stream().map(ExecutedLine::place).toList();
+    if (pointed != null && !pointed.equals(blamed) && places.contains(pointed)) {
+      return IntStream.range(0, lines.size())
+          .filter(i -> places.get(i).equals(pointed) && !lines.get(i).changes().isEmpty())
+          .max()
+          .orElse(places.lastIndexOf(pointed));
+    }
+    int focus = lines.size();
+    if (blamed != null) {
+      List<String> source = source(blamed.file());
+      for (int number = Math.max(1, blamed.line()); number <= source.size(); number++) {
+        int last = places.lastIndexOf(new Place(blamed.file(), number));
+        focus = last < 0 ? focus : last;
+        if (!Excerpts.continuesOnNextLine(source.get(number - 1))) {
+          break;
+        }
+      }
+    }
+    return focus;
   }
 
   private void rebuildRows() {
@@ -229,16 +265,21 @@ final class LineList extends RowList {
     if (place.equals(content.blamedLine) && coverage == Coverage.NOT_RUN) {
       notes.add(new Span("named by the report", "quiet"));
     }
-    if (!executions.isEmpty()) {
-      addLocalValues(executions.get(executions.size() - 1), notes);
+    ExecutedLine shown = shownExecutions.get(place);
+    List<VariableChange> ownChanges = shown == null ? List.of() : shown.changes();
+    if (shown != null) {
+      addLocalValues(shown, notes);
+    } else if (!executions.isEmpty()) {
+      notes.add(new Span("ran in another pass", "quiet"));
     }
+    List<VariableChange> listed =
+        ownChanges.subList(Math.max(0, ownChanges.size() - MAX_CHANGES), ownChanges.size());
+    notes.addAll(changeSpans(listed));
     List<VariableChange> changes =
         executions.stream().flatMap(line -> line.changes().stream()).toList();
-    int hiddenChanges = Math.max(0, changes.size() - MAX_CHANGES);
-    if (hiddenChanges > 0) {
-      notes.add(new Span(hiddenChanges + " earlier changes", "quiet"));
+    if (changes.size() > listed.size()) {
+      notes.add(new Span(Phrases.count(changes.size() - listed.size(), "other change"), "quiet"));
     }
-    notes.addAll(changeSpans(changes.subList(hiddenChanges, changes.size())));
     String style = styleClasses(place, coverage, changes);
     Row row =
         Row.of(style, /* depth= */ 0, "" + place.line(), List.of(new Span(text, "code")), notes);
