@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
@@ -101,6 +102,24 @@ class StartViewTest {
           pane.toggleStart();
           assertThat(cards(pane)).containsExactly("Open One proposer");
         });
+  }
+
+  @Test
+  void aCardDescribesItsLectureAsTheGallerysPageDoes() throws Exception {
+    Path gallery = root.resolve("docs/gallery");
+    Files.writeString(
+        gallery.resolve("README.md"), "![Other.](00.png)\n\n![The point.](01-one-proposer.png)\n");
+    LabPane[] window = new LabPane[1];
+    Toolkit.onScreen(
+        () -> {
+          window[0] = Toolkit.window(root, gallery, run -> null);
+          window[0].toggleStart();
+          Toolkit.layout(window[0]);
+        });
+    Label summary = (Label) window[0].lookup(".page .card .second");
+    Toolkit.await(window[0], () -> !summary.getText().endsWith("…"));
+
+    assertThat(summary.getText()).isEqualTo("The point.");
   }
 
   @Test

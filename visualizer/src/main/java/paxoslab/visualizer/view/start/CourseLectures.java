@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.TaughtLabs;
@@ -67,6 +68,22 @@ public final class CourseLectures {
       return TraceFile.header(trace).lab();
     } catch (IOException e) {
       return ""; // Opening the trace reports the error.
+    }
+  }
+
+  /**
+   * The description of a lecture's image on its gallery's page, which states the lecture's point.
+   */
+  static Optional<String> description(Path run) {
+    String image = run.getFileName().toString().replace(".jsonl", ".png");
+    Pattern link = Pattern.compile("!\\[(.+)]\\(" + Pattern.quote(image) + "\\)");
+    try {
+      return link.matcher(Files.readString(run.resolveSibling("README.md")))
+          .results()
+          .map(match -> match.group(1))
+          .findFirst();
+    } catch (IOException e) {
+      return Optional.empty(); // A folder of runs needs no page.
     }
   }
 

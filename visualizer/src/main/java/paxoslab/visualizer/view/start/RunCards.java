@@ -47,7 +47,7 @@ record RunCards(Consumer<Path> open, Executor background) {
 
   private static final double MIN_FONT_SIZE = 9;
 
-  /** The cards for a lab's lectures. Each shows its opening sentence, which needs no context. */
+  /** The cards for a lab's lectures. Each says what its lecture shows. */
   List<Node> lectureCards(List<Path> runs) {
     List<Node> cards = new ArrayList<>();
     List<Runnable> loadTasks = new ArrayList<>();
@@ -61,7 +61,7 @@ record RunCards(Consumer<Path> open, Executor background) {
               ? tile(thumbnail, textPane)
               : banner(thumbnail, textPane);
       cards.add(Styles.clickable(card, "Open " + title, () -> open.accept(trace), "card"));
-      loadTasks.add(() -> load(trace, summary, run -> showLecture(run, thumbnail, summary)));
+      loadTasks.add(() -> load(trace, summary, run -> showLecture(trace, run, thumbnail, summary)));
     }
     background.execute(() -> loadTasks.forEach(Runnable::run));
     return cards;
@@ -117,12 +117,19 @@ record RunCards(Consumer<Path> open, Executor background) {
     Platform.runLater(() -> label.setText(verdict));
   }
 
-  /** Draws a lecture's thumbnail, and sets a label to its first sentence, or else its verdict. */
-  private static void showLecture(Timeline run, CanvasView thumbnail, Label label) {
+  /**
+   * Draws a lecture's thumbnail, and sets a label to its description. A course's own run has only
+   * its first caption, or else its verdict.
+   */
+  private static void showLecture(Path trace, Timeline run, CanvasView thumbnail, Label label) {
     Diagram diagram = OpenRun.of(run).diagram();
     EventSelection.of(run); // This is slow but cached, so compute it off the UI thread.
     List<Slide> slides = Slide.all(LectureStops.of(run), run);
-    String summary = slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(0).sentence();
+    String summary =
+        CourseLectures.description(trace)
+            .filter(text -> !text.equals(run.trace().header().title()))
+            .orElseGet(
+                () -> slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(0).sentence());
     String bugPrefix = run.trace().failure().isPresent() ? "Buggy code. " : "";
     Platform.runLater(
         () -> {
