@@ -10,6 +10,7 @@ import paxoslab.explore.LiveRun;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.LaneOrder;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Milestone;
@@ -73,6 +74,9 @@ public final class Branch {
     this.parent = parent;
     this.change = change;
     this.timeline = new Timeline(trace);
+    if (parent != null) {
+      LaneOrder.inherit(timeline, parent.timeline);
+    }
     this.messageChoices = new MessageChoices(timeline);
   }
 

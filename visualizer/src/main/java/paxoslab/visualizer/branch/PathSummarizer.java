@@ -14,9 +14,12 @@ import paxoslab.visualizer.branch.RunSummary.Ending;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.ballots.Votes;
+import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.state.FindingText;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
@@ -85,6 +88,10 @@ final class PathSummarizer {
       addProofOfTwoValues(captions, sharedProof);
     } else {
       for (ProofPoint step : ProofPoint.listFor(violation, run)) {
+        // The violation's reason says more than the plain caption of the event that detects it.
+        captions.remove(
+            step.index(),
+            new FindingText(violation, run).forDiagram(new Captions(run).at(step.index())));
         captions.merge(step.index(), step.caption(), (first, second) -> first + ". " + second);
       }
     }
@@ -125,7 +132,13 @@ final class PathSummarizer {
     if (!Milestone.choosesTwice(run)) {
       return Set.of(buggySteps.stream().reduce(Math::max).orElse(finalStep));
     }
-    int cause = buggySteps.stream().filter(i -> i < finalStep).reduce(Math::max).orElse(finalStep);
+    // A lecture's proof may include legal votes.
+    Set<Integer> illegal = Proposal.violationCaptions(run).keySet();
+    int cause =
+        buggySteps.stream()
+            .filter(i -> i < finalStep && (Votes.of(run).at(i) == null || illegal.contains(i)))
+            .reduce(Math::max)
+            .orElse(finalStep);
     return Set.copyOf(List.of(cause, finalStep));
   }
 

@@ -13,6 +13,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Votes;
+import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 
@@ -112,10 +113,13 @@ public record RunSummary(
    * those of the other run's proof. The first buggy one stays red, to show that the bug still
    * occurs.
    *
+   * <p>A proof's caption may describe what the other run does later, such as a retry. So only a
+   * lecturer's labels are kept, and the other steps say what their event does.
+   *
    * @param isLecture true if the other run has lecture notes. All steps of its proof are then red,
    *     so the first, which is harmless, doesn't count as buggy.
    */
-  RunSummary withSharedProofOf(RunSummary other, int divergence, boolean isLecture) {
+  RunSummary withSharedProofOf(RunSummary other, Timeline run, int divergence, boolean isLecture) {
     if (!other.hasViolation() || hasViolation()) {
       return this;
     }
@@ -125,7 +129,13 @@ public record RunSummary(
         .forEach(step -> captions.put(step.index(), step.caption()));
     other.steps.stream()
         .filter(step -> step.index() < divergence)
-        .forEach(step -> captions.put(step.index(), step.caption()));
+        .forEach(
+            step ->
+                captions.put(
+                    step.index(),
+                    isLecture
+                        ? step.caption()
+                        : Sentence.of(new Captions(run).at(step.index())).text()));
     int earliestBug = isLecture ? other.steps.get(0).index() + 1 : 0;
     List<Integer> firstBuggyStep =
         other.buggyEvents.stream()

@@ -81,14 +81,14 @@ final class WhatIfComparison {
     RunSummary branchSummary =
         new PathSummarizer(branchPath, parentPath)
             .summarize(/* title= */ "", sharedProof)
-            .withSharedProofOf(parentSummary, divergence, hasNotes(parentRun));
+            .withSharedProofOf(parentSummary, branchRun, divergence, hasNotes(parentRun));
     branchSummary = new MessageFateCaptions(branchPath, parentRun).appendLateArrival(branchSummary);
 
     WhatIfWording wording = new WhatIfWording(parentPath, branchPath, difference, code);
     Finding parentViolation = parentRun.trace().failure().orElse(null);
     WhatIfWording.Texts texts;
     if (branchSummary.hasViolation()) {
-      texts = wording.forViolation(branchSummary, sharedProof, hasNotes(parentWithNotes));
+      texts = wording.forViolation(branchSummary, hasNotes(parentWithNotes));
     } else if (parentViolation == null) {
       texts = wording.forCorrectRuns(question);
     } else if (isUncheckedInBranch(parentViolation)) {

@@ -14,7 +14,6 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.FirstDifference;
 import paxoslab.visualizer.playback.narration.Milestone;
-import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.source.Blame;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Operations;
@@ -64,10 +63,9 @@ final class WhatIfWording {
   /**
    * Describes a branch that violates a rule.
    *
-   * @param sharedProof the steps that prove the parent's violation, if both runs contain them
    * @param isLecture true if the parent has lecture notes, in which case no source line is named
    */
-  Texts forViolation(RunSummary summary, List<ProofPoint> sharedProof, boolean isLecture) {
+  Texts forViolation(RunSummary summary, boolean isLecture) {
     Finding parentViolation = parent.trace().failure().orElse(null);
     boolean isSameBug =
         WhatIfComparison.violatedRule(parent).equals(WhatIfComparison.violatedRule(branch))
@@ -77,14 +75,11 @@ final class WhatIfWording {
     if (Milestone.choosesTwice(parent) && !Milestone.choosesTwice(branch)) {
       String chosen =
           Milestone.describeLastDecision(branch).map("only "::concat).orElse("nothing is chosen");
-      String detail =
-          sharedProof.isEmpty()
-              ? "No second value is chosen, but the code is still wrong."
-              : describeBug(sharedProof);
+      String detail = "No second value is chosen, but the code is still wrong.";
       return new Texts(chosen + ", but " + verdict, detail, remark);
     }
 
-    String detail = explainViolation(sharedProof);
+    String detail = explainViolation();
     if (!isSameBug) {
       String opening =
           parentViolation == null ? "a rule is violated: " : "the bug shows in another way: ";
@@ -97,20 +92,11 @@ final class WhatIfWording {
     return new Texts(describeSameBug(parentViolation), detail, remark);
   }
 
-  private String explainViolation(List<ProofPoint> sharedProof) {
+  private String explainViolation() {
     if (difference.runsAreEqual()) {
       return "The rule is violated before your choice makes a difference.";
-    } else if (!sharedProof.isEmpty()) {
-      return describeBug(sharedProof);
     }
     return new MessageFateCaptions(branchPath, parent).describeBesideProof().orElse("");
-  }
-
-  /** Describes a bug by the last two steps of its proof. */
-  private static String describeBug(List<ProofPoint> proof) {
-    List<String> captions = proof.stream().map(ProofPoint::caption).toList();
-    List<String> lastTwo = captions.subList(Math.max(0, captions.size() - 2), captions.size());
-    return "The bug: " + String.join("; ", lastTwo) + ".";
   }
 
   private String describeSameBug(@Nullable Finding parentViolation) {

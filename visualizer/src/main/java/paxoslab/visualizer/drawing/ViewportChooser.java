@@ -225,7 +225,8 @@ final class ViewportChooser {
   }
 
   /**
-   * Returns the viewport of a what-if. Its lanes are never reordered, so that runs can be compared.
+   * Returns the viewport of a what-if. The order of its lanes doesn't depend on what is drawn, so
+   * that runs can be compared.
    */
   private Viewport whatIfView(DrawingOptions options, Box area, WhatIfLayout layout, BitSet drawn) {
     Viewport view =
@@ -233,7 +234,8 @@ final class ViewportChooser {
     // The outcome of a choice is always shown whole.
     double legibleZoom = layout.isManual() ? MIN_ZOOM_TO_FIT_RUN : MIN_ZOOM_TO_FIT_WHAT_IF;
     double minZoom = layout.isOutcome() ? 0 : legibleZoom;
-    view = zoomOutIfLegible(view, options, minZoom).inPlainOrder();
+    view = zoomOutIfLegible(view, options, minZoom);
+    view = view.ribbon() > 0 ? view.inPlainOrder() : view;
     if (layout.chosenSend() < 0) {
       return withoutIdleClients(view, /* shown= */ null);
     }

@@ -48,6 +48,11 @@ public record LaneOrder(List<Integer> ranks, List<Integer> hosts) {
     return timeline.cached(LaneOrder.class, () -> compute(timeline));
   }
 
+  /** Gives a what-if's run the order of the run that it departs from, before it is drawn. */
+  public static void inherit(Timeline branch, Timeline parent) {
+    branch.cached(LaneOrder.class, () -> of(parent));
+  }
+
   private static LaneOrder compute(Timeline timeline) {
     int laneCount = timeline.laneNames().size();
     int violation =

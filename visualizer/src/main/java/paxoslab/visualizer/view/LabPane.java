@@ -2,6 +2,7 @@ package paxoslab.visualizer.view;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -25,6 +26,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.run.OpenRun;
@@ -292,6 +294,12 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
   @Override
   public void goTo(int index) {
     player.goTo(index);
+  }
+
+  @Override
+  public List<Integer> eventsOfStep() {
+    StepCursor cursor = player.cursor();
+    return cursor.isOnStep() && !cursor.steps().isLecture() ? cursor.current().events() : List.of();
   }
 
   @Override

@@ -36,15 +36,25 @@ public final class Runs {
 
   /** Runs a test with its first seed. */
   public static Trace of(String lesson, Solution solution) {
-    return of(lesson, solution, 1);
+return of(lesson, solution, 1);
   }
 
   public static Trace of(String lesson, Solution solution, long seed) {
-    LessonMethod method =
-        Part.all().stream().filter(l -> l.id().equals(lesson)).findFirst().orElseThrow();
     try (CarrierPool pool = new CarrierPool()) {
-      return new LessonRunner(solution, pool).run(method, seed).trace();
+      return new LessonRunner(solution, pool).run(method(lesson), seed).trace();
     }
+  }
+
+  /** The shortest form of a test's failing run, which a report opens. */
+  public static Trace shortened(String lesson, Solution solution) {
+    try (CarrierPool pool = new CarrierPool()) {
+      LessonRunner runner = new LessonRunner(solution, pool);
+      return runner.shrink(method(lesson), runner.run(method(lesson), 1)).trace();
+    }
+  }
+
+  private static LessonMethod method(String lesson) {
+    return Part.all().stream().filter(l -> l.id().equals(lesson)).findFirst().orElseThrow();
   }
 
   /** The changes that are possible after the step that contains an event. */

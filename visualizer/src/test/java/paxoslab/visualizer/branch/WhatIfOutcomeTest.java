@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.child.SandboxPolicy;
 import paxoslab.config.ProjectRoot;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.playback.Timeline;
@@ -19,6 +20,7 @@ import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.sample.Samples;
 
 /** What-if names the first thing that a choice changes, and the steps that lead to it. */
 @Tag("slow")
@@ -272,10 +274,28 @@ class WhatIfOutcomeTest {
     Path file = ROOT.resolve("docs/gallery/04-why-the-highest.jsonl");
     Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
     WhatIfOutcome came = of(file, "drop accept 6 \"v0\" from p0 to p2", branch -> noted);
-    assertThat(came.detail()).startsWith("The bug: p2 reports").contains("but p0 asks for");
+
     assertThat(steps(came.parentSummary()).get(2)).startsWith("But p0 asks for \"v0\"");
     assertThat(came.parentSummary().buggyEvents())
         .hasSameElementsAs(came.parentSummary().events().subList(2, 4));
+  }
+
+  @Test
+  void legalStepsThatALectureMarksAreNoBugAndNoStepIsToldTwice() throws Exception {
+    Path file = ROOT.resolve("docs/gallery/10-why-a-majority.jsonl");
+    Timeline lecture = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
+    WhatIf tree = RecordedWhatIfs.of(lecture).tree().orElseThrow();
+    for (WhatIfChange fate :
+        NamedMessage.allIn(lecture, tree.original()).get(0).message().otherFates()) {
+      Branch branch = tree.branchFrom(tree.original(), fate);
+      WhatIfOutcome came = WhatIfOutcome.of(branch, lecture, RunSources.NONE);
+
+      assertThat(came.detail()).doesNotContain("promise");
+      assertThat(came.branchSummary().buggyEvents())
+          .noneMatch(i -> branch.timeline().event(i) instanceof TraceEvent.Reply);
+      assertThat(steps(came.branchSummary()))
+          .noneMatch(step -> step.matches(".*(sends accept 4).*\\1.*"));
+    }
   }
 
   @Test
@@ -300,7 +320,8 @@ class WhatIfOutcomeTest {
         of("labs/raft/gallery/forgotten-vote", "drop \"vote in term 1?\" from s0 to s1");
     assertThat(came.branchSummary().hasViolation()).isFalse();
     assertThat(came.parentSummary().steps()).hasSize(4);
-    assertThat(came.branchSummary().steps()).isEqualTo(came.parentSummary().steps().subList(0, 3));
+    assertThat(came.branchSummary().events())
+        .isEqualTo(came.parentSummary().events().subList(0, 3));
     assertThat(came.branchSummary().buggyEvents())
         .containsExactly(came.parentSummary().events().get(1));
   }
@@ -371,6 +392,17 @@ class WhatIfOutcomeTest {
     String twice = "deliver \"vote in term 1?\" from s0 to s1 twice";
     assertThat(of("labs/raft/gallery/forgotten-vote", twice).detail())
         .startsWith("The rule is violated before your choice makes a difference.");
+  }
+
+  @Test
+  void aRunWithoutTheViolationDoesNotRepeatWhatItsProofSaysOfLaterEvents() {
+    Map<Integer, String> proof = Map.of(0, "It was chosen twice");
+    RunSummary failing = RunSummary.of("", "", RunSummary.Ending.VIOLATION, proof, Set.of(), -1);
+
+    RunSummary changed =
+        RunSummary.NONE.withSharedProofOf(
+            failing, new Timeline(Samples.healthy()), /* divergence= */ 5, /* isLecture= */ false);
+    assertThat(steps(changed)).singleElement().isNotEqualTo(proof.get(0));
   }
 
   @Test

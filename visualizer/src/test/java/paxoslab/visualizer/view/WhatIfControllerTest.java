@@ -25,8 +25,12 @@ import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.drawing.DiagramLayout;
 import paxoslab.visualizer.gallery.GalleryRuns;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.Samples;
+import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.whatif.WhatIfController;
 
 /** Tests entering a what-if, choosing a message's fate, viewing the outcome and leaving. */
@@ -101,6 +105,52 @@ class WhatIfControllerTest {
     }
     assertThat(whatIf(pane).heading()).isEqualTo("What happens to prepare 3 from p0 to p1?");
     assertThat(pane.notice.label.getText()).isEqualTo("There is no earlier message.");
+  }
+
+  private LabPane showing(Trace trace, Solution solution) throws Exception {
+    LabPane pane = pane(run -> WhatIf.of(run, solution));
+    Toolkit.onScreen(() -> Toolkit.show(pane, trace));
+    return pane;
+  }
+
+  @Test
+  void aWhatIfAsksAboutTheReplyThatTheSlideLoses() throws Exception {
+    LabPane pane = showing(Runs.of("M01", REFERENCE), REFERENCE);
+    Timeline run = pane.run().timeline();
+    Arrow reply =
+        run.arrows().stream()
+            .filter(arrow -> arrow.isLost() && run.isClient(arrow.to()))
+            .findFirst()
+            .orElseThrow();
+    Toolkit.onScreen(
+        () -> pane.player.goToStep(pane.player.cursor().steps().firstStepFrom(reply.end())));
+    press(pane, KeyCode.W);
+
+    assertThat(whatIf(pane).heading()).contains("reply", "to " + run.laneName(reply.to()));
+  }
+
+  @Test
+  void withoutAnEarlierMessageAWhatIfAsksAboutTheNextAndKeepsTheOrderOfTheLanes() throws Exception {
+    Solution buggy = Runs.faulty("proposer-counts-earlier-promises");
+    LabPane pane = showing(Runs.shortened("A03", buggy), buggy);
+    press(pane, KeyCode.HOME);
+    boolean isP0OnTop = isP0OnTop(pane, pane.screens.desk.diagram);
+    press(pane, KeyCode.W);
+
+    assertThat(whatIf(pane).heading()).contains("prepare 4");
+    assertThat(isP0OnTop(pane, whatIf(pane).lower())).isEqualTo(isP0OnTop);
+    press(pane, KeyCode.DIGIT2);
+    assertThat(isP0OnTop(pane, whatIf(pane).lower())).isEqualTo(isP0OnTop);
+  }
+
+  private static boolean isP0OnTop(LabPane pane, LanesView lanes) throws Exception {
+    CompletableFuture<DiagramLayout> layout = new CompletableFuture<>();
+    Toolkit.onScreen(
+        () -> {
+          Toolkit.layout(pane);
+          layout.complete(lanes.diagram().layOut(lanes.frame(), pane.index(), lanes.content()));
+        });
+    return layout.join().y(0).orElseThrow() < layout.join().y(1).orElseThrow();
   }
 
   /** The gallery's third run has notes, which explain its violation and number the evidence. */

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.view.whatif;
 
 import static paxoslab.visualizer.view.widgets.MoveDirection.BACKWARDS;
+import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
 
 import java.util.Collections;
 import java.util.Comparator;
@@ -177,11 +178,35 @@ final class QuestionPicker {
         && !run.isClient(message.to());
   }
 
+  /**
+   * Picks one of the messages of a step of a replay, preferably a lost one, as of its send. Empty
+   * if it is too late to prevent the violation.
+   */
+  Optional<InFlightMessage> messageOfStep(List<Integer> events, int index) {
+    if (branch.isPrerecorded() || index >= pointOfNoReturn(/* atLectureStop= */ false)) {
+      return Optional.empty();
+    }
+    return events.stream()
+        .filter(event -> event < run.size())
+        .flatMap(event -> run.arrows().at(event).stream())
+        .distinct()
+        .limit(MAX_SEARCHED_STEPS)
+        .flatMap(
+            arrow ->
+                branch.optionsAt(arrow.start()).waiting().stream()
+                    .filter(message -> sendIndex(message) == arrow.start()))
+        .max(Comparator.comparing(this::isLost).thenComparing(recordedRunPreference()));
+  }
+
+  private boolean isLost(InFlightMessage message) {
+    return run.arrows().leaving(sendIndex(message)).anyMatch(Arrow::isLost);
+  }
+
   // ---- picking a choice point ----
 
   /**
-   * Searches backwards from an event for the choice point at which to start a what-if. Returns
-   * {@code index} if there is none.
+   * Searches backwards from an event for the choice point at which to start a what-if. If there is
+   * none, takes the next one, or else {@code index}.
    *
    * @param atLectureStop true if a lecture's slide is shown at that event
    */
@@ -211,6 +236,7 @@ final class QuestionPicker {
             .or(() -> findChoicePoint(start, BACKWARDS, message -> isInInstanceOf(index, message)))
             .or(() -> findChoicePoint(start, BACKWARDS, message -> true))
             .or(() -> choicePoints(start, BACKWARDS).findFirst())
+            .or(() -> nextSend(start, FORWARDS, message -> true))
             .orElse(index);
 
     // At a violation or on a slide, the user hasn't navigated to any particular message. So prefer
@@ -269,7 +295,23 @@ final class QuestionPicker {
     }
     Predicate<InFlightMessage> isAnother = message -> message.sendId() != currentMessageId;
     return findChoicePoint(start, direction, isAnother.and(this::isBetweenLogServers))
-        .or(() -> findChoicePoint(start, direction, isAnother));
+        .or(() -> findChoicePoint(start, direction, isAnother))
+        .or(() -> nextSend(start, direction, isAnother));
+  }
+
+  /** The nearest other step, however far away, that sends a message and has a suitable question. */
+  private Optional<Integer> nextSend(
+      int start, MoveDirection direction, Predicate<InFlightMessage> condition) {
+    return Stream.iterate(start, i -> i >= 0 && i < run.size(), i -> i + direction.sign())
+        .filter(i -> run.column(i) != run.column(start))
+        .filter(i -> run.arrows().leaving(i).anyMatch(arrow -> !arrow.loopback()))
+        .map(run::lastOfStep)
+        .filter(
+            point -> {
+              List<InFlightMessage> waiting = branch.optionsAt(point).waiting();
+              return !waiting.isEmpty() && condition.test(bestMessage(waiting));
+            })
+        .findFirst();
   }
 
   /** Returns the nearest choice point whose best message meets the condition and matters. */

@@ -46,7 +46,7 @@ final class QuestionScreen {
       "Page Down shows what goes wrong, and then compares that with peers that keep the rule.";
   private static final String ARROW_KEYS_HINT =
       "The keys ← and → lead to earlier and later messages.";
-  private static final String NO_CHOICE_HINT = "Nothing can be chosen here. " + ARROW_KEYS_HINT;
+  private static final String NO_CHOICE_HINT = "No message can be changed here. " + ARROW_KEYS_HINT;
   private static final String CHOOSE_HINT =
       "Choose, and the same code runs on from here. " + ARROW_KEYS_HINT;
 

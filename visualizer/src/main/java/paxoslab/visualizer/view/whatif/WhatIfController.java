@@ -23,6 +23,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.DisabledRule;
+import paxoslab.visualizer.branch.InFlightMessage;
 import paxoslab.visualizer.branch.NamedMessage;
 import paxoslab.visualizer.branch.NoWhatIfException;
 import paxoslab.visualizer.branch.RecordedWhatIfs;
@@ -158,11 +159,7 @@ public final class WhatIfController {
       window.showMainScreen();
     } else if (session != null) {
       returnIndex = window.run().index();
-      show(
-          session,
-          session.shownBranch(),
-          session.isManual() ? returnIndex : choicePointNearPlayhead(session));
-      noteUnchangeableStall();
+      enter(session, returnIndex);
     } else if (window.showsRun() && runner.currentJob.isDone()) {
       openRecordedRun();
     }
@@ -219,21 +216,28 @@ public final class WhatIfController {
         original.isManual()
             ? List.of()
             : NamedMessage.allIn(window.recorded().timeline(), original);
-    WhatIfSession newSession = new WhatIfSession(tree, clusters, original, suggestedMessages);
-    show(
-        newSession,
-        original,
-        original.isManual() ? original.lastStep() : choicePointNearPlayhead(newSession));
     window.clearNotice();
-    noteUnchangeableStall();
+    enter(new WhatIfSession(tree, clusters, original, suggestedMessages), original.lastStep());
   }
 
-  private void noteUnchangeableStall() {
-    if (!isManual()) {
-      new QuestionPicker(session())
-          .stallNotice(window.run().index(), returnIndex)
-          .ifPresent(window::showNotice);
+  /**
+   * Shows a manual run at an event. A what-if asks about the current step's message, or one nearby.
+   */
+  private void enter(WhatIfSession target, int manualIndex) {
+    if (target.isManual()) {
+      show(target, target.shownBranch(), manualIndex);
+      return;
     }
+    QuestionPicker picker = new QuestionPicker(target);
+    Optional<InFlightMessage> ofStep = picker.messageOfStep(window.eventsOfStep(), returnIndex);
+    int choicePoint =
+        ofStep
+            .map(message -> message.fates().get(0).lastSharedEvent())
+            .orElseGet(() -> choicePointNearPlayhead(target));
+    show(target, target.shownBranch(), choicePoint);
+    ofStep.ifPresentOrElse(
+        prompt::askAbout,
+        () -> picker.stallNotice(choicePoint, returnIndex).ifPresent(window::showNotice));
   }
 
   private int choicePointNearPlayhead(WhatIfSession target) {

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.view.whatif;
 
+import java.util.List;
 import javafx.scene.Node;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.view.run.OpenRun;
@@ -14,6 +15,9 @@ public interface WhatIfHost {
 
   /** True if a run is open, and neither the start page nor the cluster view covers it. */
   boolean showsRun();
+
+  /** The events of the current step of a replay; none on a single event or in a lecture. */
+  List<Integer> eventsOfStep();
 
   /** True if a lecture stops at the current event. */
   boolean isAtLectureStop();
