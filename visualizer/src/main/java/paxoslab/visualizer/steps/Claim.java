@@ -25,7 +25,7 @@ public record Claim(Kind kind, List<Vote> votes, List<Integer> events) {
     ADOPTED,
     /** These acceptances are a majority. */
     MAJORITY,
-    /** These are all the acceptances, and no more are to come. */
+    /** Like {@link #GRANTED}, for acceptances that remain too few. */
     MINORITY,
     /** Replies arrive after the step of their votes. */
     ARRIVED,

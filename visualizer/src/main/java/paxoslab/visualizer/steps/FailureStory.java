@@ -99,7 +99,10 @@ final class FailureStory {
       if (actions.stream()
           .noneMatch(
               action ->
-                  action.index() >= point.index() && action.layer().events().get(point.index()))) {
+                  action.index() >= point.index()
+                      && (action.layer().events().get(point.index())
+                          || action.layer().votes().stream()
+                              .anyMatch(vote -> vote.index() == point.index())))) {
         Action event = Action.ofEvent(point.index(), run);
         actions.add(shows(event) ? event : Action.at(Action.Kind.EVENT, point.index(), run));
       }

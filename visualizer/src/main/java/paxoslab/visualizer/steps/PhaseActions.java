@@ -333,21 +333,16 @@ final class PhaseActions {
       }
     }
     if (!exchange.phase().isVoting()) {
-      return exchange.phase() == Phase.DECIDE
-          && !isPrompt(first, later)
-          && !due.subSet(first, later).isEmpty();
+      return exchange.phase() == Phase.DECIDE && !due.subSet(first, later).isEmpty();
     }
     int nextBallot = proposers.nextBallot(exchange.start());
-    if (first < nextBallot && nextBallot < later) {
+    if ((first < nextBallot && nextBallot < later)
+        || !votes.choices(run.matter().instance(exchange.start())).subMap(first, later).isEmpty()) {
       return true;
     }
     // The ballots of a quick duel overlap, and each is still one step.
     return !isPrompt(first, later)
         && (!isFirstBurst
-            || !votes
-                .choices(run.matter().instance(exchange.start()))
-                .subMap(first, later)
-                .isEmpty()
             || exchange.votes().stream()
                 .anyMatch(
                     vote ->
@@ -358,8 +353,9 @@ final class PhaseActions {
 
   /** True if a change happens on a lane, or cuts it off from an exchange's sender. */
   private boolean affects(int change, int lane, Exchange exchange) {
-    return run.lane(change) == lane
-        || run.cuts().stream()
+    return run.lane(change) >= 0
+        ? run.lane(change) == lane
+        : run.cuts().stream()
             .anyMatch(cut -> cut.start() == change && cut.parts(lane, exchange.sender()));
   }
 

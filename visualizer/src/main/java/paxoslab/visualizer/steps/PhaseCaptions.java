@@ -78,7 +78,7 @@ final class PhaseCaptions {
               : sender + " has " + count(voters.size()) + verdict(voters.size());
       case PROPOSED, ADOPTED -> proposal(claim.events().get(0), voters.size());
       case MAJORITY -> majority(claim.events().get(0), voters);
-      case MINORITY -> "that is no majority";
+      case MINORITY -> grant(claim, voters) + ", which is no majority";
       case ARRIVED ->
           "%s gets a late reply to %s from %s"
               .formatted(sender, name, names(arrows(claim).stream().map(Arrow::from).toList()));
@@ -156,7 +156,7 @@ final class PhaseCaptions {
     if (promises < proposers.needed(send)) {
       return ", and " + need();
     }
-    return promises >= votes.quorum() ? ", a majority" : "";
+    return promises >= votes.quorum() ? ", a majority" : ", enough with its own";
   }
 
   private String promiseCount(int promises) {

@@ -162,7 +162,8 @@ final class PhaseClaims {
     if (beginsWithCount) {
       claims.add(count);
     } else {
-      add(Kind.GRANTED, granted, List.of());
+      boolean fails = counts && since < 0 && grants.size() < proposers.needed(exchange.start());
+      add(fails ? Kind.MINORITY : Kind.GRANTED, granted, List.of());
     }
     if (dropped.isEmpty()) {
       add(Kind.REJECTED, cast(vote -> !vote.granted() && !vote.isCopy()), List.of());
@@ -190,11 +191,6 @@ final class PhaseClaims {
     }
     if (counts && !beginsWithCount && exchange.phase() == Phase.PREPARE) {
       claims.add(count);
-    } else if (counts
-        && since < 0
-        && exchange.phase() == Phase.ACCEPT
-        && grants.size() < proposers.needed(exchange.start())) {
-      add(Kind.MINORITY, List.copyOf(grants.values()), List.of());
     }
   }
 
@@ -206,12 +202,18 @@ final class PhaseClaims {
 
   /** True if no further vote of this exchange can reach the proposer. */
   private boolean isOver() {
-    return exchange.messages().stream()
-        .noneMatch(
-            message ->
-                !message.rejected()
-                    && !message.copy()
-                    && (message.end() < 0 || message.end() > end));
+    // A violation's diagram may omit a vote's reply.
+    return exchange.votes().stream()
+            .noneMatch(
+                vote ->
+                    vote.granted()
+                        && run.arrows().leaving(vote.index()).anyMatch(this::isAwaited)
+                        && !vote.inferred())
+        && exchange.messages().stream().noneMatch(this::isAwaited);
+  }
+
+  private boolean isAwaited(Arrow message) {
+    return !message.rejected() && !message.copy() && (message.end() < 0 || message.end() > end);
   }
 
   /** The table has each acceptor's latest vote, so a caption about an earlier one must say so. */

@@ -12,19 +12,20 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.Operations;
 
 /**
  * The steps of a run without lecture notes, which are derived from its events. They are numbered as
@@ -168,9 +169,14 @@ final class ReplaySteps implements Steps {
 
   /** At a client's call, a proof sums up the whole operation, which the verdict may tell. */
   private ProofPoint withoutHindsight(ProofPoint point) {
-    return run.event(point.index()) instanceof TraceEvent.Call call && call.isStores()
-        ? new ProofPoint(point.number(), point.index(), new Captions(run).clause(point.index()))
-        : point;
+    return Operations.of(run)
+        .at(point.index())
+        .filter(operation -> operation.call() == point.index())
+        .map(
+            operation ->
+                run.laneName(operation.client()) + " calls " + operation.text(Wording.LABEL_VALUE))
+        .map(call -> new ProofPoint(point.number(), point.index(), call))
+        .orElse(point);
   }
 
   private Step openingStep() {

@@ -132,7 +132,10 @@ final class BoxAudit {
                         && frame.height() < 2 * place.height());
     require(
         !isFramed
-            || (request instanceof AcceptArgs && !isStruck && mayHaveMajority(request, reply.to())),
+            || (request instanceof AcceptArgs
+                && !isStruck
+                && index <= last
+                && mayHaveMajority(request, reply.to())),
         "is framed without a majority",
         index);
   }

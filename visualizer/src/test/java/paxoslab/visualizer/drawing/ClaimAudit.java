@@ -97,7 +97,7 @@ final class ClaimAudit {
           case MAJORITY ->
               lanes.containsAll(voters(send, TraceEvent.Reply.class)) && 2 * lanes.size() > peers;
           case MINORITY ->
-              lanes.containsAll(voters(send, TraceEvent.Reply.class)) && 2 * lanes.size() <= peers;
+              2 * Math.max(lanes.size(), voters(send, TraceEvent.Reply.class).size()) <= peers;
           case ADOPTED -> claim.votes().get(0).value().equals(run.matter().value(now));
           case REJECTED -> claim.votes().stream().noneMatch(Vote::granted);
           case GRANTED -> claim.votes().stream().allMatch(Vote::granted);
@@ -153,6 +153,7 @@ final class ClaimAudit {
     boolean isPast =
         kind == Claim.Kind.ADOPTED
             || (kind != Claim.Kind.GRANTED
+                && kind != Claim.Kind.MINORITY
                 && (lastCrash(lane) > vote.place() || isForgotten(lane)));
     boolean isOvertaken =
         kind != Claim.Kind.OVERTAKEN
@@ -230,6 +231,29 @@ final class ClaimAudit {
 
   private NodeState.Cell cell(int lane) {
     return Protocol.of(run).logCell(now, lane, instance);
+  }
+
+  /** In a store's own replay, an instance's step has its learner, and each proposer only once. */
+  List<String> storeProblems() {
+    List<Integer> points = diagram.current().points();
+    if (Acceptors.of(run).instance(now) >= 0
+        && !(run.event(now) instanceof TraceEvent.Call)
+        && points.contains(now)) {
+      int lane = run.lane(now);
+      checkEvent(Claim.Kind.LEARNED, now);
+      require(
+          cell(lane).decided()
+              && !Protocol.of(run).logCell(run.firstOfStep(now) - 1, lane, instance).decided(),
+          "doesn't learn at this moment in the log",
+          lane);
+      List<Integer> proposers =
+          points.stream()
+              .filter(index -> run.event(index) instanceof TraceEvent.Call)
+              .map(run::lane)
+              .toList();
+      require(proposers.size() == Set.copyOf(proposers).size(), "has a repeated start", lane);
+    }
+    return problems;
   }
 
   /** The lane, the table and the log agree on what is learned, and on the votes up to a gap. */

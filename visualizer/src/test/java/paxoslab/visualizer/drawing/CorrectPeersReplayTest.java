@@ -90,7 +90,9 @@ class CorrectPeersReplayTest {
       }
     }
     Solution solution = SolutionFinder.find(sources.toString(), ROOT);
-    randomRuns(style, solution, List.of("M08", "N06", "N12")).forEach(run -> check(run.unfolded()));
+    randomRuns(style, solution, List.of("M08", "N06", "N12"))
+        .flatMap(run -> Stream.of(run, run.unfolded()))
+        .forEach(CorrectPeersReplayTest::check);
   }
 
   private static Stream<Timeline> randomRuns(String style, Solution solution, List<String> tests) {
@@ -114,10 +116,14 @@ class CorrectPeersReplayTest {
           "%s, seed %d, step %d: %s"
               .formatted(run.title(), run.trace().header().seed(), number, step.text().sentence());
       DiagramLayout layout = diagram.layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
-      assertThat(new LaneAudit(layout).problems()).as(where).isEmpty();
       ClaimAudit claims = new ClaimAudit(run, step, layout);
-      assertThat(claims.problems()).as(where).isEmpty();
-      assertThat(claims.unshownLosses(steps)).as(where).isEmpty();
+      if (run.isPaxosAlone()) {
+        assertThat(new LaneAudit(layout).problems()).as(where).isEmpty();
+        assertThat(claims.problems()).as(where).isEmpty();
+        assertThat(claims.unshownLosses(steps)).as(where).isEmpty();
+      } else {
+        assertThat(claims.storeProblems()).as(where).isEmpty();
+      }
     }
   }
 

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareArgs;
+import paxoslab.api.PrepareReply;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Finding;
@@ -161,5 +163,66 @@ class StepsTest {
     }
 
     assertThat(messages(new Timeline(b.build()))).hasSize(2).allMatch(arrows -> arrows.size() < 10);
+  }
+
+  private static List<List<Claim.Kind>> claims(TraceBuilder trace) {
+    return list(Steps.all(new Timeline(trace.build()), RunSources.NONE)).stream()
+        .map(step -> step.claims().stream().map(Claim::kind).toList())
+        .filter(kinds -> !kinds.isEmpty())
+        .toList();
+  }
+
+  private static int promise(TraceBuilder b, int proposer, int acceptor, int ballot) {
+    int prepare = b.send(proposer, acceptor, new PrepareArgs(0, ballot), TraceEvent.NONE);
+    return b.reply(b.after(1_000).deliver(prepare), new PrepareReply(true, ballot, -1, null));
+  }
+
+  @Test
+  void aPromiseIsToldBeforeItsRivalAndItsLossWhenThatHappens() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    int reply = promise(b, 0, 1, 3);
+    promise(b.after(100_000), 2, 1, 5);
+    b.after(100_000).drop(reply, TraceEvent.Why.PARTITION);
+
+    assertThat(claims(b))
+        .containsExactly(
+            List.of(Claim.Kind.GRANTED),
+            List.of(Claim.Kind.GRANTED),
+            List.of(Claim.Kind.DROPPED, Claim.Kind.COUNTED, Claim.Kind.OVERTAKEN));
+  }
+
+  @Test
+  void aCrashedProposersPromisesAreLostAndNotCounted() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    int reply = promise(b, 0, 1, 3);
+    b.kill(0);
+    b.after(1_000).drop(reply, TraceEvent.Why.DEAD);
+
+    assertThat(claims(b)).containsExactly(List.of(Claim.Kind.GRANTED), List.of(Claim.Kind.DROPPED));
+  }
+
+  @Test
+  void onlyAPeersFirstStartIsAProposal() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    List<Integer> starts = new ArrayList<>(List.of(b.start(0, 0, "x"), b.start(0, 0, "y")));
+    b.chosen(1, 0, "x", TraceEvent.NONE);
+    starts.add(b.start(1, 0, "z"));
+    Timeline run = new Timeline(b.build());
+
+    assertThat(starts)
+        .map(start -> NodeActions.start(start, run))
+        .containsExactly(
+            NodeActions.Start.FIRST, NodeActions.Start.REPEATED, NodeActions.Start.ALREADY_LEARNED);
+  }
+
+  @Test
+  void theFirstStepOfARepeatedWriteDoesNotTellItsEnding() throws IOException {
+    Timeline run = recorded("visualizer/src/test/resources/logs/M01-1.jsonl.gz");
+    List<Step> story = list(Steps.of(run, LectureStops.NONE, RunSources.NONE));
+    ProofPoint call = story.get(story.size() - 1).text().boxes().get(0);
+
+    assertThat(
+            story.stream().flatMap(step -> step.text().boxes().stream()).findFirst().orElseThrow())
+        .matches(card -> card.index() == call.index() && !card.caption().equals(call.caption()));
   }
 }
