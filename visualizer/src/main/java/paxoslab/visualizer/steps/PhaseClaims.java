@@ -98,10 +98,6 @@ final class PhaseClaims {
         .filter(message -> message.kind() == Arrow.Kind.REQUEST && !message.loopback());
   }
 
-  private Stream<Arrow> positiveReplies() {
-    return exchange.messages().stream().filter(reply -> Messages.isYes(run.carries(reply.start())));
-  }
-
   private List<Integer> ends(Stream<Arrow> messages) {
     return messages.map(Arrow::end).filter(this::isTold).toList();
   }
@@ -146,8 +142,16 @@ final class PhaseClaims {
 
   private void addVotes() {
     List<Vote> granted = cast(vote -> vote.granted() && !vote.isCopy());
+    // The reply to a duplicate may have brought the same vote.
+    List<Integer> heard =
+        proposers.received(exchange.start(), end).stream().map(Arrow::from).toList();
     List<Arrow> dropped =
-        positiveReplies().filter(reply -> !reply.isHeard() && isTold(reply.end())).toList();
+        exchange.messages().stream()
+            .filter(
+                reply ->
+                    Messages.isYes(run.carries(reply.start())) && !heard.contains(reply.from()))
+            .filter(reply -> !reply.isHeard() && isTold(reply.end()))
+            .toList();
     boolean hasCrashed =
         IntStream.rangeClosed(exchange.start(), end)
             .anyMatch(

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -103,8 +104,9 @@ final class ClaimAudit {
           case GRANTED -> claim.votes().stream().allMatch(Vote::granted);
           case STRANDED -> run.faultsAfter(now).isDown(run.lane(send));
           case DROPPED, MISSED ->
-              claim.events().stream()
-                  .allMatch(index -> run.event(index) instanceof TraceEvent.Drop);
+              Collections.disjoint(lanes, voters(send, TraceEvent.DeliverReply.class))
+                  && claim.events().stream()
+                      .allMatch(index -> run.event(index) instanceof TraceEvent.Drop);
           case LEARNED ->
               !passes
                   || claim.events().stream()
