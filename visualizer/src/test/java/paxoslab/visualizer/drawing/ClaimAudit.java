@@ -50,7 +50,7 @@ final class ClaimAudit {
     this.step = step;
     this.layout = layout;
     this.diagram = (Content.Stepwise) step.diagram();
-    this.passes = run.trace().findings().isEmpty();
+    this.passes = run.trace().failure().isEmpty();
     this.instance = diagram.instance();
     this.now = step.shown();
   }

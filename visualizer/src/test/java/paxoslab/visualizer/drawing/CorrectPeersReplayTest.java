@@ -25,7 +25,6 @@ import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.image.ImagePainter;
-import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Vote;
@@ -106,12 +105,15 @@ class CorrectPeersReplayTest {
 
   /** Reads the slides at even distances. */
   private static void check(Timeline run) {
-    Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
+    Steps steps = Steps.all(run, RunSources.NONE);
     Diagram diagram = new Diagram(run, ImagePainter.measure());
-    assertThat(run.trace().findings()).isEmpty();
+    assertThat(run.trace().failure()).isEmpty();
     assertThat(steps.size()).isGreaterThan(1);
     for (int number = 1; number < steps.size(); number += 1 + steps.size() / SCREENS) {
       Step step = steps.get(number);
+      if (step.text().violation() != null) {
+        break; // A correct solution may get a warning, which follows the replay.
+      }
       String where =
           "%s, seed %d, step %d: %s"
               .formatted(run.title(), run.trace().header().seed(), number, step.text().sentence());
