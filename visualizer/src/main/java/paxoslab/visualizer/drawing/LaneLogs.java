@@ -117,11 +117,17 @@ final class LaneLogs extends DiagramPainter {
           .ifPresent(this::drawViolationFrame);
     }
     LogTerms terms = protocol.logTerms().orElseThrow();
-    if (cells.drawnSymbols().contains(LogCells.Symbol.DECIDED)) {
-      addToLegend("filled: " + terms.finalLabel());
-    }
-    if (cells.drawnSymbols().contains(LogCells.Symbol.BARE_EPOCH)) {
-      addToLegend("number: " + terms.epochName());
+    for (LogCells.Symbol symbol : cells.drawnSymbols()) {
+      // Only a store's diagram has no messages that show what an outline means.
+      if (symbol != LogCells.Symbol.TENTATIVE || isOnlyColumn(timeline)) {
+        addToLegend(
+            switch (symbol) {
+              case TENTATIVE -> "outlined: " + terms.tentativeLabel();
+              case DECIDED -> "filled: " + terms.finalLabel();
+              case FORGOTTEN -> "grey: forgotten";
+              case BARE_EPOCH -> "number: " + terms.epochName();
+            });
+      }
     }
     if (table.positions().stream()
         .anyMatch(position -> protocol.logCell(index, lane, position).equals(Cell.UNKNOWN))) {

@@ -2,7 +2,6 @@ package paxoslab.visualizer.drawing.logs;
 
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -43,18 +42,27 @@ public final class LogCells {
   public enum Symbol {
     TENTATIVE,
     DECIDED,
+    /** A forgotten operation in a cell that is too low to say so. */
+    FORGOTTEN,
     BARE_EPOCH
   }
 
   final Timeline run;
   final Sketch sketch;
   final LogTerms terms;
+  // The widest of the run's sample cells, without and with its epoch.
+  private final double widestText;
+  private final double widestWithEpoch;
+
   private final Set<Symbol> drawn = EnumSet.noneOf(Symbol.class);
 
   public LogCells(Timeline run, Sketch sketch) {
     this.run = run;
     this.sketch = sketch;
     this.terms = Protocol.of(run).logTerms().orElseThrow();
+    Set<Cell> samples = Protocol.of(run).sampleCells();
+    this.widestText = samples.stream().mapToDouble(this::textWidth).max().orElse(0);
+    this.widestWithEpoch = samples.stream().mapToDouble(this::wholeWidth).max().orElse(0);
   }
 
   public Set<Symbol> drawnSymbols() {
@@ -63,30 +71,31 @@ public final class LogCells {
 
   /** The width of a column in rows of this height. It is the same at every event of a run. */
   public double columnWidth(double rowHeight) {
-    return widestCell(
-        rowHeight, cell -> cell.epoch() < 0 ? 0 : width(shortEpoch(cell)) + sketch.px(2));
+    return padded(widestWithEpoch, rowHeight);
   }
 
   /** The width of a column whose longest texts leave no room for their epochs. */
   public double narrowColumnWidth(double rowHeight) {
-    return widestCell(rowHeight, cell -> 0);
+    return padded(widestText, rowHeight);
   }
 
-  private double widestCell(double rowHeight, ToDoubleFunction<Cell> epochWidth) {
-    double widest = 0;
-    for (Cell cell : Protocol.of(run).sampleCells()) {
-      double textWidth =
-          hasTwoLines(cell, rowHeight)
-              ? Math.max(width(cell.label()), width(cell.request()))
-              : width(oneLine(cell));
-
-      widest =
-          Math.max(
-              widest,
-              Math.min(sketch.px(MAX_TEXT_WIDTH), textWidth) + epochWidth.applyAsDouble(cell));
-    }
+  private double padded(double widest, double rowHeight) {
     return Math.max(
         widest + sketch.px(2 * PADDING + 1), Math.min(sketch.px(MIN_WIDTH), 1.5 * rowHeight));
+  }
+
+  /** The width that a cell needs for its text. */
+  double neededWidth(Cell cell) {
+    return textWidth(cell) + sketch.px(2 * PADDING);
+  }
+
+  private double textWidth(Cell cell) {
+    double text = width(cell.equals(Cell.FORGOTTEN) ? FORGOTTEN : cell.label());
+    return Math.min(sketch.px(MAX_TEXT_WIDTH), Math.max(text, width(cell.request())));
+  }
+
+  private double wholeWidth(Cell cell) {
+    return textWidth(cell) + (cell.epoch() < 0 ? 0 : width(shortEpoch(cell)) + sketch.px(2));
   }
 
   /** The width that a column needs in addition, to show "term 2" instead of a bare "2". */
@@ -101,14 +110,6 @@ public final class LogCells {
 
   private double width(String text) {
     return sketch.width(text, font(/* bold= */ true));
-  }
-
-  private boolean hasTwoLines(Cell cell, double rowHeight) {
-    return !cell.request().isEmpty() && rowHeight >= sketch.px(MIN_TWO_LINE_HEIGHT);
-  }
-
-  private static String oneLine(Cell cell) {
-    return cell.status() == Cell.Status.FORGOTTEN ? FORGOTTEN : cell.labelWithRequest();
   }
 
   private static String shortEpoch(Cell cell) {
@@ -149,42 +150,62 @@ public final class LogCells {
 
   /** Writes the epoch at the right of a cell, and the text in the remaining space. */
   private void drawText(Cell cell, Box place, int ink) {
-    boolean bold = cell.status() != Cell.Status.FORGOTTEN;
-    Font small = new Font(Math.min(font(bold).size(), Math.ceil(0.9 * place.height())), bold);
-    Font plain = new Font(small.size(), /* bold= */ false);
-    double y = place.y() + place.height() / 2;
+    boolean forgotten = cell.status() == Cell.Status.FORGOTTEN;
+    Font font = smallFont(place, /* bold= */ !forgotten);
     double left = place.x() + sketch.px(PADDING);
-    double right = place.right() - sketch.px(PADDING);
-    if (cell.epoch() >= 0) {
-      if (place.width() >= columnWidth(place.height()) + epochNameWidth()) {
-        right -= writeBefore(right, y, String.valueOf(cell.epoch()), small, ink) + sketch.px(1);
-        right -= writeBefore(right, y, terms.epochName(), plain, ink);
-      } else if (width(cell.label() + shortEpoch(cell)) + sketch.px(2) <= right - left
-          || place.width() >= columnWidth(place.height())) {
-        right -= writeBefore(right, y, shortEpoch(cell), plain, ink);
-        drawn.add(Symbol.BARE_EPOCH);
-      }
-    }
-    Point centre = new Point((left + right) / 2, y);
+    double right =
+        cell.epoch() < 0 ? place.right() - sketch.px(PADDING) : drawEpoch(cell, place, ink);
+    Point centre = new Point((left + right) / 2, place.y() + place.height() / 2);
     double room = right - left;
-    if (!hasTwoLines(cell, place.height())) {
-      double size =
-          bold && cell.request().isEmpty() ? Math.min(sketch.px(21), 0.55 * place.height()) : 0;
-      write(oneLine(cell), centre, room, enlarged(small, size, oneLine(cell), room), ink);
-      return;
+    if (cell.request().isEmpty()) {
+      String text = forgotten ? FORGOTTEN : cell.label();
+      write(
+          text, centre, room, forgotten ? font : enlarged(font, largeSize(place), text, room), ink);
+    } else if (place.height() < sketch.px(MIN_TWO_LINE_HEIGHT)) {
+      boolean fits = sketch.width(cell.labelWithRequest(), font) <= room;
+      write(fits ? cell.labelWithRequest() : cell.label(), centre, room, font, ink);
+      if (forgotten) {
+        drawn.add(Symbol.FORGOTTEN);
+      }
+    } else {
+      Font plain = smallFont(place, /* bold= */ false);
+      String note = cell.request() + (forgotten ? ", " + FORGOTTEN : "");
+      if (forgotten && sketch.width(note, plain) > room) {
+        note = FORGOTTEN;
+      }
+      Font first = enlarged(font, Math.min(sketch.px(18), place.height() / 3), cell.label(), room);
+      Font second = enlarged(plain, first.size(), note, room);
+      write(cell.label(), centre.plus(0, -second.size() / 2 - 0.5), room, first, ink);
+      write(note, centre.plus(0, first.size() / 2), room, second, ink);
     }
-    String request = cell.request();
-    if (!bold) {
-      request =
-          sketch.width(request + ", " + FORGOTTEN, plain) <= room
-              ? request + ", " + FORGOTTEN
-              : FORGOTTEN;
+  }
+
+  /** Writes as much of "term 2" as fits, and returns the x coordinate at which it begins. */
+  private double drawEpoch(Cell cell, Box place, int ink) {
+    Font plain = smallFont(place, /* bold= */ false);
+    double y = place.y() + place.height() / 2;
+    double right = place.right() - sketch.px(PADDING);
+    double spare = place.width() - columnWidth(place.height()) - epochNameWidth();
+    if (spare >= 0) {
+      String number = String.valueOf(cell.epoch());
+      Font font = enlarged(smallFont(place, /* bold= */ true), largeSize(place), number, spare);
+      right -= Math.min(sketch.px(3), spare / 2);
+      right -= writeBefore(right, y, number, font, ink) + sketch.px(1);
+      double sameBaseline = y + 0.36 * (font.size() - plain.size());
+      return right - writeBefore(right, sameBaseline, terms.epochName(), plain, ink);
+    } else if (wholeWidth(cell) + sketch.px(2 * PADDING) > place.width()) {
+      return right;
     }
-    double size = Math.min(sketch.px(18), place.height() / 3);
-    Font first = enlarged(small, size, cell.label(), room);
-    Font second = enlarged(plain, first.size(), request, room);
-    write(cell.label(), centre.plus(0, -second.size() * 0.5 - 0.5), room, first, ink);
-    write(request, centre.plus(0, first.size() * 0.5 - 0.4), room, second, ink);
+    drawn.add(Symbol.BARE_EPOCH);
+    return right - writeBefore(right, y, shortEpoch(cell), plain, ink);
+  }
+
+  private Font smallFont(Box place, boolean bold) {
+    return new Font(Math.min(font(bold).size(), Math.ceil(0.9 * place.height())), bold);
+  }
+
+  private double largeSize(Box place) {
+    return Math.min(sketch.px(21), 0.55 * place.height());
   }
 
   /** A font of a greater size if the text still fits, and otherwise the font itself. */

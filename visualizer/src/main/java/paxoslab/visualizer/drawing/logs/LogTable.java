@@ -15,6 +15,7 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
+import paxoslab.visualizer.playback.protocol.NodeState.Cell;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
@@ -72,7 +73,10 @@ public final class LogTable {
     for (; count > 1; count--) {
       LogTable table = new LogTable(cells, index, choose(named, length, count), length, row);
       // Epochs give way to a whole log, and texts to a named position.
-      double needed = count == length || count == maxColumns ? narrow : preferred;
+      double needed =
+          Math.max(
+              table.widestText(servers),
+              count == length || count == maxColumns ? narrow : preferred);
       if (table.cellWidth + 0.5 >= (count <= named.size() ? MIN_SHRINK * narrow : needed)) {
         return table;
       }
@@ -130,6 +134,16 @@ public final class LogTable {
     }
   }
 
+  /** The run's usual width may be too little for some late entries. */
+  private double widestText(List<Integer> servers) {
+    return servers.stream()
+        .flatMap(lane -> positions().stream().map(at -> protocol.logCell(index, lane, at)))
+        .filter(cell -> !cell.isEmpty() && cell.status() != Cell.Status.SNAPSHOT)
+        .mapToDouble(cells::neededWidth)
+        .max()
+        .orElse(0);
+  }
+
   public NavigableSet<Integer> positions() {
     return columns.navigableKeySet();
   }
@@ -176,7 +190,9 @@ public final class LogTable {
     Font font = cells.font(/* bold= */ false);
     int first = cells.terms.firstPosition();
     String name = cells.terms.positionName() + " ";
-    if (sketch.width(name + (columns.lastKey() + first), font) + reserved + sketch.px(6)
+    if (sketch.width(name + (columns.lastKey() + first), font)
+            + reserved
+            + sketch.px(reserved > 0 ? 4 : 10)
         > cellWidth) {
       name = "#";
     }

@@ -56,7 +56,9 @@ final class PeerLogs {
       if (value == null) {
         continue;
       }
-      values.add(value);
+      if (samples.size() < MAX_SAMPLES && values.add(value)) {
+        samples.add(cellOf(value, SAMPLE_BALLOT, Cell.Status.TENTATIVE));
+      }
       Optional<Group> group = run.group(run.lane(index));
       boolean isOnlyStarted = PaxosProtocol.isStart(run.event(index));
       if (!isOnlyStarted
@@ -74,10 +76,11 @@ final class PeerLogs {
         }
       }
     }
-    // The latest operations have the longest numbers.
-    values.stream()
-        .skip(Math.max(0, values.size() - MAX_SAMPLES))
-        .forEach(value -> samples.add(cellOf(value, SAMPLE_BALLOT, Cell.Status.TENTATIVE)));
+
+    // A store's other values, such as no-ops, are long and tell little.
+    if (samples.stream().anyMatch(cell -> !cell.request().isEmpty())) {
+      samples.removeIf(cell -> cell.request().isEmpty());
+    }
     if (ForgettingTracker.of(run).changes().cardinality() > 0) {
       samples.add(Cell.FORGOTTEN);
     }
@@ -109,6 +112,9 @@ final class PeerLogs {
       return cellOf(state.chosen(), ballot, Cell.Status.DECIDED);
     } else if (state.va() != null) {
       return cellOf(state.va(), state.na(), Cell.Status.TENTATIVE);
+    }
+    if (state.na() >= 0) {
+      return new Cell("no value", state.na(), Cell.Status.TENTATIVE, /* request= */ "");
     }
     return state.isVoteUnknown() ? Cell.UNKNOWN : Cell.EMPTY;
   }
