@@ -89,12 +89,15 @@ final class BallotPages implements Pages {
     if (!vote.inferred()) {
       symbols.add(vote.index());
     }
+    reasons(vote).forEach(grant -> symbols.add(grant.place()));
+  }
+
+  /** The promise that causes a rejection, or the acceptance that a promise reports. */
+  private Stream<Vote> reasons(Vote vote) {
     int last = vote.granted() ? vote.place() - 1 : vote.place();
-    for (Vote grant : Votes.of(run).grantsInForce(vote.instance(), vote.acceptor(), last)) {
-      if (!vote.granted() || (grant.isAcceptance() && vote.phase() == Phase.PREPARE)) {
-        symbols.add(grant.place());
-      }
-    }
+    return Votes.of(run).grantsInForce(vote.instance(), vote.acceptor(), last).stream()
+        .filter(
+            grant -> !vote.granted() || (grant.isAcceptance() && vote.phase() == Phase.PREPARE));
   }
 
   /** The votes of earlier pages that still bind their acceptors, or that a caption is about. */
@@ -106,7 +109,10 @@ final class BallotPages implements Pages {
         votes.addAll(Votes.of(run).grantsInForce(chapter.instance(), lane, before));
       }
     }
-    claimedVotes(page).filter(vote -> vote.place() <= before).forEach(votes::add);
+    claimedVotes(page)
+        .filter(vote -> vote.place() <= before)
+        .flatMap(vote -> Stream.concat(reasons(vote), Stream.of(vote)))
+        .forEach(votes::add);
     return votes.stream().distinct().sorted(Vote.BY_PLACE).toList();
   }
 

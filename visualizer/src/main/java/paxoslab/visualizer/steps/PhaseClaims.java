@@ -64,6 +64,7 @@ final class PhaseClaims {
     if (isTold(outcome)) {
       points = List.of(outcome);
       addSuccess(outcome);
+      addDrops(dropped().filter(reply -> proposers.lacks(reply.start(), reply.end())).toList());
     } else if (exchange.phase().isVoting()) {
       addVotes();
     } else if (!points.isEmpty()) {
@@ -142,16 +143,7 @@ final class PhaseClaims {
 
   private void addVotes() {
     List<Vote> granted = cast(vote -> vote.granted() && !vote.isCopy());
-    // The reply to a duplicate may have brought the same vote.
-    List<Integer> heard =
-        proposers.received(exchange.start(), end).stream().map(Arrow::from).toList();
-    List<Arrow> dropped =
-        exchange.messages().stream()
-            .filter(
-                reply ->
-                    Messages.isYes(run.carries(reply.start())) && !heard.contains(reply.from()))
-            .filter(reply -> !reply.isHeard() && isTold(reply.end()))
-            .toList();
+    List<Arrow> dropped = dropped().toList();
     boolean hasCrashed =
         IntStream.rangeClosed(exchange.start(), end)
             .anyMatch(
@@ -172,13 +164,7 @@ final class PhaseClaims {
     if (dropped.isEmpty()) {
       add(Kind.REJECTED, cast(vote -> !vote.granted() && !vote.isCopy()), List.of());
     }
-    dropped.stream()
-        .collect(
-            Collectors.groupingBy(
-                reply -> whyDropped(reply.end(), run), TreeMap::new, Collectors.toList()))
-        .forEach(
-            (why, replies) ->
-                add(Kind.DROPPED, grantsIn(replies.stream()), ends(replies.stream())));
+    addDrops(dropped);
     if (dropped.isEmpty() && run.faultsAfter(end).isDown(exchange.sender())) {
       add(Kind.STRANDED, granted, List.of());
     }
@@ -195,6 +181,24 @@ final class PhaseClaims {
     }
     if (counts && !beginsWithCount && exchange.phase() == Phase.PREPARE) {
       claims.add(count);
+    }
+  }
+
+  /** The votes that this step loses, unless the reply to a duplicate has brought them. */
+  private Stream<Arrow> dropped() {
+    List<Integer> heard =
+        proposers.received(exchange.start(), end).stream().map(Arrow::from).toList();
+    return exchange.messages().stream()
+        .filter(
+            reply -> Messages.isYes(run.carries(reply.start())) && !heard.contains(reply.from()))
+        .filter(reply -> !reply.isHeard() && isTold(reply.end()));
+  }
+
+  private void addDrops(List<Arrow> replies) {
+    for (TraceEvent.Why why : TraceEvent.Why.values()) {
+      List<Arrow> alike =
+          replies.stream().filter(reply -> whyDropped(reply.end(), run) == why).toList();
+      add(Kind.DROPPED, grantsIn(alike.stream()), ends(alike.stream()));
     }
   }
 
