@@ -84,7 +84,10 @@ final class LaneLogs extends DiagramPainter {
     if (length * cells.narrowColumnWidth(height) <= whole) {
       return named <= whole ? named : Math.min(whole, length * column);
     }
-    return Math.max(column + gaps, LONG_LOG_FRACTION * diagram);
+    // The cells and the log together take about the same room in every lab.
+    boolean hasOneCell =
+        protocol.stateTable(/* instance= */ 0, /* index= */ -1).headings().size() < 2;
+    return Math.max(column + gaps, LONG_LOG_FRACTION * diagram + (hasOneCell ? column : 0));
   }
 
   /** True for a store on Paxos, whose logs stand for all of its servers' state. */

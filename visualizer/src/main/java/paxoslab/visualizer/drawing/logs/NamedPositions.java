@@ -17,6 +17,9 @@ import paxoslab.visualizer.playback.state.ServerTable;
 
 /** Finds the log positions that a slide speaks of, from the events that its text describes. */
 public final class NamedPositions {
+  /** A message with many slots must not push the proof out of sight. */
+  private static final int MAX_BEFORE_PROOF = 3;
+
   private NamedPositions() {}
 
   /**
@@ -33,9 +36,10 @@ public final class NamedPositions {
       positions.addAll(ofEvents(run, index, step.current().events().stream().boxed().toList()));
     }
     if (violation != null) {
-      ofViolation(run, index, violation).ifPresent(positions::add);
       List<Integer> proof = List.copyOf(Evidence.of(violation, run).numbers().keySet());
-      positions.addAll(ofEvents(run, run.indexOf(violation), proof));
+      List<Integer> ofProof = new ArrayList<>(ofEvents(run, run.indexOf(violation), proof));
+      ofViolation(run, index, violation).ifPresent(position -> ofProof.add(0, position));
+      positions.addAll(Math.min(positions.size(), MAX_BEFORE_PROOF), ofProof);
     }
     positions.addAll(ofEvents(run, index, Objects.requireNonNullElse(content.marks(), List.of())));
     positions.addAll(ofEvents(run, index, List.of(index)));

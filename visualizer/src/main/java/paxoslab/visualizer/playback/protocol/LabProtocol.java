@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -184,9 +185,13 @@ final class LabProtocol extends Protocol {
 
   @Override
   public List<Integer> logPositions(int event, int now) {
-    return paxos != null
-        ? paxos.logPositions(event, now)
-        : history().changedPositions(event, run.lane(event));
+    if (paxos != null) {
+      return paxos.logPositions(event, now);
+    }
+    return Stream.concat(
+            ServerTable.ofReplication(run).slotPositions(event).boxed(),
+            history().changedPositions(event, run.lane(event)).stream())
+        .toList();
   }
 
   @Override

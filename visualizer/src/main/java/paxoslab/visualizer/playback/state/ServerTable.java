@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Lab;
@@ -264,6 +265,14 @@ public final class ServerTable {
   /** True for any event of a request that proposes values for slots, or of its reply. */
   public boolean belongsToPhase2(int index) {
     return log.hasSlots() && slotInference.proposes((Record) eventMessages().requestMessage(index));
+  }
+
+  /** The positions, from 0, of the slots in the request or reply that an event concerns. */
+  public IntStream slotPositions(int index) {
+    Record reply = eventMessages().replyMessage(index);
+    return Stream.of(reply, (Record) eventMessages().requestMessage(index))
+        .flatMap(message -> slotInference.slotsIn(message).stream())
+        .mapToInt(slot -> slot.number() - 1);
   }
 
   /** True for any event of a request that announces chosen slots, or of its reply. */

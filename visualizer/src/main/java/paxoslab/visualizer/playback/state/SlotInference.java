@@ -304,7 +304,7 @@ final class SlotInference {
     }
   }
 
-  private List<Slot> slotsIn(@Nullable Record message) {
+  List<Slot> slotsIn(@Nullable Record message) {
     Value.Struct body = Records.body(message);
     if (body == null) {
       return List.of();

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
+import paxoslab.lab.Labs;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.cluster.ClusterDrawing;
 import paxoslab.visualizer.cluster.RingSlide;
@@ -121,6 +122,18 @@ class LogTableTest {
                       .as(step.text().sentence())
                       .isNotEmpty());
     }
+  }
+
+  @Test
+  void aResentAcceptKeepsItsSlotInSight() throws IOException {
+    Labs.tryLoad("multipaxos", ProjectRoot.ofProcess());
+    open(SAVED + "steps/H13.jsonl.gz");
+
+    assertThat(IntStream.range(1, steps.size()).mapToObj(steps::get))
+        .filteredOn(step -> step.text().sentence().contains("slot 3 "))
+        .isNotEmpty()
+        .allSatisfy(
+            step -> assertThat(texts(draw(View.LANES, step))).containsAnyOf("slot 3", "#3"));
   }
 
   @ParameterizedTest
