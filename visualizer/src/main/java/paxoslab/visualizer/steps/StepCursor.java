@@ -42,16 +42,6 @@ public final class StepCursor {
     }
   }
 
-  /** A cursor on other steps of the run. If this one is on a step, it goes to the nearest one. */
-  public StepCursor on(Steps others) {
-    boolean wasOnStep = isOnStep();
-    StepCursor cursor = new StepCursor(others, playhead);
-    if (wasOnStep && !cursor.onStep) {
-      cursor.goTo(Math.min(cursor.number, others.size() - 1));
-    }
-    return cursor;
-  }
-
   public Steps steps() {
     return steps;
   }

@@ -3,7 +3,6 @@ package paxoslab.visualizer.view;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import javafx.application.Platform;
@@ -16,7 +15,6 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.diagnose.Hints;
@@ -28,6 +26,7 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
+import paxoslab.visualizer.view.ScreenSwitcher.Presentation;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.run.Playback;
@@ -94,8 +93,6 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
 
   boolean offersWhatIf;
 
-  private boolean enlargedForPresentation;
-
   /** The file of the run; null if it was never saved. */
   @Nullable Path file;
 
@@ -124,7 +121,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
         new ScreenSwitcher(
             player, lecture, notice, settings, debuggers, branches, remote, this::switched);
     cluster = new ClusterScreen(this, settings);
-    screens.onPresentationEnded = this::restoreAfterPresentation;
+
     screens.slide.pointer.onNode = cluster.slideClusters::showCard;
     screens.slide.header.whatIfHint.setOnMouseClicked(e -> controls.toggleWhatIf());
     top = new TopBar(this, course);
@@ -212,9 +209,9 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     boolean turned = anywhere && lecture.goToInitialStep(screens.isPresentationMode());
     news.watch(path, run(), cluster.solutionName);
     switched();
-    if ((turned && presented)
-        || (!lecture.hasNoStops() && CourseLectures.contains(path, gallery))) {
-      screens.presentLecture();
+    boolean isLecture = !lecture.hasNoStops() && CourseLectures.contains(path, gallery);
+    if (((turned && presented) || isLecture) && !screens.isPresentationMode()) {
+      screens.setPresentation(Presentation.LECTURE);
     }
     try {
       settings.addRecent(path);
@@ -344,7 +341,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
   /** Leaves the cluster view for the diagram of the open run, at an event. */
   void showDiagram(int index, boolean debugger) {
     if (debugger && screens.isPresentationMode()) {
-      screens.stopPresenting();
+      stopPresenting();
     }
     screens.showMainScreen();
     player.goTo(index);
@@ -354,7 +351,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
   }
 
   private void stopPresenting() {
-    screens.stopPresenting();
+    screens.setPresentation(Presentation.OFF);
   }
 
   /** To be done after another screen is shown. */
@@ -417,32 +414,12 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     } else if (starts() && canLeaveStart()) {
       toggleStart();
     } else if (screens.isPresentationMode() && (!branches.isShown() || branches.isManual())) {
-      screens.stopPresenting();
+      stopPresenting();
     } else if (branches.isShown()) {
       branches.toggle();
     } else if (screens.spotlight.highlightedEvents() != null && !cluster.isShown()) {
       screens.spotlight.clear();
-    } else {
-      stage().ifPresent(stage -> stage.setFullScreen(false));
     }
-  }
-
-  /** Presents on the full screen. */
-  void present() {
-    screens.startPresenting();
-    enlargedForPresentation |= stage().filter(stage -> !stage.isFullScreen()).isPresent();
-    stage().ifPresent(stage -> stage.setFullScreen(true));
-  }
-
-  private void restoreAfterPresentation() {
-    if (enlargedForPresentation) {
-      enlargedForPresentation = false;
-      stage().ifPresent(stage -> stage.setFullScreen(false));
-    }
-  }
-
-  private Optional<Stage> stage() {
-    return getScene().getWindow() instanceof Stage stage ? Optional.of(stage) : Optional.empty();
   }
 
   /** Shows what there is to open, or, if that is shown, the run again, if there is one. */

@@ -167,11 +167,11 @@ public final class LabWindow extends Application {
     stage.setScene(pane.inScene(WIDTH, HEIGHT));
     fitToScreen(stage, Screen.getPrimary().getVisualBounds());
     if (Boolean.parseBoolean(parameters.get("present"))) {
-      pane.present();
+      pane.screens.setPresentation(ScreenSwitcher.Presentation.FULL_SCREEN);
     }
     open(pane, parameters);
     stage.setOnHidden(e -> pane.leave());
-    // Esc first closes what is open; the pane leaves full screen last.
+    // Esc first closes what is open; then it ends the presentation.
     stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
     stage.show();
     keepSizeWhileOpening(stage);

@@ -167,15 +167,13 @@ final class PlaybackController implements Playback {
   /** Changes the level, and stays at the nearest step. The caller redraws. */
   void setDetail(Detail level) {
     if (level != detail) {
-      StepCursor previous = cursor();
       detail = level;
       origin = level.compareTo(Detail.BALLOTS) < 0 ? null : origin;
-      if (steps() != previous.steps()) {
-        cursor =
-            level == Detail.EVENTS ? new StepCursor(steps(), run.playhead()) : previous.on(steps());
+      if (steps() != cursor().steps()) {
+        cursor = null;
       }
       if (level != Detail.EVENTS && !cursor().isOnStep()) {
-        cursor().goTo(cursor().number());
+        cursor().move(/* forwards= */ !cursor().isAtEnd());
       }
     }
   }

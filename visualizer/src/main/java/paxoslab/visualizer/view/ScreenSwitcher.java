@@ -6,6 +6,7 @@ import javafx.scene.Node;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
+import javafx.stage.Stage;
 import paxoslab.visualizer.view.cluster.ClusterView;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.run.OpenRun;
@@ -38,17 +39,19 @@ final class ScreenSwitcher extends StackPane {
   private final Runnable onSwitched;
   final Spotlight spotlight;
 
-  /** Runs when the user leaves presentation mode, but not between two lectures. */
-  Runnable onPresentationEnded = () -> {};
+  /** It stays while another screen temporarily replaces the slides. */
+  private Presentation presentation = Presentation.OFF;
 
-  /**
-   * True if the main screen is the slides. It stays true while another screen temporarily replaces
-   * them.
-   */
-  private boolean presentationMode;
+  enum Presentation {
+    OFF,
+    /** A lecture has opened as slides, which end when another run is opened. */
+    LECTURE,
+    /** The user has asked for a presentation. */
+    FULL_SCREEN
+  }
 
-  /** True if opening a lecture turned presentation mode on, rather than the user. */
-  private boolean presentationStartedByLecture;
+  /** True if the window didn't fill the screen before the presentation. */
+  private boolean enlargedWindow;
 
   /**
    * Creates the screens, with the desk in front.
@@ -82,7 +85,7 @@ final class ScreenSwitcher extends StackPane {
           if (current() == slide) {
             slideControls.reveal(Pos.TOP_LEFT); // Covers only the run's title.
 
-          } else if (presentationMode && showsWhatIf()) {
+          } else if (isPresentationMode() && showsWhatIf()) {
             slideControls.reveal(Pos.BOTTOM_RIGHT);
           }
         });
@@ -90,10 +93,9 @@ final class ScreenSwitcher extends StackPane {
 
   /** Called when another run is opened. Leaves presentation mode if a lecture had started it. */
   void onRunOpened() {
-    if (presentationStartedByLecture) {
-      presentationMode = false;
+    if (presentation == Presentation.LECTURE) {
+      presentation = Presentation.OFF;
     }
-    presentationStartedByLecture = false;
   }
 
   /** Loads a run into both main screens, without switching screens. */
@@ -114,7 +116,7 @@ final class ScreenSwitcher extends StackPane {
     if (screen instanceof ClusterView && current() instanceof StartView) {
       onRunOpened();
     }
-    blackCover.setVisible(isBlank() && presentationMode);
+    blackCover.setVisible(isBlank() && isPresentationMode());
     slideControls.setVisible(false);
     // Setting the same screen again would make JavaFX restyle all of its nodes.
     if (current() != screen) {
@@ -125,30 +127,35 @@ final class ScreenSwitcher extends StackPane {
 
   /** Returns to the slides when presenting, and otherwise to the desk. */
   void showMainScreen() {
-    switchTo(presentationMode ? slide : desk);
+    switchTo(isPresentationMode() ? slide : desk);
   }
 
   /** True if {@link #showMainScreen} leads to the slides. */
   boolean isPresentationMode() {
-    return presentationMode;
+    return presentation != Presentation.OFF;
   }
 
   boolean showsWhatIf() {
     return current() == whatIfs.screen();
   }
 
-  /** Turns presentation mode on. The desk gives way to the slides, and any other screen stays. */
-  void startPresenting() {
-    presentationMode = true;
-    presentationStartedByLecture = false;
-    switchTo(current() == desk ? slide : current());
-  }
-
-  void stopPresenting() {
-    presentationMode = false;
-    presentationStartedByLecture = false;
-    onPresentationEnded.run();
-    switchTo(current() == slide ? desk : current());
+  /** Switches between the desk and the slides. Any other screen stays. */
+  void setPresentation(Presentation next) {
+    presentation = next;
+    if (getScene().getWindow() instanceof Stage stage) {
+      if (next == Presentation.FULL_SCREEN) {
+        enlargedWindow |= !stage.isFullScreen();
+        stage.setFullScreen(true);
+      } else if (enlargedWindow) {
+        enlargedWindow = false;
+        stage.setFullScreen(false);
+      }
+    }
+    if (current() == desk || current() == slide) {
+      showMainScreen();
+    } else {
+      switchTo(current());
+    }
   }
 
   /**
@@ -156,15 +163,7 @@ final class ScreenSwitcher extends StackPane {
    * toolbars.
    */
   boolean isPresenting() {
-    return presentationMode && !(current() instanceof StartView);
-  }
-
-  /** Shows a newly opened lecture as slides. */
-  void presentLecture() {
-    if (!presentationMode) {
-      startPresenting();
-      presentationStartedByLecture = true;
-    }
+    return isPresentationMode() && !(current() instanceof StartView);
   }
 
   /** Covers the screen with black. */
@@ -217,11 +216,11 @@ final class ScreenSwitcher extends StackPane {
 
   /** The overview of the main screen. */
   OverviewControl overview() {
-    return presentationMode ? slide.overview : desk.diagram.overview;
+    return isPresentationMode() ? slide.overview : desk.diagram.overview;
   }
 
   void openSearch() {
-    if (!presentationMode && !showsWhatIf()) {
+    if (!isPresentationMode() && !showsWhatIf()) {
       desk.openSearch();
     }
   }
@@ -246,7 +245,7 @@ final class ScreenSwitcher extends StackPane {
     slideControls.detail.update();
     if (showsWhatIf()) {
       whatIfs.setScreenScale(SlideView.screenScale(this));
-    } else if (presentationMode) {
+    } else if (isPresentationMode()) {
       if (!slideControls.isHover()) {
         slideControls.setVisible(false); // Uncover the slide when a key is used.
       }

@@ -143,11 +143,11 @@ final class TopBar extends HBox {
           itemsNeedingViolation.forEach(item -> item.setVisible(hasViolation));
           itemsNeedingRun.forEach(item -> item.setDisable(!window.showsRun()));
         });
-    menu.getItems().add(Styles.menuItem("Gallery and latest runs (G)", window::toggleStart));
+
     if (CourseLectures.teachesPaxos()) {
       menu.getItems().add(Styles.menuItem("Play by hand (L)", controls::resumeInteractiveRun));
+      menu.getItems().add(new SeparatorMenuItem());
     }
-    menu.getItems().add(new SeparatorMenuItem());
     menu.getItems().addAll(itemsNeedingRun);
     menu.getItems().addAll(itemsNeedingViolation);
     menu.getItems().add(new SeparatorMenuItem());

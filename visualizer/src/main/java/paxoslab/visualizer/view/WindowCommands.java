@@ -7,6 +7,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.view.ScreenSwitcher.Presentation;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.start.StartView;
@@ -38,7 +39,7 @@ record WindowCommands(LabPane window, RunFiles files) {
     if (window.screen() instanceof StartView start
         && start.handleKey(key, window.canLeaveStart())) {
       if (key.getCode() == KeyCode.F5) {
-        window.present();
+        window.screens.setPresentation(Presentation.FULL_SCREEN);
       }
       key.consume();
     } else if (handleBlankKey(key)
@@ -82,7 +83,7 @@ record WindowCommands(LabPane window, RunFiles files) {
       window.toggleStart();
     }
     boolean leavesDesk = window.screen() == window.screens.desk;
-    window.present();
+    window.screens.setPresentation(Presentation.FULL_SCREEN);
     if (leavesDesk && window.player.isAtViolationStep()) {
       window.player.goToStart();
     }

@@ -102,10 +102,9 @@ class FirstMinuteTest {
         directory,
         pane -> {
           pane.open(trace);
-          assertThat(offered(pane)).contains("Next violation (V)").hasSize(9);
+          assertThat(offered(pane)).contains("Next violation (V)").hasSize(8);
           pane.toggleStart();
-          assertThat(offered(pane))
-              .containsExactly("Gallery and latest runs (G)", "Play by hand (L)", "Keys (?)");
+          assertThat(offered(pane)).containsExactly("Play by hand (L)", "Keys (?)");
 
           pane.controls.files().export();
         });

@@ -48,7 +48,7 @@ class OverviewNavigationTest {
         folder,
         pane -> {
           if (presenting) {
-            pane.screens.startPresenting();
+            pane.controls.present();
           }
           Toolkit.show(pane, trace.build());
           Toolkit.scroll(canvas(pane), 100, 100, -600, false);

@@ -297,7 +297,7 @@ public final class ClusterView extends BorderPane {
     }
     switch (key.getCode()) {
       case SPACE -> playback().playOrPause();
-      case LEFT, RIGHT -> handleArrowKey(key);
+      case LEFT, RIGHT -> player.step(key.getCode() == KeyCode.RIGHT);
       case PAGE_UP, PAGE_DOWN -> player.turnPage(key.getCode() == KeyCode.PAGE_DOWN);
       case HOME -> playback().seek(0);
       case END -> playback().seek(1);
@@ -308,7 +308,6 @@ public final class ClusterView extends BorderPane {
       case D -> showDebugger();
       case M -> window.say(commands.selectNextMessage());
       case L -> window.runs().resume();
-
       default -> {
         return false;
       }
@@ -322,17 +321,6 @@ public final class ClusterView extends BorderPane {
    */
   private void goToViolation() {
     player.goTo(player.run().violation() == null ? player.micros() : player.watchedUntil());
-  }
-
-  /** Moves by one step or, with Shift, by one event. */
-  private void handleArrowKey(KeyEvent key) {
-    boolean forwards = key.getCode() == KeyCode.RIGHT;
-    if (key.isShiftDown()) {
-      player.pause();
-      player.whenComputed(() -> player.goToEvent(player.now().index() + (forwards ? 1 : -1)));
-    } else {
-      player.step(forwards);
-    }
   }
 
   /**
