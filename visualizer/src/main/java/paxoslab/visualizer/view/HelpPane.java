@@ -26,7 +26,7 @@ final class HelpPane extends StackPane {
       """
       →                 next step
       ←                 previous step
-      E  Shift+E        more, less detail
+      E, Shift+E        more, less detail
       W                 what if a message were lost?
       F5                present
       ---
@@ -48,7 +48,7 @@ final class HelpPane extends StackPane {
       """
       → or PgDn         next step
       ← or PgUp         previous step
-      E  Shift+E        more, less detail
+      E, Shift+E        more, less detail
       W                 what if a message were lost?
       Esc               stop presenting
       ---

@@ -59,7 +59,6 @@ final class KeyBindings {
       case ESCAPE -> window::escape;
       case F1 -> window.screens::toggleHelp;
       case F5 -> window.controls::present;
-
       default -> null;
     };
   }
@@ -109,10 +108,8 @@ final class KeyBindings {
       case D -> controls::toggleDebugger;
       case E -> screens.showsWhatIf() ? null : () -> player.changeDetail(direction);
       case U -> () -> screens.ifDeskShown(DeskView::showRule);
-
       case K -> window.cluster.slideClusters::showCluster;
       case O -> controls::jumpToCounterpart;
-
       default -> globalAction(key, window);
     };
   }

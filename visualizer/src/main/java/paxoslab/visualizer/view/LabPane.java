@@ -121,7 +121,6 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
         new ScreenSwitcher(
             player, lecture, notice, settings, debuggers, branches, remote, this::switched);
     cluster = new ClusterScreen(this, settings);
-
     screens.slide.pointer.onNode = cluster.slideClusters::showCard;
     screens.slide.header.whatIfHint.setOnMouseClicked(e -> controls.toggleWhatIf());
     top = new TopBar(this, course);

@@ -145,7 +145,6 @@ public final class LabWindow extends Application {
   @Override
   public void start(Stage stage) {
     Map<String, String> parameters = getParameters().getNamed();
-
     Path root = ProjectRoot.ofProcess();
     String course = LAB;
     String problem = "";

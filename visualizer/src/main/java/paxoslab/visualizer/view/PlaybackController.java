@@ -2,6 +2,8 @@ package paxoslab.visualizer.view;
 
 import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -54,10 +56,11 @@ final class PlaybackController implements Playback {
 
   private Detail detail = Detail.MAIN;
 
-  /** The place from which the user opened an instance's ballots; null if there is none. */
-  private @Nullable Origin origin;
+  /** The places from which the user asked for more detail, the latest first. */
+  private final Deque<Origin> origins = new ArrayDeque<>();
 
-  private record Origin(Detail detail, StepCursor cursor, int step, int instance) {}
+  /** A step to return to, while the user is still where more detail led: at {@code arrival}. */
+  private record Origin(Detail detail, StepCursor cursor, int step, int arrival) {}
 
   /** The diagram with what happens between the servers; null until it is needed. */
   private @Nullable Diagram unfoldedDiagram;
@@ -138,20 +141,44 @@ final class PlaybackController implements Playback {
     Detail next = adjacentDetail(direction).orElse(null);
     if (next == Detail.BALLOTS && direction.isForwards()) {
       openInstance(currentInstance());
-    } else if (detail == Detail.BALLOTS
-        && !direction.isForwards()
-        && origin != null
-        && origin.instance == cursor().steps().instance(cursor().number())) {
+    } else if (next != null && direction.isForwards()) {
+      showMore(next, this::leaveOverview);
+    } else if (next != null) {
+      showLess(next);
+    }
+  }
+
+  /** The overview is the same at every level. */
+  private void leaveOverview() {
+    if (cursor().current().isOverview()) {
+      cursor().move(/* forwards= */ true);
+    }
+  }
+
+  private void showMore(Detail level, Runnable goToDetails) {
+    Detail previous = detail;
+    StepCursor left = cursor();
+    int step = left.number();
+    setDetail(level);
+    move(playhead -> goToDetails.run());
+    origins.push(new Origin(previous, left, step, place()));
+  }
+
+  private void showLess(Detail level) {
+    Origin origin = origins.poll();
+    if (origin != null && origin.arrival == place()) {
       detail = origin.detail;
       cursor = origin.cursor;
       goToStep(origin.step);
-    } else if (next != null) {
-      setDetail(next);
-      if (direction.isForwards() && cursor().current().isOverview()) {
-        cursor().move(/* forwards= */ true); // The overview is the same at every level.
-      }
-      onMoved.run();
+    } else {
+      origins.clear();
+      move(playhead -> setDetail(level));
     }
+  }
+
+  /** Identifies where the user is. All ballots of an instance count as one place. */
+  private int place() {
+    return detail == Detail.BALLOTS ? cursor().steps().instance(cursor().number()) : index();
   }
 
   /** The instance that the step is about, or else the newest one. */
@@ -168,7 +195,6 @@ final class PlaybackController implements Playback {
   void setDetail(Detail level) {
     if (level != detail) {
       detail = level;
-      origin = level.compareTo(Detail.BALLOTS) < 0 ? null : origin;
       if (steps() != cursor().steps()) {
         cursor = null;
       }
@@ -178,14 +204,11 @@ final class PlaybackController implements Playback {
     }
   }
 
-  /** Goes to the ballots of a Paxos instance. */
+  /** Goes to the ballots of an instance of a store's log. */
   void openInstance(int instance) {
-    if (has(Detail.BALLOTS) && !isUnfolded()) {
-      origin = new Origin(detail, cursor(), cursor().number(), instance);
-      setDetail(Detail.BALLOTS);
-    }
-    move(
-        playhead ->
+    showMore(
+        Detail.BALLOTS,
+        () ->
             cursor().steps().instances().entrySet().stream()
                 .filter(start -> start.getValue() == instance)
                 .forEach(start -> cursor().goTo(start.getKey())));
@@ -222,7 +245,7 @@ final class PlaybackController implements Playback {
     }
     run = newRun;
     stops = LectureStops.of(run.timeline());
-    origin = null;
+    origins.clear();
     unfoldedDiagram = null;
     cursor = null;
   }
@@ -231,7 +254,7 @@ final class PlaybackController implements Playback {
   void useLectureStops(LectureStops notes) {
     if (!notes.equals(stops)) {
       stops = notes;
-      origin = null;
+      origins.clear();
       cursor = null;
     }
   }

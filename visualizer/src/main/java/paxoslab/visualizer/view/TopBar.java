@@ -130,7 +130,6 @@ final class TopBar extends HBox {
             Styles.menuItem("The violated rule (U)", screens.desk::showRule),
             Styles.menuItem(
                 "Export the violation as a page", controls.files()::exportViolationPage));
-
     List<MenuItem> itemsNeedingRun =
         List.of(
             Styles.menuItem("Note on this event (Ctrl+N)", window.notes::openEditor),
@@ -143,7 +142,6 @@ final class TopBar extends HBox {
           itemsNeedingViolation.forEach(item -> item.setVisible(hasViolation));
           itemsNeedingRun.forEach(item -> item.setDisable(!window.showsRun()));
         });
-
     if (CourseLectures.teachesPaxos()) {
       menu.getItems().add(Styles.menuItem("Play by hand (L)", controls::resumeInteractiveRun));
       menu.getItems().add(new SeparatorMenuItem());
@@ -151,7 +149,6 @@ final class TopBar extends HBox {
     menu.getItems().addAll(itemsNeedingRun);
     menu.getItems().addAll(itemsNeedingViolation);
     menu.getItems().add(new SeparatorMenuItem());
-
     menu.getItems().add(Styles.menuItem("Keys (?)", screens::toggleHelp));
     return menu;
   }

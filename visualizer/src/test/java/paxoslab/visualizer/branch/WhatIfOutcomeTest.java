@@ -274,7 +274,6 @@ class WhatIfOutcomeTest {
     Path file = ROOT.resolve("docs/gallery/04-why-the-highest.jsonl");
     Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
     WhatIfOutcome came = of(file, "drop accept 6 \"v0\" from p0 to p2", branch -> noted);
-
     assertThat(steps(came.parentSummary()).get(2)).startsWith("But p0 asks for \"v0\"");
     assertThat(came.parentSummary().buggyEvents())
         .hasSameElementsAs(came.parentSummary().events().subList(2, 4));

@@ -37,6 +37,7 @@ class DetailTest {
         pane -> {
           pane.open(ProjectRoot.ofProcess().resolve(file));
           Toolkit.press(pane.screen(), KeyCode.F5);
+          pane.player.goToStep(2);
           List<String> levels = new ArrayList<>();
           while (!levels.contains(pane.player.detail().name())) {
             levels.add(pane.player.detail().name());
@@ -47,6 +48,7 @@ class DetailTest {
 
           levels.forEach(level -> Toolkit.press(pane.screen(), KeyCode.E, /* shift= */ true));
           assertThat(pane.player.detail()).isEqualTo(Detail.MAIN);
+          assertThat(pane.player.cursor().number()).isEqualTo(2);
           assertThat(pane.screen()).isSameAs(pane.screens.slide);
         });
   }

@@ -119,7 +119,6 @@ class WindowSmokeTest {
     assertThat(onScreen(() -> pane.screens.isPresenting())).isTrue();
     robot.type(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
     assertThat(onScreen(() -> pane.player.cursor().number())).isEqualTo(2);
-
     robot.type(KeyCode.ESCAPE);
     assertThat(onScreen(() -> pane.screens.isPresenting())).isFalse();
   }

@@ -321,8 +321,7 @@ public final class LanesView extends CanvasView {
 
   /** The Paxos instance whose cell in a store's log lies at a point. */
   public OptionalInt instanceAt(double x, double y) {
-    boolean hasLog =
-        codeSnippet == null && !showsOverview() && !isWhatIf() && diagram == run.diagram();
+    boolean hasLog = codeSnippet == null && !showsOverview() && !isWhatIf();
     return hasLog ? currentLayout().instanceAt(x, y) : OptionalInt.empty();
   }
 
