@@ -298,6 +298,8 @@ final class MessageMarks {
     List<PlacedArrow> stack =
         placedArrows.stream()
             .filter(other -> other.flight().isPast() && link(other).equals(link(message)))
+            // The label of the upper arrow goes on top.
+            .sorted(Comparator.comparingDouble(other -> other.start().y() + other.tip().y()))
             .toList();
     double row = stack.indexOf(message) - (stack.size() - 1) / 2.0;
     Point middle = message.lastLegStart().toward(message.tip(), 0.5);
@@ -353,17 +355,18 @@ final class MessageMarks {
       pen.outline(box.grown(6), corner + 6, /* border= */ 3, theme.text());
     }
     int colour = colourOf(flight);
+    boolean isMinor = flight.routine() || isCrossedOut(flight);
     int textColour;
     if (flight.isPast()) {
       pen.fill(box, /* cornerRadius= */ 2, colour);
       pen.fill(box.grown(-1), /* cornerRadius= */ 1, theme.now());
       textColour = theme.text();
-    } else if (flight.routine() || isCrossedOut(flight)) {
-      pen.outline(box, corner, /* border= */ 1, colour);
-      textColour = theme.second();
     } else if (flight.arrow().kind() == Arrow.Kind.REPLY) {
-      pen.outline(box, corner, /* border= */ 2, colour);
-      textColour = theme.words(colour);
+      pen.outline(box, corner, /* border= */ isMinor ? 1 : 2, colour);
+      textColour = isMinor ? theme.second() : theme.words(colour);
+    } else if (isMinor) {
+      pen.fill(box, corner, theme.faint(colour, 0.3));
+      textColour = theme.text();
     } else {
       pen.fill(box, corner, colour);
       textColour = RunPalette.contrastingInk(colour);

@@ -30,7 +30,7 @@ record NodeMarks(
     Timeline run, PlaybackMoment now, int instance, List<NodeState> nodes, Ring ring, Pen pen) {
   static final int NO_NODE = -1;
 
-  private static final double MAX_CAPTION_WIDTH = 230;
+  private static final double MAX_CAPTION_WIDTH = 260;
 
   /** The gap at each end of a segment of a candidate's rim, as a fraction of the circle. */
   private static final double SEGMENT_GAP = 0.022;

@@ -22,10 +22,11 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.selection.BallotEvents;
+import paxoslab.visualizer.playback.state.Acceptors;
 
 /**
  * Draws the messages of Paxos peers. The boxes keep the past, so only the current step has arrows,
- * except in the view of all events. Labels don't avoid these arrows, and so stay in place.
+ * except in the view of all events. The labels that outlast a step don't avoid these arrows.
  */
 final class BallotArrows extends DiagramPainter {
   /** The labels of the current step yield to those that stay. */
@@ -178,18 +179,21 @@ final class BallotArrows extends DiagramPainter {
       boolean endsAtSymbol =
           plan.hasDisc(message.end())
               || (vote != null && vote.isCopy())
-              || (message.phase() == Phase.DECIDE && message.kind() == Arrow.Kind.REQUEST);
+              || Acceptors.of(timeline).learns(message.end());
       return new Route(message, List.of(start, end))
           .endingAt(endsAtSymbol ? 0.7 * half : 0, /* round= */ true);
     }
-    boolean endsAtWall = !inFlight && message.isLost() && Route.isCut(message, timeline);
+    boolean endsAtWall =
+        plan.hasWalls() && !inFlight && message.isLost() && Route.isCut(message, timeline);
     double y =
         endsAtWall
-            ? Route.of(message, view).end().y()
+            ? Route.of(message, plan).end().y()
             : view.y(message.to()) - down * SHORTFALL * view.laneHeight();
     return new Route(
             message,
-            List.of(start, new Point(Math.max(endX, start.x() + STUMP * view.columnWidth()), y)))
+            List.of(
+                start,
+                new Point(Math.max(endX, view.clamp(start.x() + STUMP * view.columnWidth())), y)))
         .beforePause(message.end(), view)
         .beforeLater(plan);
   }
@@ -220,6 +224,8 @@ final class BallotArrows extends DiagramPainter {
             sketch.px(message.kind() == Arrow.Kind.REQUEST ? 2 : 1.2),
             isPending ? sketch.px(4) : SOLID,
             ink));
+    ArrowMarks.begin(plan, route, ink, isPending);
+    labels.passingArrow(route.points());
     if (route.dropped() && !isInFlight(message)) {
       ArrowMarks.end(plan, route, ink);
 
@@ -252,8 +258,8 @@ final class BallotArrows extends DiagramPainter {
     int ink = theme.words(palette.arrowInk(request));
     if (request.copy()) {
       labels.at(
-          route(request).along(0.8),
-          0,
+          route(request).along(0.6),
+          sketch.px(4),
           LabelSide.AFTER,
           "duplicate",
           plainFont(14),

@@ -25,8 +25,9 @@ final class CutMarks extends DiagramPainter {
   private static final double CUT = Labels.PROOF - 2;
   private static final double WALL = 4;
   private static final double HATCH = 8;
-  private static final double CUT_OFF_SHADE = 0.07;
-  private static final int MAX_TINTS = 4;
+  private static final double CUT_OFF_SHADE = 0.1;
+  private static final double EARLIER_SHADE = 0.04;
+  private static final int MAX_TINTS = 3;
   private static final double EARLIER_OPACITY = 0.3;
 
   CutMarks(Plan plan) {
@@ -57,7 +58,7 @@ final class CutMarks extends DiagramPainter {
         || (!matters && IntStream.range(cut.start() + 1, cut.end()).noneMatch(plan::isKept))) {
       return;
     }
-    if (plan.isReplay() && !isVerticalDiagram()) {
+    if (!plan.hasWalls()) {
       drawOnPage(cut, left, right, over);
       return;
     }
@@ -100,8 +101,8 @@ final class CutMarks extends DiagramPainter {
     if (past && borders(cut).size() > 1) {
       return; // Messages on one side would cross its walls.
     }
-    if (plan.isSlide() && !plan.isHidden(cut.start())) {
-      tint(cut, left, right, CUT_OFF_SHADE);
+    if (plan.isSlide() && !plan.isHidden(cut.start()) && hasTints(cut)) {
+      tint(cut, left, right, /* isEarlier= */ false);
     }
     if (plan.isSlide() && sketch.isDown()) {
       // The names above the columns say who is cut off.
@@ -111,7 +112,7 @@ final class CutMarks extends DiagramPainter {
       return;
     }
     // The words stand on the wall where it begins, and may be longer than it is.
-    double first = left - 0.5 * wide;
+    double first = left;
     // A class would read them where the lecture hasn't come yet.
     double last =
         Math.max(left + 1.6 * wide, plan.isSlide() ? left : Math.min(end, left + 4 * wide));
@@ -125,12 +126,7 @@ final class CutMarks extends DiagramPainter {
       if (!plan.isHidden(cut.start())) {
         wall(left, right, y, begun, over, /* opacity= */ 1);
       }
-      double before = left - wide / 2 - sketch.px(6);
-      beside.add(new Point(before, y - font.size() * 0.95));
-      // Beyond what is lost at the wall.
-      for (double rows : new double[] {1.5, -1.5, 2.1, -2.1}) {
-        beside.add(new Point(left + wide / 2 - sketch.px(8), y + rows * font.size()));
-      }
+      beside.add(new Point(left - wide / 2 - sketch.px(6), y));
     }
     labels.onWall(walls, beside, words, font, plan.inkAt(cut.start(), theme.second()), CUT);
     if (protocol.drawsVoteBoxes() && plan.isSlide() && !walls.isEmpty()) {
@@ -143,22 +139,20 @@ final class CutMarks extends DiagramPainter {
     return left > view.area().x() || (view.shows(cut.start()) && plan.isKept(cut.start()));
   }
 
-  /** {@link PageStatus} names the current partition, and earlier ones are faint. */
+  /**
+   * {@link PageStatus} names the current partition, and earlier ones are faint. The lanes of a side
+   * are often not adjacent, so that its own messages would cross walls.
+   */
   private void drawOnPage(Cut cut, double left, double right, boolean over) {
     if (plan.isHidden(cut.start())) {
       return;
     }
-    int[] sides = cut.sides(timeline);
-    // If a side's lanes aren't adjacent, its own messages would cross the walls.
-    boolean hasWalls =
-        cut.groups().size() < 2
-            || borders(cut).size()
-                < view.lanes().stream().map(lane -> sides[lane]).distinct().count();
-    if (!over || !hasWalls) {
-      tint(cut, left, right, over ? EARLIER_OPACITY * CUT_OFF_SHADE : CUT_OFF_SHADE);
-    }
-    for (double y : hasWalls ? borders(cut) : List.<Double>of()) {
-      wall(left, right, y, hasVisibleStart(cut, left), over, over ? EARLIER_OPACITY : 1);
+    if (hasTints(cut)) {
+      tint(cut, left, right, over);
+    } else {
+      for (double y : borders(cut)) {
+        wall(left, right, y, hasVisibleStart(cut, left), over, over ? EARLIER_OPACITY : 1);
+      }
     }
   }
 
@@ -182,20 +176,28 @@ final class CutMarks extends DiagramPainter {
     }
   }
 
+  private boolean hasTints(Cut cut) {
+    return cut.groups().size() > 1 && view.rows() == null && !splitsLane(cut);
+  }
+
   /** Gives each side that is cut off its own tint, because a wall looks like one more lane. */
-  private void tint(Cut cut, double left, double right, double shade) {
-    if (cut.groups().size() < 2 || view.rows() != null || splitsLane(cut)) {
-      return;
-    }
+  private void tint(Cut cut, double left, double right, boolean isEarlier) {
     List<List<Integer>> sides = cut.smallerSides(timeline);
     for (int side = 0; side < sides.size(); side++) {
-      for (int lane : sides.get(side)) {
-        if (!view.isFolded(lane)) {
-          double height = view.laneHeight();
-          sketch.behind(
-              new Box(left, view.y(lane) - height / 2, right - left, height + 1),
-              theme.faint(theme.text(), shade * (1 + side % MAX_TINTS)));
-        }
+      double shade = isEarlier ? EARLIER_SHADE : CUT_OFF_SHADE * (1 + side % MAX_TINTS);
+      int ink = theme.faint(theme.text(), shade);
+      List<Integer> lanes = sides.get(side).stream().filter(lane -> !view.isFolded(lane)).toList();
+      for (int lane : lanes) {
+        Box band =
+            new Box(
+                left, view.y(lane) - view.laneHeight() / 2, right - left, view.laneHeight() + 1);
+        sketch.behind(band, ink);
+        labels.background(band, ink);
+      }
+      // A wall has its own label.
+      if (!plan.hasWalls() && !lanes.isEmpty()) {
+        List<String> names = lanes.stream().map(view::name).distinct().toList();
+        legend.shade(isEarlier ? "cut off earlier" : "cut off: " + Legend.listed(names), ink);
       }
     }
   }

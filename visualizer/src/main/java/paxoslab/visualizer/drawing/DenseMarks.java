@@ -80,6 +80,9 @@ final class DenseMarks extends DiagramPainter {
       if (height > 0) {
         y -= height;
         sketch.box(new Box(bar.x, y, width, height), 0, ink(kind, isPast));
+        if (kind < LOCAL) {
+          ArrowMarks.explain(plan, Phase.values()[kind]);
+        }
       }
     }
     int lost = counts[LOST];

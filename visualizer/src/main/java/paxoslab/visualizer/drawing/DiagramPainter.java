@@ -39,6 +39,9 @@ abstract class DiagramPainter {
   /** Collects the labels, which are placed after all shapes have been drawn. */
   final Labels labels;
 
+  /** Collects the entries that explain the symbols. */
+  final Legend legend;
+
   final Protocol protocol;
   final RunPalette palette;
 
@@ -54,6 +57,7 @@ abstract class DiagramPainter {
     this.timeline = plan.timeline();
     this.content = plan.content();
     this.labels = plan.labels();
+    this.legend = plan.legend();
     this.protocol = Protocol.of(timeline);
     this.palette = new RunPalette(timeline, theme);
   }

@@ -33,12 +33,14 @@ import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.wire.Brief;
-import paxoslab.wire.Value;
 
 /** The events on a lane: calls, decisions, timeouts, deaths; the ruler; the playhead. */
 final class EventMarks extends DiagramPainter {
   /** The radius of the larger signs. */
   private static final double SIGN = 9;
+
+  /** The radius of the part of a diamond that labels keep clear of. */
+  private static final double DIAMOND_CORE = 7;
 
   /** Half the height of the bolt where a node crashes. */
   private static final double BOLT = 14;
@@ -74,14 +76,16 @@ final class EventMarks extends DiagramPainter {
     for (int i : plan.inSight().toArray()) {
       int lane = timeline.lane(i);
       boolean later = plan.isHidden(i);
-      boolean placed = !later || plan.isSlide();
+      // A lecture's labels keep their places from slide to slide.
+      boolean placed = !later || content instanceof Content.Lecture;
       if (lane >= 0 && placed && !view.isFolded(lane)) {
         // What a group does is seen at its parts.
         if (!later && (view.rows() == null || timeline.isClient(lane))) {
           curtain.drawFrom(i, () -> drawPoint(i, timeline.event(i), view.at(i, lane)));
         }
         double bolt = timeline.event(i) instanceof TraceEvent.Kill ? 2 * BOLT : 0;
-        double sign = sketch.px(Math.max(bolt, beginsStep(i) ? SIGN : 0));
+        double sign =
+            sketch.px(Math.max(bolt, hasDiamond(i) ? 2 * DIAMOND_CORE : beginsStep(i) ? SIGN : 0));
         labels.reserve(Box.around(view.at(i, lane), sign, sign));
       }
     }
@@ -99,15 +103,23 @@ final class EventMarks extends DiagramPainter {
     if (!barred && (e instanceof TraceEvent.Call || completes)) {
       Box box = Box.around(at, sketch.px(12), sketch.px(12));
       sketch.box(box, 2, text);
+      if (e instanceof TraceEvent.Call call && call.op().equals("start")) {
+        legend.sign(
+            hasDone() ? "start or done" : "start",
+            (page, centre) ->
+                page.box(Box.around(centre, page.px(11), page.px(11)), 0, theme.text()));
+      }
       if (completes) {
         // It ends as it began, with a box; this one is empty.
         sketch.box(box.grown(-sketch.px(2)), 1, theme.ground());
       }
-    } else if (chosen(e) || learnsByMessage(i)) {
+    } else if (hasDiamond(i)) {
       int ink = past ? plan.chosenInk(Acceptors.of(timeline).instance(i)) : theme.decided();
       sketch.diamond(at, sketch.px(10), past ? ink : theme.faint(ink, 0.3));
+      explainDiamond(legend);
     } else if (e instanceof TraceEvent.Kill && (plan.isSlide() || !plan.hasDisc(i))) {
       sketch.bolt(at, sketch.px(BOLT), text);
+      explainCrash(legend);
 
     } else if (e instanceof TraceEvent.Restart) {
       sketch.head(at.plus(sketch.px(8), 0), 0, sketch.px(16), Arrow.Kind.REQUEST, text);
@@ -115,10 +127,16 @@ final class EventMarks extends DiagramPainter {
         || e instanceof TraceEvent.Deaf
         || (plan.isWhatIf() && ServerTable.of(timeline).beginsElection(i))) {
       sketch.add(new Mark.Ring(at, sketch.px(6), sketch.px(2), text));
+      if (!(e instanceof TraceEvent.Deaf)) {
+        legend.sign(
+            "timeout",
+            (page, centre) ->
+                page.add(new Mark.Ring(centre, page.px(6), page.px(2), theme.text())));
+      }
     } else if (hasDot(i, e)) {
       sketch.add(new Mark.Disc(at, sketch.px(4), past ? theme.muted() : theme.lane()));
     }
-    // A ring would merge with a loss's cross or a crash's bolt, and a client's bar would cover it.
+    // A ring would merge with a loss's cross, a crash's bolt or the text of a client's bar.
     boolean covered = plan.hasBars() && timeline.isClient(timeline.lane(i));
     boolean endsPhase =
         protocol.drawsVoteBoxes()
@@ -137,10 +155,27 @@ final class EventMarks extends DiagramPainter {
     }
   }
 
-  /** Other diagrams have the diamond where the peer reports the value. */
-  private boolean learnsByMessage(int index) {
-    return Acceptors.of(timeline).learns(index)
-        && (plan.isReplay() || (protocol.drawsVoteBoxes() && timeline.hasClients()));
+  /**
+   * A replay has the diamond where a peer learns the value, and other diagrams where it reports it.
+   */
+  private boolean hasDiamond(int index) {
+    return chosen(timeline.event(index))
+        || (Acceptors.of(timeline).learns(index)
+            && (plan.isReplay() || (protocol.drawsVoteBoxes() && timeline.hasClients())));
+  }
+
+  static void explainDiamond(Legend legend) {
+    legend.sign("learned", (page, at) -> page.diamond(at, page.px(8), page.theme().decided()));
+  }
+
+  static void explainCrash(Legend legend) {
+    legend.sign("crash", (page, at) -> page.bolt(at, page.px(8), page.theme().text()));
+  }
+
+  private boolean hasDone() {
+    return plan.inSight()
+        .anyMatch(
+            i -> timeline.event(i) instanceof TraceEvent.Call call && call.op().equals("done"));
   }
 
   private boolean hasDot(int index, TraceEvent event) {
@@ -224,6 +259,10 @@ final class EventMarks extends DiagramPainter {
     if (text.isEmpty() || !plan.inShort(i).isEmpty() || view.isFolded(lane)) {
       return;
     }
+    if (!protocol.instancePrefix(0, plan.manyInstances()).isEmpty()
+        && (hasDiamond(i) || (e instanceof TraceEvent.Call call && call.op().equals("start")))) {
+      legend.explainInstanceSign();
+    }
     if (view.isGroupLane(lane)) {
       text = timeline.laneName(lane) + " " + text;
     }
@@ -241,11 +280,13 @@ final class EventMarks extends DiagramPainter {
     if (protocol.drawsVoteBoxes() && matters) {
       rank = Labels.PROOF + 1 - (double) i / timeline.size(); // No later label moves it.
     } else if (plan.isReplay()) {
-      rank = plan.isCurrent(i) ? Labels.CURRENT : 1;
+      rank = plan.isCurrent(i) ? Labels.CURRENT : hasDiamond(i) ? Labels.PROOF : 1;
+    } else if (hasOnlyInstance(i)) {
+      rank = 3 * Labels.PROOF; // Nothing else says which instance it is.
     }
-    int ink = chosen(e) ? plan.chosenInk(Acceptors.of(timeline).instance(i)) : theme.second();
+    int ink = hasDiamond(i) ? plan.chosenInk(Acceptors.of(timeline).instance(i)) : theme.second();
     ink = plan.inkAt(i, ink);
-    Mark.Font font = sketch.font(14, chosen(e));
+    Mark.Font font = sketch.font(14, hasDiamond(i));
     if (lane < 0) {
       String fits = sketch.fit(text, font, view.area().width());
       double half = sketch.width(fits, font) / 2 + sketch.px(8);
@@ -253,10 +294,13 @@ final class EventMarks extends DiagramPainter {
       Point above = new Point(x, view.area().y() - sketch.px(12));
       labels.near(List.of(above), fits, font, plan.inkAt(i, theme.muted()), rank);
     } else {
-      boolean disc = evidence.contains(i) || plan.cited().contains(i);
+      boolean disc = plan.hasDisc(i) || evidence.contains(i) || plan.cited().contains(i);
       boolean large = disc || e instanceof TraceEvent.Kill || (begins && plan.isWhatIf());
-      double sign = large ? DiagramSizes.DISC_RADIUS : SIGN;
-      sign = plan.hasBars() && timeline.isClient(lane) ? DiagramSizes.BAR_CLEARANCE : sign;
+      double sign = large || plan.isCurrent(i) ? DiagramSizes.DISC_RADIUS : SIGN;
+
+      if (hasOnlyInstance(i) && view.laneHeight() < sketch.px(2 * sign + 20) && sign == SIGN) {
+        sign = DIAMOND_CORE; // Any further away, the number would be nearer to the next lane.
+      }
       LabelSide side = labelSide(e);
       labels.at(view.at(i, lane), sketch.px(sign), side, text, font, ink, rank);
     }
@@ -268,24 +312,15 @@ final class EventMarks extends DiagramPainter {
   }
 
   private LabelSide labelSide(TraceEvent event) {
-    if (event instanceof TraceEvent.Call call && protocol.drawsVoteBoxes()) {
-      // To the left, the label would seem to name a box or a diamond.
-      if (!call.op().equals("start") || isAfterChoice(call)) {
-        return LabelSide.ABOVE;
-      }
-      return BallotAxis.hasLowLanes(timeline) ? LabelSide.BEFORE : LabelSide.LEFT;
-    }
-    if (event instanceof TraceEvent.Call) {
-      return LabelSide.LEFT;
+    if (event instanceof TraceEvent.Call && protocol.drawsVoteBoxes()) {
+      return LabelSide.BEFORE;
+    } else if (event instanceof TraceEvent.Call call) {
+      return call.isStores() || !timeline.hasClients() ? LabelSide.LEFT : LabelSide.ABOVE;
     }
     if (chosen(event) && protocol.drawsVoteBoxes()) {
       return view.outerSide(event.peer());
     }
     return event instanceof TraceEvent.Restart ? LabelSide.RIGHT : LabelSide.ABOVE;
-  }
-
-  private boolean isAfterChoice(TraceEvent.Call start) {
-    return Votes.of(timeline).choices(start.seq()).lowerKey(timeline.indexOf(start.id())) != null;
   }
 
   private String text(int i, TraceEvent e, boolean fully) {
@@ -297,16 +332,11 @@ final class EventMarks extends DiagramPainter {
       return r.value() == null
           ? "complete"
           : (r.op().equals("get") ? "read " : "") + Wording.value(r.value(), Wording.LABEL_VALUE);
-    } else if (e instanceof TraceEvent.Call start
-        && start.op().equals("start")
-        && protocol.drawsVoteBoxes()) {
-      // A bare number would look like a ballot, and a bare value beside a diamond like a decision.
-      boolean hasLearned =
-          Acceptors.of(timeline).at(timeline.lastOfStep(i), start.seq(), start.peer()).chosen()
-              != null;
-      return protocol.instancePrefix(start.seq(), plan.manyInstances())
-          + (start.value() instanceof Value.Text && !hasLearned ? "" : "start ")
-          + ValueLabel.format(start.value(), Wording.LABEL_VALUE, timeline);
+    } else if (e instanceof TraceEvent.Call call && protocol.drawsVoteBoxes()) {
+      return BallotAxis.callLabel(call, plan.manyInstances(), timeline);
+    } else if (hasOnlyInstance(i)) {
+
+      return "#" + Acceptors.of(timeline).instance(i);
     } else if (e instanceof TraceEvent.Call c) {
       return c.op().equals("start") ? started(c, timeline) : "done " + c.seq();
     } else if (e instanceof TraceEvent.Result r && chosen(e)) {
@@ -388,6 +418,19 @@ final class EventMarks extends DiagramPainter {
     return fully || (e instanceof TraceEvent.Result r && ForgettingTracker.isMinAboveZero(r))
         ? aside(e)
         : "";
+  }
+
+  /**
+   * In a store's run, the symbol says what happens, and the log or the caption has the operation.
+   */
+  private boolean hasOnlyInstance(int index) {
+    TraceEvent event = timeline.event(index);
+    boolean starts = event instanceof TraceEvent.Call call && call.op().equals("start");
+    return timeline.hasClients()
+        && !protocol.drawsVoteBoxes()
+        && (plan.isReplay()
+            ? starts || hasDiamond(index)
+            : content instanceof Content.Excerpt && chosen(event));
   }
 
   /** All that a peer gives up waiting for at one time, such as {@code no reply from p1, p2}. */

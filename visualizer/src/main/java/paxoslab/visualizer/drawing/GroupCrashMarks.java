@@ -69,12 +69,8 @@ final class GroupCrashMarks extends DiagramPainter {
     return hasRow(crash) && view.shows(crash, downUntil(crash));
   }
 
-  boolean drawsAny() {
-    return crashes().anyMatch(this::isDrawn);
-  }
-
   /** The servers that have crashed in groups without a box. */
-  List<String> omittedServers() {
+  private List<String> omittedServers() {
     IntStream lanes = crashes().filter(i -> !hasRow(i)).map(timeline::lane);
     return lanes.distinct().sorted().mapToObj(timeline::laneName).toList();
   }
@@ -90,6 +86,9 @@ final class GroupCrashMarks extends DiagramPainter {
   }
 
   void draw() {
+    if (!omittedServers().isEmpty()) {
+      addToLegend("crashes not shown: " + Legend.listed(omittedServers()));
+    }
     // Omitted events take no room, so several crashes may share a position, and then a label.
     Map<Point, Set<String>> servers = new LinkedHashMap<>();
     Map<Point, Integer> firstCrashes = new HashMap<>();
@@ -99,6 +98,8 @@ final class GroupCrashMarks extends DiagramPainter {
       Point from = new Point(view.clamp(view.x(crash)), y);
       Point to = new Point(Math.min(plan.curtainEdge(), view.clamp(view.x(downUntil(crash)))), y);
       curtain.drawFrom(crash, () -> sketch.line(from, to, 3, theme.second()));
+      legend.line("a server is down", theme.second());
+      EventMarks.explainCrash(legend);
       firstCrashes.putIfAbsent(from, crash);
       if (view.shows(crash)) {
         servers.computeIfAbsent(from, any -> new LinkedHashSet<>()).add(timeline.laneName(lane));

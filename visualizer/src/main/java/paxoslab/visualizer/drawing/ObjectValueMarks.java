@@ -148,6 +148,7 @@ final class ObjectValueMarks extends DiagramPainter {
           new Point(corner.x(), view.y(writer.client()) + sketch.px(DiagramSizes.BAR_HEIGHT) / 2);
       int ink = showsRepetition ? theme.violation() : theme.muted();
       sketch.line(bar, corner, version.isRepeat() ? 2 : 1, ink);
+      labels.line(List.of(bar, corner));
       sketch.add(new Mark.Disc(corner, sketch.px(4), theme.text()));
     }
     if (showsRepetition) {
@@ -158,7 +159,11 @@ final class ObjectValueMarks extends DiagramPainter {
   private void explainWrongResult(TimelineOperation operation) {
     int returnedPosition = history.positionOfResult(timeline, operation);
     Box bar = bars.bounds(operation);
-    Point from = new Point(bar.x() + sketch.px(PADDING), bar.bottom());
+    // The arrow begins below the bar's text.
+    Point from =
+        new Point(
+            bar.x() + sketch.px(PADDING),
+            Math.min(bar.bottom() + sketch.px(18), top - sketch.px(16)));
     if (returnedPosition >= 0) {
       pointAtReturnedValue(operation, from, returnedPosition);
     } else if (operation.isRead() && history.hasAllWrites(timeline)) {

@@ -5,13 +5,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Box;
-import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
-import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.DiagramSizes;
-import paxoslab.visualizer.drawing.layout.Viewport;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ObjectHistory;
@@ -20,9 +17,10 @@ import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
- * Draws each client operation as a bar on its client's lane, from the call to the result. The
- * operation is written at the left end and the result at the right end. A pending operation has a
- * dashed outline, and one with a wrong result has a red outline.
+ * Draws each client operation as a thin bar on its client's lane, from the call to the result.
+ * Arrows are painted over it. The operation is written along its left end and the result along its
+ * right end, on the side away from the servers. A pending operation is a dashed outline, and one
+ * with a wrong result is red.
  *
  * <p>Text on a bar avoids <i>discs</i>, the circles that other painters put on events: a number for
  * a step of a violation's proof, or a question mark while a lecture asks. While a violation is
@@ -37,6 +35,8 @@ final class OperationMarks extends DiagramPainter {
   /** The distance by which a bar extends past its call and its result. */
   private static final double OVERHANG = 4;
 
+  private static final double BAR_OPACITY = 0.6;
+
   /** The text of the result of an operation that returns nothing. */
   private static final String NO_RESULT = "–";
 
@@ -48,36 +48,13 @@ final class OperationMarks extends DiagramPainter {
     this.drawn = Operations.of(timeline).all().stream().filter(this::isShown).toList();
   }
 
+  /** Draws the bars, which lie under the arrows. */
   void draw() {
-    curtain.drawAtViolation(() -> shownOperations().forEach(this::drawRepeatedExecutions));
-    shownOperations()
-        .forEach(operation -> curtain.drawFrom(operation.call(), () -> drawBar(operation)));
-  }
-
-  /** Draws the bars, then something that crosses them, and then their texts over both. */
-  void drawAround(Runnable drawCrossing) {
-    int firstMark = sketch.marks().size();
-    draw();
-    List<Mark> bars = sketch.marks().subList(firstMark, sketch.marks().size());
-    List<Mark.Words> texts =
-        bars.stream().filter(Mark.Words.class::isInstance).map(Mark.Words.class::cast).toList();
-    bars.removeAll(texts);
-    int marksBefore = sketch.marks().size();
-    drawCrossing.run();
-    boolean isCrossed = sketch.marks().size() > marksBefore;
-    for (Mark.Words text : texts) {
-      if (isCrossed) {
-        double size = text.font().size();
-        sketch.box(
-            new Box(
-                text.left().x(),
-                text.left().y() - 0.85 * size,
-                sketch.width(text.text(), text.font()),
-                1.1 * size),
-            /* arc= */ 0,
-            theme.now());
-      }
-      sketch.add(text);
+    curtain.drawAtViolation(() -> drawn.forEach(this::drawRepeatedExecutions));
+    drawn.forEach(operation -> curtain.drawFrom(operation.call(), () -> drawBar(operation)));
+    // A replay draws each operation on some page.
+    if (!plan.isReplay() && !plan.isWhatIf() && omitsAny()) {
+      addToLegend("some operations omitted");
     }
   }
 
@@ -118,7 +95,7 @@ final class OperationMarks extends DiagramPainter {
   }
 
   /** True if a visible client has an operation in the visible period that gets no bar. */
-  boolean omitsAny() {
+  private boolean omitsAny() {
     return Operations.of(timeline).all().stream()
         .anyMatch(operation -> isInView(operation) && !isShown(operation));
   }
@@ -179,7 +156,7 @@ final class OperationMarks extends DiagramPainter {
         }
       }
     }
-    double height = barHeight(sketch, view);
+    double height = sketch.px(DiagramSizes.BAR_HEIGHT);
     return new Box(
         left, view.y(operation.client()) - height / 2, Math.max(0, right - left), height);
   }
@@ -212,62 +189,65 @@ final class OperationMarks extends DiagramPainter {
         && timeline.column(operation.call()) == timeline.column(operation.result());
   }
 
-  /** The height of a bar. */
-  static double barHeight(Sketch sketch, Viewport view) {
-    return Math.min(sketch.px(DiagramSizes.BAR_HEIGHT), view.laneHeight() * 0.8);
+  /** The font shrinks with low lanes, so that a text stays nearer to its bar than to the next. */
+  private Font barFont(boolean bold) {
+    double room = view.laneHeight() - sketch.px(DiagramSizes.BAR_HEIGHT + 2);
+    return new Font(Math.max(1, Math.min(sketch.px(15), 0.85 * room)), bold);
   }
 
-  /** The font shrinks with low lanes, whose texts would overlap. */
-  private Font barFont(boolean bold) {
-    return new Font(Math.min(sketch.px(15), view.laneHeight()), bold);
+  /** Where the future is hidden, an unfinished bar stops at the current event. */
+  private double end(TimelineOperation operation) {
+    double right = bounds(operation).right();
+    return isCompleted(operation) ? right : plan.until(right);
   }
 
   private void drawBar(TimelineOperation operation) {
     Box bounds = bounds(operation);
-    labels.reserve(plan.isReplay() ? bounds : bounds.grown(-sketch.px(6)));
+    labels.reserve(bounds);
+    double end =
+        showsResult(operation) ? end(operation) : Math.min(end(operation), plan.curtainEdge());
+    drawOutline(
+        new Box(bounds.x(), bounds.y(), Math.max(0, end - bounds.x()), bounds.height()), operation);
+    labelBar(operation, bounds);
+  }
+
+  private void labelBar(TimelineOperation operation, Box bounds) {
     boolean hasQuestionAtCall = content.asks() && operation.call() == plan.present();
     boolean hasDiscAtResult = !operation.isPending() && plan.hasDisc(operation.result());
     boolean hasDiscAtCall =
         hasQuestionAtCall
             || plan.hasDisc(operation.call())
             || (hasDiscAtResult && isImmediate(operation));
-
     Font font = barFont(/* bold= */ false);
     String label = operation.text(MAX_VALUE_CHARS);
-    double textLeft =
-        bounds.x() + sketch.px(PADDING + (hasDiscAtCall ? DiagramSizes.DISC_RADIUS : 0));
-    double labelEnd = textLeft + sketch.width(label, font) + sketch.px(PADDING);
-
-    // Where the future is hidden, an unfinished bar stops at the current event or after its label.
-    double end = bounds.right();
-    if (!isCompleted(operation)) {
-      end = Math.min(end, Math.max(plan.until(end), labelEnd));
-    }
-    double revealedEnd =
-        showsResult(operation) ? end : Math.min(end, Math.max(plan.curtainEdge(), labelEnd));
-    drawOutline(
-        new Box(bounds.x(), bounds.y(), revealedEnd - bounds.x(), bounds.height()), operation);
-
-    boolean hasLaterQuestion =
-        !hasQuestionAtCall && content.asks() && timeline.lane(plan.present()) == operation.client();
-    double textRight = end;
-    if (hasLaterQuestion) {
-      textRight = Math.min(end, view.x(plan.present()) - sketch.px(DiagramSizes.DISC_RADIUS));
+    double disc = sketch.px(DiagramSizes.DISC_RADIUS + 2 * OVERHANG);
+    double left = bounds.x() + (hasDiscAtCall ? disc : 0);
+    // The label of an unfinished operation may be longer than its bar.
+    double right =
+        isCompleted(operation)
+            ? bounds.right()
+            : Math.min(
+                view.area().right(),
+                Math.max(end(operation), left + sketch.width(label, font) + 1));
+    if (!hasQuestionAtCall
+        && content.asks()
+        && timeline.lane(plan.present()) == operation.client()) {
+      right = Math.min(right, view.x(plan.present()) - disc);
     } else if (hasDiscAtResult) {
-      textRight = end - sketch.px(DiagramSizes.DISC_RADIUS);
+      right -= disc;
     }
-    drawTexts(operation, label, font, textLeft, textRight);
+    drawTexts(operation, label, font, left, right);
   }
 
   private void drawOutline(Box box, TimelineOperation operation) {
     boolean completed = showsResult(operation);
-    double dash = completed ? SOLID : 4;
     if (isWrong(operation) && curtain.isOpen()) {
-      sketch.box(box, /* arc= */ 4, theme.ground());
-      sketch.frame(box, 3, dash, theme.violation());
+      sketch.box(box, /* arc= */ 2, theme.violation());
+    } else if (completed) {
+      sketch.box(box, /* arc= */ 2, theme.faint(theme.muted(), BAR_OPACITY));
     } else {
-      sketch.box(box, /* arc= */ 4, theme.now());
-      sketch.frame(box, 1, dash, completed ? theme.lane() : theme.muted());
+      sketch.box(box, /* arc= */ 2, theme.now());
+      sketch.frame(box, 1, /* dash= */ 4, theme.muted());
     }
   }
 
@@ -293,24 +273,28 @@ final class OperationMarks extends DiagramPainter {
     // The label may claim up to half of the room. A result is abbreviated to fit the rest, but a
     // summary of retries is shown in full or not at all.
     double room = statusRight - left;
-    double statusRoom =
-        room - Math.min(room / 2, sketch.width(label, font)) - sketch.px(2 * PADDING);
+    double statusRoom = room - Math.min(room / 2, sketch.width(label, font)) - sketch.px(PADDING);
     boolean showsStatus =
         !status.equals(NO_RESULT) && (completed || sketch.width(status, bold) <= statusRoom);
     String fittedStatus = showsStatus ? fitValue(status, bold, statusRoom) : "";
-    double baseline = view.y(operation.client()) + font.size() * 0.36;
+    double statusWidth = sketch.width(fittedStatus, bold);
     double labelRoom = endClearOfDiscs(operation, right, right - left) - left;
-    if (fittedStatus.isEmpty()) {
-      sketch.fitted(left, baseline, labelRoom, label, font, theme.text());
-      return;
+    if (!fittedStatus.isEmpty()) {
+      labelRoom = Math.min(labelRoom, room - statusWidth - sketch.px(PADDING));
+      curtain.drawIf(
+          curtain.isOpen() || showsResult(operation),
+          () -> write(operation, statusRight - statusWidth, fittedStatus, bold));
     }
-    double statusWidth = sketch.width(fittedStatus, bold) + sketch.px(2 * PADDING);
-    sketch.fitted(
-        left, baseline, Math.min(labelRoom, room - statusWidth), label, font, theme.text());
-    if (curtain.isOpen() || showsResult(operation)) {
-      double statusLeft = statusRight - statusWidth + sketch.px(PADDING);
-      sketch.words(statusLeft, baseline, fittedStatus, bold, theme.text());
-    }
+    write(operation, left, sketch.fit(label, font, labelRoom), font);
+  }
+
+  private void write(TimelineOperation operation, double left, String text, Font font) {
+    double lane = view.y(operation.client());
+    boolean isAbove = timeline.peerLanes().stream().allMatch(server -> view.y(server) > lane);
+    double distance = sketch.px(DiagramSizes.BAR_HEIGHT / 2 + 1) + 0.58 * font.size();
+    Point middle =
+        new Point(left + sketch.width(text, font) / 2, lane + (isAbove ? -distance : distance));
+    labels.fixed(middle, text, font, theme.text());
   }
 
   /**
@@ -346,7 +330,7 @@ final class OperationMarks extends DiagramPainter {
       TimelineOperation operation, Timeline timeline, TextMeasure measure, double scale) {
     String result = ObjectHistory.resultText(timeline, operation);
     String text = operation.text(MAX_VALUE_CHARS) + (result.equals(NO_RESULT) ? "" : result);
-    double margins = 4 * PADDING + 2 * DiagramSizes.DISC_RADIUS;
+    double margins = 3 * PADDING + 2 * DiagramSizes.DISC_RADIUS;
     double textWidth = measure.width(text, new Font(15 * scale, /* bold= */ true));
     return Math.min(MAX_LABEL_WIDTH * scale, textWidth) + margins * scale;
   }

@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
@@ -30,7 +31,7 @@ final class PauseMarks extends DiagramPainter {
   private static final double MIN_HEIGHT_FOR_COUNT_ROW = 180;
 
   private static final double FONT_SIZE = 14;
-  private static final double LABEL_SHIFT = 15;
+
   private static final double GAP_WIDTH = 16;
   private static final double GAP_SHADE = 0.13;
 
@@ -46,11 +47,6 @@ final class PauseMarks extends DiagramPainter {
     Font font = new Font(FONT_SIZE * view.scale(), false);
     return measure.width(pause.label(view.timeline()), font)
         + 3 * DiagramSizes.DISC_RADIUS * view.scale();
-  }
-
-  static boolean isDrawn(Pause pause, Plan plan) {
-    Viewport view = plan.view();
-    return view.shows(pause.before()) && view.shows(pause.after()) && !plan.isHidden(pause.after());
   }
 
   void draw() {
@@ -239,8 +235,19 @@ final class PauseMarks extends DiagramPainter {
     Box band = new Box(middle - half, area.y(), 2 * half, area.height());
     sketch.behind(band, theme.faint(theme.text(), GAP_SHADE));
     labels.band(band);
+
     String text = describe(gap);
-    requireLabel(placesAcrossLanes(middle, text), text, rank);
+    // The counts stay on their band, even if each of them gets a row.
+    double shift =
+        isVerticalDiagram()
+            ? sketch.px(GAP_WIDTH)
+            : 0.35 * sketch.width(text, plainFont(FONT_SIZE)) / Math.max(1, gap.counts().size());
+    requireLabel(
+        Stream.of(middle, middle + shift, middle - shift)
+            .flatMap(x -> placesAcrossLanes(x, text).stream())
+            .toList(),
+        text,
+        rank);
   }
 
   private double margin(String text, Font font) {
@@ -253,7 +260,7 @@ final class PauseMarks extends DiagramPainter {
     double margin = margin(text, font);
     double x = Math.max(area.x() + margin, Math.min(middle, area.right() - margin));
     List<Point> places = new ArrayList<>();
-    for (double y = area.y() - font.size() / 2; y < area.bottom(); y += font.size() / 2) {
+    for (double y = area.y() - font.size() / 2; y < area.bottom(); y += font.size() / 4) {
       places.add(new Point(x, y));
     }
     return places;
@@ -276,18 +283,24 @@ final class PauseMarks extends DiagramPainter {
     List<Point> places = new ArrayList<>();
     String text = pause.label(timeline);
     boolean isOnlyElapsedTime = !isMissedDeadline && !pause.isWait(timeline);
+    double distance = laneGap(middle, 0).height() / 2 + 0.7 * font.size();
     int waitingLane =
         isMissedDeadline
             ? plan.focus().map(Finding::peer).orElse(-1)
             : timeline.lane(pause.after());
     for (int lane : view.lanes()) {
       double y = view.y(lane);
-      sketch.box(laneGap(middle, lane), 0, theme.ground());
-      drawBreak(sketch, new Point(middle, y));
+      // Under a bar, the slashes would only strike through its text.
+      if (!plan.hasBars() || !timeline.isClient(lane) || view.rows() != null) {
+        sketch.box(laneGap(middle, lane), 0, labels.backgroundAt(laneGap(middle, lane)));
+        drawBreak(sketch, new Point(middle, y));
+        legend.sign("time passes", PauseMarks::drawBreak);
+      }
       // On another lane, a label with a name would seem to describe the wrong peer.
       if (lane == waitingLane || isMissedDeadline || isOnlyElapsedTime) {
         places.addAll(
-            lane == waitingLane ? 0 : places.size(), labelPositions(new Point(middle, y), font));
+            lane == waitingLane ? 0 : places.size(),
+            List.of(new Point(middle, y + distance), new Point(middle, y - distance)));
       }
     }
     boolean isLabelRedundant = plan.isReplay() || (plan.isWordedProof() && !isMissedDeadline);
@@ -302,7 +315,7 @@ final class PauseMarks extends DiagramPainter {
   }
 
   /** Draws the two slashes that mark a break in a lane. */
-  static void drawBreak(Sketch sketch, Point at) {
+  private static void drawBreak(Sketch sketch, Point at) {
     for (double side : new double[] {-4, 4}) {
       Point middle = at.plus(sketch.px(side), 0);
       Point low = middle.plus(-sketch.px(3), sketch.px(7));
@@ -316,22 +329,5 @@ final class PauseMarks extends DiagramPainter {
     sketch.add(new Mark.Ring(at, radius, sketch.px(2), ink));
     List<Point> hands = List.of(at.plus(0, -0.6 * radius), at, at.plus(0.5 * radius, 0));
     sketch.add(new Mark.Path(hands, sketch.px(2), 0, ink));
-  }
-
-  /**
-   * The label positions below and above a break, nearest first, including slightly shifted ones.
-   */
-  private List<Point> labelPositions(Point middle, Font font) {
-    List<Point> places = new ArrayList<>();
-    double first = sketch.px(10) + font.size() * 0.7;
-    double farthest = Math.max(sketch.px(60), view.laneHeight() / 2);
-    for (double distance = first; distance < farthest; distance += font.size() * 1.2) {
-      for (double shift :
-          new double[] {0, -LABEL_SHIFT, LABEL_SHIFT, -2 * LABEL_SHIFT, 2 * LABEL_SHIFT}) {
-        places.add(middle.plus(sketch.px(shift), distance));
-        places.add(middle.plus(sketch.px(shift), -distance));
-      }
-    }
-    return places;
   }
 }

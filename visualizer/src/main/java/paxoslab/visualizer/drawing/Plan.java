@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -54,7 +53,7 @@ import paxoslab.visualizer.playback.state.StateTable;
  * @param told by the index of an event, the words of the findings so far about it alone
  * @param routes collects the messages as they are drawn
  * @param boxes collects the votes as they are drawn
- * @param notes collects what the legend has to say of the table as it is drawn
+ * @param legend collects the entries for what is drawn
  * @param reveal the step up to which a violation's diagram is visible; null for all of it
  */
 record Plan(
@@ -73,7 +72,7 @@ record Plan(
     Map<Integer, String> told,
     List<Route> routes,
     Map<Vote, Box> boxes,
-    Set<String> notes,
+    Legend legend,
     Content.@Nullable Reveal reveal) {
 
   /** Finds at once what takes long to find, and what each event asks for. */
@@ -113,7 +112,7 @@ record Plan(
         told,
         new ArrayList<>(),
         new LinkedHashMap<>(),
-        new TreeSet<>(),
+        new Legend(),
         null);
   }
 
@@ -154,8 +153,18 @@ record Plan(
         told,
         routes,
         boxes,
-        notes,
+        legend,
         step);
+  }
+
+  /** The legend's remarks, to which painters add. */
+  Set<String> notes() {
+    return legend.notes();
+  }
+
+  /** False on a page of steps, which shows the sides of a partition by their shades. */
+  boolean hasWalls() {
+    return !isReplay() || sketch.isDown();
   }
 
   Curtain curtain() {

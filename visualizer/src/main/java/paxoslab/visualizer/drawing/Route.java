@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
-import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.drawing.layout.Viewport;
 import paxoslab.visualizer.playback.Arrow;
@@ -26,13 +25,11 @@ public record Route(Arrow arrow, List<Point> points) {
   private static final double LOST_AT = 0.55;
   private static final double SHORTEST = 44;
 
-  /** The same before a client's lane, whose bar would hide the cross. */
-  private static final double BEFORE_BAR = 0.4;
-
   /** So near to the next lane a message seems to arrive there. */
   private static final double AT_NEXT = 0.85;
 
-  private static final double UNHEARD_AT = 0.86;
+  /** In lanes, how far before its receiver a message ends that nobody hears. */
+  private static final double UNHEARD_BEFORE = 0.28;
 
   private static final double BEFORE_SIGN = 16;
 
@@ -58,7 +55,8 @@ public record Route(Arrow arrow, List<Point> points) {
   /** So many places beside its own a cross may have. */
   private static final int ASIDE = 16;
 
-  static Route of(Arrow arrow, Viewport view) {
+  static Route of(Arrow arrow, Plan plan) {
+    Viewport view = plan.view();
     Point start = view.at(arrow.start(), arrow.from());
     double column = view.columnWidth();
     boolean stays = arrow.end() < 0 || arrow.isLost();
@@ -74,8 +72,12 @@ public record Route(Arrow arrow, List<Point> points) {
         switch (arrow.outcome()) {
           case DELIVERED -> 1;
           case LOST, IN_FLIGHT ->
-              Math.min(1, lostAfter(arrow, view, Math.abs(way)) / Math.abs(way));
-          case UNHEARD -> UNHEARD_AT;
+              Math.min(1, lostAfter(arrow, plan, Math.abs(way)) / Math.abs(way));
+          // A late reply does reach its client.
+          case UNHEARD ->
+              run.isClient(arrow.to()) && isTooLate(arrow, run)
+                  ? 1
+                  : 1 - UNHEARD_BEFORE * view.laneHeight() / Math.abs(way);
         };
     double end = arrow.isLost() ? start.x() + (endX - start.x()) * share / LOST_AT : endX;
     if (stays && (endX <= view.area().right() || view.end() >= run.size())) {
@@ -169,24 +171,40 @@ public record Route(Arrow arrow, List<Point> points) {
       Route route = placed.get(i);
       List<Route> others = new ArrayList<>(placed);
       others.remove(i);
-      double latest = route.latest(plan);
-      for (int k = 0; k < ASIDE && route.isLoose() && route.points.size() == 2; k++) {
-        int steps = (k % 2 == 0 ? -1 : 1) * ((k + 1) / 2);
-        Point end = route.end().plus(steps * cross / 2, 0);
-        Route moved = new Route(route.arrow, List.of(route.start(), end));
-        Predicate<Route> meets = o -> o.isCrossedOut(moved, cross) || moved.isCrossedOut(o, cross);
-        boolean passesPause =
-            plan.view().axis().pauses().stream()
-                .mapToDouble(plan.view()::x)
-                .anyMatch(sign -> route.end().x() <= sign && sign < end.x());
-        boolean inTime = end.x() > route.start().x() && end.x() <= latest && !passesPause;
-        if (inTime && others.stream().noneMatch(meets)) {
-          placed.set(i, moved);
-          break;
-        }
+      if (route.isLoose() && route.points.size() == 2) {
+        List<Route> places = route.shifted(cross / 2, plan);
+        Predicate<Route> isOffLines =
+            moved ->
+                others.stream()
+                    .noneMatch(o -> o.isCrossedOut(moved, cross) || moved.isCrossedOut(o, cross));
+        Predicate<Route> isOffEnds =
+            moved -> others.stream().allMatch(o -> o.end().distance(moved.end()) > 0.6 * cross);
+        placed.set(
+            i,
+            Stream.of(isOffLines.and(isOffEnds), isOffEnds)
+                .flatMap(isFree -> places.stream().filter(isFree))
+                .findFirst()
+                .orElse(route));
       }
     }
     return placed;
+  }
+
+  /**
+   * The same with its end at the places along the time axis that it may have, the nearest first.
+   */
+  private List<Route> shifted(double stride, Plan plan) {
+    double latest = Math.min(latest(plan), plan.view().area().right());
+    return IntStream.range(0, ASIDE)
+        .mapToObj(k -> end().plus((k % 2 == 0 ? -k : k + 1) * stride / 2, 0))
+        .filter(end -> end.x() > start().x() && end.x() <= latest)
+        .filter(
+            end ->
+                plan.view().axis().pauses().stream()
+                    .mapToDouble(plan.view()::x)
+                    .noneMatch(sign -> end().x() <= sign && sign < end.x()))
+        .map(end -> new Route(arrow, List.of(start(), end)))
+        .toList();
   }
 
   /** True if a loose end, or the end of a message from the same step, lies on this one's way. */
@@ -198,26 +216,25 @@ public record Route(Arrow arrow, List<Point> points) {
   }
 
   /** How far a message comes that never arrives: to a place between two lanes. */
-  private static double lostAfter(Arrow arrow, Viewport view, double way) {
+  private static double lostAfter(Arrow arrow, Plan plan, double way) {
+    Viewport view = plan.view();
     double lane = view.laneHeight();
     List<Integer> ahead = between(arrow, view);
     int[] sides = sides(arrow, view.timeline());
     // It ends before its receiver or at a wall, or it would seem meant for another.
-    boolean passesAll = !isCut(arrow, view.timeline());
+    boolean passesAll = !plan.hasWalls() || !isCut(arrow, view.timeline());
     Predicate<Integer> own =
         other -> passesAll || (sides != null && sides[other] == sides[arrow.from()]);
     int passed = (int) ahead.stream().takeWhile(own).count();
-    boolean bar = passed < ahead.size() && view.timeline().isClient(ahead.get(passed));
-    double far = (passed + (bar ? BEFORE_BAR : LOST_AT)) * lane;
+    // Halfway between two clients lies the text of a bar.
+    double far =
+        (passed + (view.timeline().isClient(arrow.to()) ? 1 - UNHEARD_BEFORE : LOST_AT)) * lane;
     double least = SHORTEST * view.scale();
     if (!passesAll) {
       // None gets through a cut, whose wall lies halfway between two lanes.
       return Math.min(far, (passed + 0.5) * lane);
     }
-    double visible = Math.max(far, Math.min(least, AT_NEXT * AT_NEXT * way));
-    // Between low lanes, the receiver's bar would hide the cross.
-    double clearance = Math.min((1 - BEFORE_BAR) * lane, DiagramSizes.BAR_CLEARANCE * view.scale());
-    return view.timeline().isClient(arrow.to()) ? Math.min(visible, way - clearance) : visible;
+    return Math.max(far, Math.min(least, AT_NEXT * AT_NEXT * way));
   }
 
   /** True for a message that a cut stops. */

@@ -66,6 +66,7 @@ final class ShardMarks extends DiagramPainter {
    * Draws the groups' boxes, the strands and their labels. The clients' bars are drawn over these.
    */
   void drawGroups() {
+    addToLegend("value with ?: a guess");
     for (int group = 0; group < shards.groups().size(); group++) {
       if (rows.isShown(group)) {
         sketch.frame(rows.box(group), /* width= */ 1, SOLID, theme.border());
@@ -105,6 +106,7 @@ final class ShardMarks extends DiagramPainter {
 
   private void drawThinStrand(int shard) {
     int ink = theme.faint(theme.muted(), 0.3);
+    legend.line("another " + shards.declaration().word(), ink);
     for (List<Point> line : centreLines(shard, group -> rows.y(shard, group))) {
       sketch.add(new Mark.Path(line, rows.strandWidth(), SOLID, ink));
       // Labels avoid the strand, except in the vertical diagram, which has no other room for them.

@@ -113,7 +113,7 @@ final class ShardProofMarks extends DiagramPainter {
         && timeline.isClient(reply.to())
         && Replies.isOk(reply.msg())
         && shards.effects().stream().noneMatch(effect -> effect.index() == index)) {
-      Point bar = new Point(view.x(index), view.y(reply.to()) + sketch.px(20));
+      Point bar = new Point(view.x(index), view.y(reply.to()) + sketch.px(DiagramSizes.BAR_HEIGHT));
       Point from = view.at(index, reply.from());
       sketch.line(from, bar, 1.5, theme.text());
       labels.line(List.of(from, bar));
@@ -189,7 +189,7 @@ final class ShardProofMarks extends DiagramPainter {
   }
 
   private void drawRequest(int client, int index) {
-    Point from = new Point(view.x(index), view.y(client) + sketch.px(20));
+    Point from = new Point(view.x(index), view.y(client));
     drawRedArrow(from, view.at(index, timeline.lane(index)), SOLID);
   }
 

@@ -61,15 +61,13 @@ record StepLabel(Kind kind, String text) {
       return inComparison(index, plan);
     }
     boolean hasBox = new VoteMarks(plan).shownBy(index) != null;
-    boolean hasOwnLabel =
-        isPaxosCall
-            || (hasBox && event instanceof TraceEvent.Reply)
-            || event instanceof TraceEvent.Result;
+    boolean hasOwnLabel = isPaxosCall || event instanceof TraceEvent.Result;
     boolean showsLabel =
         plan.isSlide()
             ? plan.cited().contains(index) && !hasOwnLabel
             : numbered && (plan.hasDisc(index) || (!plan.isWordedProof() && !hasBox));
-    if (!showsLabel) {
+    // The box says how an acceptor replies.
+    if (!showsLabel || (hasBox && event instanceof TraceEvent.Reply)) {
       return NONE;
     }
     String text = EventLabels.shortLabel(event, timeline);

@@ -12,10 +12,11 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.wire.Brief;
 
 /** Draws the messages of a replayed step in full colour, over the fainter ones of earlier steps. */
 final class StepMarks extends DiagramPainter {
-  static final double EARLIER_OPACITY = 0.28;
+  static final double EARLIER_OPACITY = 0.36;
   private static final double DIMMED_OPACITY = 0.12;
 
   /**
@@ -23,6 +24,8 @@ final class StepMarks extends DiagramPainter {
    */
   private static final double IN_FLIGHT_FRACTION = 0.92;
 
+  private static final double CLOCK_WIDTH = 16;
+  private static final int MIN_LABEL_CHARS = 9;
   private static final double MAX_LANES_TO_GO = 0.3;
 
   // Where messages enter a page, in lanes from their sender's.
@@ -32,7 +35,8 @@ final class StepMarks extends DiagramPainter {
   private final Content.Replay step;
 
   /** The requests of one broadcast, or their replies, share a label if they have the same text. */
-  private record SharedLabel(String text, int requestColumn, boolean current, int ink) {}
+  private record SharedLabel(
+      String text, List<String> shorter, int requestColumn, boolean current, int ink) {}
 
   StepMarks(Plan plan, Content.Replay step) {
     super(plan);
@@ -43,60 +47,64 @@ final class StepMarks extends DiagramPainter {
     List<Route> routes =
         step.earlier().and(step.current()).arrows().stream().map(this::route).toList();
     Map<SharedLabel, List<Polyline>> linesByLabel = new LinkedHashMap<>();
-    for (Route route : Route.apart(routes, sketch.px(DiagramSizes.DISC_RADIUS), plan)) {
+    for (Route route : Route.apart(routes, sketch.px(CLOCK_WIDTH), plan)) {
       Arrow arrow = route.arrow();
       if (plan.isHidden(arrow.start())) {
         continue;
       }
       boolean current = step.current().arrows().contains(arrow);
-      Polyline line = labels.line(draw(route, current));
-      boolean isAck = MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK;
-      if (current || !(isAck || plan.isInBar(arrow))) {
+      Polyline line = labels.arrow(draw(route, current));
+      MessageLabel label = MessageLabel.of(arrow, timeline);
+      boolean isAck = label.kind() == MessageLabel.Kind.ACK;
+      // The bar at a request's beginning names it.
+      boolean isNamedByBar =
+          belongsToOperationBar(arrow)
+              && arrow.kind() == Arrow.Kind.REQUEST
+              && arrow.start() >= step.firstEvent();
+      if (!isNamedByBar && (current || !(isAck || plan.isInBar(arrow)))) {
         int requestColumn =
             timeline.column(Math.max(0, timeline.matter().requestIndex(arrow.start())));
         int ink = current ? theme.text() : theme.muted();
         linesByLabel
             .computeIfAbsent(
-                new SharedLabel(plan.label(arrow), requestColumn, current, ink),
+                new SharedLabel(
+                    plan.label(arrow),
+                    List.of(
+                        label.brief(),
+                        label.name(),
+                        Brief.fit(label.name().split("[ :,(]", 2)[0], MIN_LABEL_CHARS)),
+                    requestColumn,
+                    current,
+                    ink),
                 any -> new ArrayList<>())
             .add(line);
       }
     }
     linesByLabel.forEach(
         (label, lines) ->
-            labels.on(
-                lines,
-                label.text,
-                sketch.font(label.current ? 15 : 14, label.current),
-                label.ink,
-                label.current
-                    ? Labels.CURRENT
-                    : (double) label.requestColumn / timeline.columnCount()));
-  }
-
-  /** Repeats the current messages that cross a client's lane, where a bar may have covered them. */
-  void drawOverBars() {
-    for (Route route : plan.routes()) {
-      if (step.current().arrows().contains(route.arrow()) && crossesClient(route.arrow())) {
-        paint(route, /* current= */ true);
-      }
-    }
-  }
-
-  private boolean crossesClient(Arrow arrow) {
-    double top = Math.min(view.y(arrow.from()), view.y(arrow.to()));
-    double bottom = Math.max(view.y(arrow.from()), view.y(arrow.to()));
-    return view.lanes().stream()
-        .anyMatch(lane -> timeline.isClient(lane) && top < view.y(lane) && view.y(lane) < bottom);
+            label.shorter.forEach(
+                labels.on(
+                        lines,
+                        label.text,
+                        sketch.font(label.current ? 15 : 14, label.current),
+                        label.ink,
+                        label.current
+                            ? Labels.CURRENT
+                            : (double) label.requestColumn / timeline.columnCount())
+                    ::orElse));
   }
 
   private Route route(Arrow arrow) {
-    Route route = Route.of(arrow, view);
+    Route route = Route.of(arrow, plan);
     if (arrow.start() < step.firstEvent()) {
-      route = route.fromEdge(view, edgeDistance(arrow));
+      // Further from a client's bar, or below it, the message would begin in a text.
+      double nearness = view.y(arrow.to()) < view.y(arrow.from()) ? 0.3 : 0;
+      route =
+          route.fromEdge(
+              view, edgeDistance(arrow) * (timeline.isClient(arrow.from()) ? nearness : 1));
     }
     return plan.hasBars() && timeline.isClient(arrow.to())
-        ? route.endingAt(OperationMarks.barHeight(sketch, view) / 2, false)
+        ? route.endingAt(sketch.px(DiagramSizes.BAR_HEIGHT) / 2, false)
         : route;
   }
 
@@ -116,8 +124,9 @@ final class StepMarks extends DiagramPainter {
   /** Draws a message as far as it has come, and returns its line. */
   private List<Point> draw(Route route, boolean current) {
     Arrow arrow = route.arrow();
+    // The route of a message that never arrives already ends before its receiver.
     Route drawn =
-        arrow.isUnderWay(plan.present())
+        arrow.isUnderWay(plan.present()) && arrow.isHeard()
             ? new Route(arrow, route.until(inFlightFraction(route)))
             : route;
     paint(drawn, current);
@@ -143,6 +152,7 @@ final class StepMarks extends DiagramPainter {
     sketch.add(
         new Mark.Path(
             drawn.points(), sketch.px(current ? 3.25 : 1.75), inFlight ? sketch.px(6) : 0, ink));
+    ArrowMarks.begin(plan, drawn, ink, inFlight);
     if (inFlight) {
       ArrowMarks.head(sketch, drawn, ink);
     } else {

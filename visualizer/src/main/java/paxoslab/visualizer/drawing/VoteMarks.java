@@ -18,12 +18,14 @@ import paxoslab.visualizer.drawing.layout.BallotAxis;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
 /**
@@ -33,8 +35,8 @@ import paxoslab.visualizer.playback.state.ValueLabel;
 final class VoteMarks extends DiagramPainter {
   static final String UNDONE = "lost in the crash";
   static final String FORGOTTEN = "forgotten";
-  static final double TAIL_WIDTH = 4;
-  static final double TAIL_OPACITY = 0.55;
+  private static final double TAIL_WIDTH = 4;
+  private static final double TAIL_OPACITY = 0.55;
   private static final int MAX_TAIL_LEVELS = 3;
   private static final int MAX_NAMES = 3;
   private static final double CARRIED_SHADE = 0.07;
@@ -99,9 +101,10 @@ final class VoteMarks extends DiagramPainter {
 
   void draw(List<Arrow> currentMessages) {
     List<Vote> inSight = inSight();
-    inSight.forEach(vote -> labels.reserve(bounds(vote)));
     List<Vote> visible = inSight.stream().filter(this::isVisible).toList();
+    (plan.isReplay() ? visible : inSight).forEach(vote -> labels.reserve(bounds(vote)));
     shadeCarried(visible);
+    explainInstances();
     visible.forEach(vote -> drawTail(vote, visible));
     Map<String, List<Vote>> promisesByReport = new LinkedHashMap<>();
     for (Vote vote : visible) {
@@ -133,6 +136,61 @@ final class VoteMarks extends DiagramPainter {
         .forEach(accept -> curtain.drawIf(plan.isVisible(accept), () -> labelAdoption(accept)));
   }
 
+  /** A diagram of one of several instances has to say which, unless a caption or the table does. */
+  private void explainInstances() {
+    if (plan.manyInstances()) {
+      legend.explainInstanceSign();
+    } else if (view.area().x() <= LaneHeaders.namesOnlyWidth(sketch, timeline)
+        && !plan.isReplay()
+        && !plan.isWhatIf()
+        && Acceptors.of(timeline).manyInstances()) {
+      plan.inSight()
+          .map(Acceptors.of(timeline)::instance)
+          .filter(instance -> instance >= 0)
+          .findFirst()
+          .ifPresent(instance -> addToLegend("in instance " + instance));
+    }
+  }
+
+  private void explainBox(Vote vote) {
+    String name = vote.isAcceptance() ? "accepted" : vote.granted() ? "promise" : "rejected";
+    if (vote.isCopy()) {
+      legend.sign("copy", (page, at) -> VoteBox.drawCopy(page, at, page.px(1)));
+    } else {
+      legend.sign(name, sample(vote.phase(), vote.granted(), Vote.Kind.REPLIED));
+    }
+    if (vote.inferred()) {
+      legend.sign("inferred", sample(vote.phase(), vote.granted(), vote.kind()));
+    }
+  }
+
+  private static Legend.Symbol sample(Phase phase, boolean granted, Vote.Kind kind) {
+    return (page, at) ->
+        new VoteBox(phase, granted, kind, "", "", /* offset= */ 0)
+            .draw(
+                page,
+                Box.around(at, page.px(15), page.px(12)),
+                /* filled= */ false,
+                /* opacity= */ 1);
+  }
+
+  /** Beside a later acceptance without a frame, "chosen" would deny that the value still is. */
+  private void explainFrame(Vote chosen) {
+    boolean isAcceptedAgain =
+        boxes.keySet().stream()
+            .anyMatch(
+                vote ->
+                    vote.isAcceptance()
+                        && vote.instance() == chosen.instance()
+                        && vote.ballot() > chosen.ballot());
+    legend.sign(
+        isAcceptedAgain ? "first chosen" : "chosen",
+        (page, at) -> {
+          page.box(Box.around(at, page.px(20), page.px(17)), 2, theme.decided());
+          sample(Phase.ACCEPT, /* granted= */ true, Vote.Kind.REPLIED).accept(page, at);
+        });
+  }
+
   private boolean isCurrent(Vote vote, List<Arrow> messages) {
     if (content instanceof Content.Replay page && !page.current().votes().isEmpty()) {
       return page.current().votes().contains(vote);
@@ -154,6 +212,7 @@ final class VoteMarks extends DiagramPainter {
 
   private void drawVote(Vote vote, boolean bright, boolean current) {
     Box place = bounds(vote);
+    explainBox(vote);
     // The frame could give away the answer to a question.
     if (bright
         && !content.asks()
@@ -161,6 +220,7 @@ final class VoteMarks extends DiagramPainter {
         && (vote.inferred() || vote.index() <= plan.atStep().present())
         && votes.hasChosen(vote, plan.atStep().present())) {
       sketch.box(place.grown(4 * view.boxScale()), 3, theme.decided());
+      explainFrame(vote);
     }
     box(vote).draw(sketch.upright(), sketch.place(place), current, bright ? 1 : DIMMED_OPACITY);
     if (!vote.isCopy()) {
@@ -207,7 +267,13 @@ final class VoteMarks extends DiagramPainter {
               sketch.behind(
                   new Box(area.x(), area.y(), width, area.height()),
                   theme.faint(theme.text(), CARRIED_SHADE));
-              addToLegend("shaded: earlier");
+              // The line tells this shade from that of a partition.
+              sketch.line(
+                  new Point(area.x() + width, area.y()),
+                  new Point(area.x() + width, area.bottom()),
+                  1,
+                  theme.muted());
+              addToLegend("left of the line: earlier");
             });
   }
 
@@ -218,12 +284,13 @@ final class VoteMarks extends DiagramPainter {
     double radius = BallotAxis.DIAMOND_RADIUS * view.boxScale();
     for (int lane : lanes) {
       sketch.diamond(new Point(left + 1.3 * radius, view.y(lane)), radius, theme.decided());
+      EventMarks.explainDiamond(legend);
     }
     return lanes.isEmpty() ? left : left + 2.3 * radius;
   }
 
   /** True if an acceptor replies later than it has handled the request. */
-  boolean hasTail(Vote vote) {
+  private boolean hasTail(Vote vote) {
     return vote.kind() == Vote.Kind.REPLIED
         && timeline.time(vote.index()) > timeline.time(vote.place());
   }
@@ -244,6 +311,9 @@ final class VoteMarks extends DiagramPainter {
             .filter(other -> anchor(other).x() > start.x() && other.place() < vote.index())
             .count();
     int ink = theme.faint(box(vote).ink(theme), TAIL_OPACITY);
+    legend.fate(
+        ReconstructedDisks.of(timeline).areUsed() ? "disk sync" : "wait",
+        (page, at) -> page.box(Box.around(at, page.px(18), page.px(TAIL_WIDTH)), 0, ink));
     if (passed == 0) {
       sketch.line(start, new Point(Math.max(end.x(), start.x()), end.y()), TAIL_WIDTH, ink);
       return;
@@ -255,6 +325,7 @@ final class VoteMarks extends DiagramPainter {
       path.add(end);
     }
     sketch.add(new Mark.Path(path, sketch.px(TAIL_WIDTH / 2), SOLID, ink));
+    labels.passingArrow(path);
   }
 
   /** Promises that report the same proposal share a label. */
@@ -264,14 +335,16 @@ final class VoteMarks extends DiagramPainter {
         promises.stream().map(vote -> view.name(vote.acceptor())).distinct().sorted().toList();
     String subject = names.size() > MAX_NAMES ? names.size() + " peers" : String.join(", ", names);
     Box place = bounds(first);
-    labels.at(
-        anchor(first),
-        (isVerticalDiagram() ? place.height() : place.width()) / 2,
-        LabelSide.BESIDE,
-        subject + (names.size() == 1 ? " has " : " have ") + report,
-        plainFont(14),
-        theme.text(),
-        BallotArrows.LABEL_RANK + 1);
+    labels
+        .at(
+            anchor(first),
+            (isVerticalDiagram() ? place.height() : place.width()) / 2,
+            LabelSide.BESIDE,
+            subject + (names.size() == 1 ? " has " : " have ") + report,
+            plainFont(14),
+            theme.text(),
+            BallotArrows.LABEL_RANK + 1)
+        .orElse("has " + valueAt(first.index()));
     labels.requireFrom(labels.size() - 1);
   }
 

@@ -88,7 +88,15 @@ final class WhatIfArrowLabels extends DiagramPainter {
         label.canLabelAtSender() && !isVerticalDiagram() && (manual || plan.isOutcome());
     if (requestAtSender && manual && start.y() > view.y(0) && start.y() < lowest.end().y()) {
       // The sender has lanes on both sides, so neither side is free of arrows.
-      labels.ahead(start, label.text(), font, label.ink(), label.rank());
+      labels.atOrBeside(
+          start,
+          symbolRadius,
+          LabelSide.LEFT,
+          lines,
+          label.text(),
+          font,
+          label.ink(),
+          label.rank());
     } else if (promiseAtSender || requestAtSender) {
 
       LabelSide side = lowest.end().y() < start.y() ? LabelSide.BELOW : LabelSide.ABOVE;

@@ -237,6 +237,7 @@ final class WhatIfArrows extends DiagramPainter {
       Point to = shortOf(arrow, from, from.x() + view.columnWidth());
       Point tip = from.toward(to, sketch.px(STUB_LENGTH) / from.distance(to));
       sketch.line(from, tip, 1.5, theme.muted());
+      legend.line("reply not needed", theme.muted());
     } else {
       drawDashed(arrow);
     }
@@ -285,7 +286,7 @@ final class WhatIfArrows extends DiagramPainter {
     boolean partitioned = !delayed && Route.isCut(arrow, timeline);
     // A partitioned or delayed message needs no track, so its arrival is given as x = 0.
     Point from = drawWaitIfNeeded(arrow, partitioned || delayed ? 0 : endX);
-    Point to = partitioned ? Route.of(arrow, view).end() : shortOf(arrow, from, endX);
+    Point to = partitioned ? Route.of(arrow, plan).end() : shortOf(arrow, from, endX);
     sketch.dashed(from, to, lineWidth(arrow), /* dash= */ delayed ? 4 : SOLID, ink(arrow));
     if (delayed) {
       drawClock(to);
@@ -297,6 +298,9 @@ final class WhatIfArrows extends DiagramPainter {
       }
     } else {
       drawCross(arrow, to, lost ? "lost" : "receiver down");
+    }
+    if (!delayed && !isDecidedByUser(arrow)) {
+      ArrowMarks.explainFate(plan, arrow);
     }
     Polyline line = registerLine(arrow, from, to);
     if (isChosen(arrow) || (manual && delayed)) {
@@ -398,7 +402,8 @@ final class WhatIfArrows extends DiagramPainter {
   /** Records a drawn line, so that the mouse can find it and labels avoid it. */
   private Polyline registerLine(Arrow arrow, Point from, Point to) {
     plan.routes().add(new Route(arrow, List.of(from, to)));
-    return labels.line(List.of(from, to));
+    ArrowMarks.explain(plan, arrow, /* isDashed= */ !isDrawn(arrow.end()) && !isChosen(arrow));
+    return labels.arrow(List.of(from, to));
   }
 
   /**
@@ -430,8 +435,7 @@ final class WhatIfArrows extends DiagramPainter {
    * ribbon.
    */
   private double receiverHalfHeight(Arrow arrow) {
-    return (timeline.isClient(arrow.to()) ? OperationMarks.barHeight(sketch, view) : view.ribbon())
-        / 2;
+    return (timeline.isClient(arrow.to()) ? sketch.px(DiagramSizes.BAR_HEIGHT) : view.ribbon()) / 2;
   }
 
   /**

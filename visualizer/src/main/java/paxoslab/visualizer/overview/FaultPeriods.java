@@ -18,8 +18,19 @@ import paxoslab.visualizer.playback.Timeline;
 
 /** Turns a run's faults into the bars of the overview. */
 final class FaultPeriods {
-  /** A fault holds from its start up to, but not including, its end. */
-  private record Period(Kind kind, int lane, int start, int end, String label, String brief) {}
+  /**
+   * A fault holds from its start up to, but not including, its end.
+   *
+   * @param servers the sides of a partition, or the one faulty server; empty for a link
+   */
+  private record Period(
+      Kind kind,
+      int lane,
+      int start,
+      int end,
+      String label,
+      String brief,
+      List<List<Integer>> servers) {}
 
   private final Timeline run;
   private final List<Period> periods = new ArrayList<>();
@@ -30,24 +41,42 @@ final class FaultPeriods {
     addNodeFaults(Kind.PAUSED, InjectedFault.Pause.class);
     addNodeFaults(Kind.DEAF, InjectedFault.Deafness.class);
     for (Cut cut : run.cuts()) {
-      add(Kind.PARTITION, cut.fault(), describe(cut, lane -> true), describeBriefly(cut));
+      List<List<Integer>> servers =
+          cut.withLonePeers(run).groups().stream()
+              .map(side -> side.stream().filter(lane -> !run.isClient(lane)).toList())
+              .filter(side -> !side.isEmpty())
+              .toList();
+      add(
+          Kind.PARTITION,
+          cut.fault(),
+          describe(cut, lane -> true),
+          describeBriefly(cut),
+          servers.size() > 1 ? servers : List.of());
     }
     for (InjectedFault.Clog clog : run.faults().all(InjectedFault.Clog.class)) {
       String link = run.laneName(clog.from()) + "→" + run.laneName(clog.to());
-      add(Kind.CLOGGED, clog, link, link);
+      add(Kind.CLOGGED, clog, link, link, List.of());
     }
   }
 
   private void addNodeFaults(Kind kind, Class<? extends InjectedFault> type) {
     for (InjectedFault fault : run.faults().all(type)) {
       String name = run.laneName(fault.start().peer());
-      add(kind, fault, name, name);
+      add(kind, fault, name, name, List.of(List.of(fault.start().peer())));
     }
   }
 
-  private void add(Kind kind, InjectedFault fault, String label, String brief) {
+  private void add(
+      Kind kind, InjectedFault fault, String label, String brief, List<List<Integer>> servers) {
     periods.add(
-        new Period(kind, fault.start().peer(), run.startOf(fault), run.endOf(fault), label, brief));
+        new Period(
+            kind,
+            fault.start().peer(),
+            run.startOf(fault),
+            run.endOf(fault),
+            label,
+            brief,
+            servers));
   }
 
   private String describe(Cut cut, Predicate<Integer> isListed) {
@@ -62,14 +91,10 @@ final class FaultPeriods {
     return text.toString();
   }
 
-  /** A label for a narrow bar, without the clients or the letters of the peers' names. */
+  /** A label for a narrow bar, without the clients. */
   private String describeBriefly(Cut cut) {
     if (cut.links() instanceof NetworkCut.OneWay link) {
       return "no " + run.laneName(link.from()) + "→" + run.laneName(link.to());
-    } else if (run.isPaxosAlone() && cut.links() instanceof NetworkCut.Sides sides) {
-      return sides.withIsolatedServers(run.peerLanes()).groups().stream()
-          .map(side -> side.stream().sorted().map(String::valueOf).collect(Collectors.joining(" ")))
-          .collect(Collectors.joining(" | "));
     }
     return describe(cut, lane -> !run.isClient(lane));
   }
@@ -106,15 +131,37 @@ final class FaultPeriods {
           holding.addAll(beginning);
           if (!holding.isEmpty()) {
             int end = Objects.requireNonNull(beginningAt.higherKey(index));
-            items.add(
-                item(kind, index, end, join(holding, Period::label), join(holding, Period::brief)));
+            items.add(item(kind, index, end, labels(holding)));
           }
         });
     return items;
   }
 
-  private static String join(List<Period> periods, Function<Period, String> label) {
-    return periods.stream().map(label).distinct().sorted().collect(Collectors.joining(", "));
+  /** The texts for a bar, the longest first. The last ones name servers by their numbers. */
+  private String[] labels(List<Period> holding) {
+    String spaced = join(holding, period -> numbers(period, " "), " ");
+    // Without spaces, numbers of two digits would be ambiguous.
+    String tight =
+        run.peerLanes().size() > 10 ? spaced : join(holding, period -> numbers(period, ""), "");
+    return Stream.of(
+            join(holding, Period::label, ", "), join(holding, Period::brief, ", "), spaced, tight)
+        .distinct()
+        .toArray(String[]::new);
+  }
+
+  private static String numbers(Period period, String space) {
+    return period.servers.isEmpty()
+        ? period.brief
+        : period.servers.stream()
+            .map(
+                side ->
+                    side.stream().sorted().map(String::valueOf).collect(Collectors.joining(space)))
+            .collect(Collectors.joining(space + "|" + space));
+  }
+
+  private static String join(
+      List<Period> periods, Function<Period, String> label, String separator) {
+    return periods.stream().map(label).distinct().sorted().collect(Collectors.joining(separator));
   }
 
   private RowItem item(Kind kind, int start, int end, String... labels) {

@@ -93,8 +93,10 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
     sketch.frame(bar, 1.2, dash, sketch.theme().second());
   }
 
-  /** Writes the longest of an item's labels that fits into a box, if any does. */
-  void label(RowItem item, Box box) {
+  /**
+   * Writes the longest of an item's labels that fits into a box, and returns false if none does.
+   */
+  boolean label(RowItem item, Box box) {
     boolean leads = item.kind() == Kind.LEADER;
     Mark.Font font = sketch.font(LABEL_SIZE, leads);
     double room = box.width() - sketch.px(2 * PADDING);
@@ -103,8 +105,13 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
         double baseline = box.y() + box.height() / 2 + 0.35 * font.size();
         int ink = leads ? sketch.theme().ground() : sketch.theme().text();
         sketch.words(box.x() + sketch.px(PADDING), baseline, label, font, ink);
-        return;
+        return true;
       }
     }
+    if (item.kind() == Kind.CRASHED) {
+      Point centre = new Point(box.x() + box.width() / 2, box.y() + box.height() / 2);
+      sketch.bolt(centre, sketch.px(6), sketch.theme().text());
+    }
+    return false;
   }
 }

@@ -104,11 +104,36 @@ final class OverviewPainter {
       }
     }
     List<Box> boxes = items.stream().map(item -> layout.itemBox(item, area)).toList();
+    int firstUnlabelled = 0;
     for (int i = 0; i < items.size(); i++) {
       symbols.draw(items.get(i), boxes.get(i));
-      if (boxes.get(i).width() > smallFont.size()) {
-        symbols.label(items.get(i), uncovered(boxes.get(i), boxes.subList(i + 1, boxes.size())));
+      boolean isLabelled =
+          boxes.get(i).width() > smallFont.size()
+              && symbols.label(
+                  items.get(i), uncovered(boxes.get(i), boxes.subList(i + 1, boxes.size())));
+      if (isLabelled || items.get(i).kind() != Kind.PARTITION) {
+        countPartitions(boxes.subList(firstUnlabelled, i));
+        firstUnlabelled = i + 1;
       }
+    }
+    countPartitions(boxes.subList(firstUnlabelled, boxes.size()));
+  }
+
+  /** Neighbouring partitions that are too narrow for their sides share a label. */
+  private void countPartitions(List<Box> bars) {
+    if (bars.size() > 1) {
+      Box first = bars.get(0);
+      Box all =
+          new Box(
+              first.x(), first.y(), bars.get(bars.size() - 1).right() - first.x(), first.height());
+      symbols.label(
+          RowItem.period(
+              Kind.PARTITION,
+              /* start= */ 0,
+              /* end= */ 0,
+              bars.size() + " partitions",
+              bars.size() + "×"),
+          all);
     }
   }
 

@@ -14,6 +14,7 @@ import javafx.scene.layout.Region;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.steps.Step;
@@ -28,7 +29,7 @@ import paxoslab.visualizer.view.widgets.Styles;
  * run.
  */
 final class SlideHeader extends HBox {
-  /** The legend's label for each phase, which is also the style class of its colour swatch. */
+  /** The style class of each phase's swatch in the legend, which is also a voting phase's label. */
   private static final Map<Phase, String> PHASE_NAMES =
       Map.of(Phase.PREPARE, "prepare", Phase.ACCEPT, "accept", Phase.DECIDE, "decided");
 
@@ -119,7 +120,8 @@ final class SlideHeader extends HBox {
     for (Phase phase : drawnPhases) {
       String name = PHASE_NAMES.get(phase);
       if (name != null) {
-        Label label = Styles.label(name, "quiet");
+        Label label =
+            Styles.label(phase == Phase.DECIDE ? Wording.decisionMessage(run) : name, "quiet");
         label.setGraphic(Styles.styled(new Region(), "swatch", name));
         label.setMinWidth(USE_PREF_SIZE);
         phaseLegend.getChildren().add(label);

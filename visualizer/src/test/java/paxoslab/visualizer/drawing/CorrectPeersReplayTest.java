@@ -118,6 +118,7 @@ class CorrectPeersReplayTest {
           "%s, seed %d, step %d: %s"
               .formatted(run.title(), run.trace().header().seed(), number, step.text().sentence());
       DiagramLayout layout = diagram.layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
+      assertThat(new GeometryAudit(layout).problems()).as(where).isEmpty();
       ClaimAudit claims = new ClaimAudit(run, step, layout);
       if (run.isPaxosAlone()) {
         assertThat(new LaneAudit(layout).problems()).as(where).isEmpty();

@@ -160,7 +160,7 @@ final class DiagramAudit {
       boolean drawn = layout.routes().stream().anyMatch(other -> other.arrow().start() == request);
       require(
           drawn
-              || view.axis().boxes().keySet().stream().anyMatch(vote -> vote.index() == sent)
+              || layout.boxes().keySet().stream().anyMatch(vote -> vote.index() == sent)
               || view.x(request) < layout.left(),
           "reply: %s is drawn without its request",
           name(sent));
@@ -568,7 +568,7 @@ final class DiagramAudit {
         && marks(Mark.Box.class)
             .anyMatch(
                 box ->
-                    box.height() <= DiagramSizes.BAR_HEIGHT
+                    box.height() <= DiagramSizes.DISC_RADIUS * view.scale()
                         && box.arc() > 0
                         && new Box(box.x(), box.y(), box.width(), box.height()).overlaps(at));
   }

@@ -40,7 +40,7 @@ class DiagramLayoutTest {
     assertThat(moved.x(5)).isCloseTo(still.x(5) - 200, within(0.01));
     assertThat(end.x(run.size() - 1)).isBetween(end.left(), end.right());
     assertThat(end.pan()).isCloseTo(still.x(5) - end.x(5), within(0.01));
-    assertThat(panned(-200).pan()).isZero();
+    assertThat(panned(-1e6).x(0)).isBetween(still.x(0), still.right());
   }
 
   private DiagramLayout panned(double pixels) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -69,11 +70,18 @@ class DiagramSlideTest {
       assertThat(numbers(diagram.drawColumns(PHONE, shown, content)))
           .as("%s: the steps of slide %d on a phone", file, run.event(stop.getKey()).id())
           .isEqualTo(numbers(slide.drawing()));
-      List<Integer> cited = new ArrayList<>(LectureStops.markedIndexes(note, run));
-      cited.add(stop.getKey());
-      for (int index : cited) {
+      Map<Integer, DiagramLayout> slidesByEvent = new HashMap<>();
+      LectureStops.markedIndexes(note, run).forEach(index -> slidesByEvent.put(index, slide));
+      // A question is about the stop's own event, and its answer may go on to later ones.
+      slidesByEvent.putIfAbsent(
+          stop.getKey(),
+          note.ask().isEmpty() || note.marks().isEmpty()
+              ? slide
+              : diagram.layOutSlide(
+                  FRAME, stop.getKey(), Content.Lecture.at(note, true, stops, run), false, null));
+      for (int index : slidesByEvent.keySet()) {
         for (Arrow arrow : messagesAt(index, run)) {
-          if (!isLabelled(arrow, slide, run)) {
+          if (!isLabelled(arrow, slidesByEvent.get(index), run)) {
             problems.add(
                 "slide %d, message %d"
                     .formatted(run.event(stop.getKey()).id(), run.event(arrow.start()).id()));

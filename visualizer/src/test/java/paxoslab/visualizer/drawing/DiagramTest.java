@@ -396,7 +396,8 @@ class DiagramTest {
     assertThat(texts(drawing))
         .containsSubsequence(
             "p1 broke its promise", "1", "p1 promised ballot 5", "2", "p1 then accepted ballot 3")
-        .contains("promises 5", "accepts 3");
+        .as("the boxes say that")
+        .doesNotContain("promises 5", "accepts 3");
     assertThat(drawing.marks(Mark.Disc.class))
         .filteredOn(disc -> disc.ink() == Theme.DARK.violation())
         .as("the violating step, above the picture and on the lane")

@@ -111,8 +111,7 @@ public final class Figure {
     int end = timeline.size() - 1;
     Viewport view = Viewport.of(axis, area, 1, axis.at(end), 1);
     Box room = new Box(area.x(), 4, picture.right() - area.x() - 4, area.bottom() - 4);
-    return Plan.of(
-        sketch, view, new Labels(sketch, room, true), end, Content.Run.WHOLE, null, null);
+    return Plan.of(sketch, view, new Labels(sketch, room), end, Content.Run.WHOLE, null, null);
   }
 
   private void names(Plan plan) {

@@ -343,7 +343,7 @@ class LabPictureTest {
     double end = count.left().x() + count.text().length() * count.font().size() * 0.5;
 
     assertThat(drawing.marks(Mark.Disc.class))
-        .filteredOn(disc -> Math.abs(disc.centre().y() - count.left().y()) < disc.radius())
+        .filteredOn(disc -> Math.abs(disc.centre().y() - count.left().y()) < 2 * disc.radius())
         .isNotEmpty()
         .allMatch(disc -> disc.centre().x() - disc.radius() >= end);
   }

@@ -65,13 +65,9 @@ final class MessageAudit {
   private void checkLabel(Labels.Written label) {
     boolean onLane =
         view.lanes().stream().anyMatch(l -> Math.abs(view.y(l) - label.meant().y()) < 1);
-    boolean atNumber =
-        run.isPaxosAlone()
-            && layout.drawing().marks(Mark.Disc.class).stream()
-                .anyMatch(disc -> disc.centre().distance(label.meant()) < 1);
     List<Integer> meant =
         layout.routes().stream()
-            .filter(route -> !onLane && !atNumber && route.distance(label.meant()) < 1)
+            .filter(route -> !onLane && route.distance(label.meant()) < 1)
             .map(route -> route.arrow().start())
             .toList();
     Matcher omitted = OMITTED.matcher(label.text());

@@ -130,6 +130,7 @@ final class ReplayAudit {
           checkAwaitedReplies(route.arrow().start());
         }
       }
+      // With so many clients, a page has lanes only for those that are active on it.
       boolean hasManyClients = run.laneNames().size() - run.peerLanes().size() > 10;
       for (int lane = 0; lane < run.laneNames().size(); lane++) {
         require(

@@ -13,9 +13,7 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.Trace;
-import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
-import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.image.ImagePainter;
@@ -111,7 +109,7 @@ class RivalProposersTest {
   }
 
   @Test
-  void aWallReachesTheMessagesThatItStops() throws IOException {
+  void aMessageThatAPartitionStopsEndsJustBeforeItsReceiver() throws IOException {
     open("D02");
     int stopped = 0;
     for (int number = 1; number < steps.size(); number++) {
@@ -121,11 +119,8 @@ class RivalProposersTest {
         if (route.arrow().isLost()
             && route.arrow().end() <= step.shown()
             && Route.isCut(route.arrow(), run)) {
-          assertThat(slide.drawing().marks(Mark.Line.class))
-              .anyMatch(
-                  wall ->
-                      wall.from().y() == wall.to().y()
-                          && Box.around(route.end(), 2, 2).isCutBy(wall.from(), wall.to()));
+          assertThat(Math.abs(route.end().y() - slide.y(route.arrow().to()).orElseThrow()))
+              .isBetween(0.2 * slide.laneHeight(), 0.5 * slide.laneHeight());
           stopped++;
         }
       }

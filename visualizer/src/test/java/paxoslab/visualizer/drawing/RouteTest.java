@@ -153,7 +153,7 @@ class RouteTest {
   void theLegendExplainsOnlyWhatIsDrawn() throws IOException {
     assertThat(lastStop("09-forgetting", 1920, 1080).marks(Mark.Words.class))
         .extracting(Mark.Words::text)
-        .contains("promise", "learns")
+        .contains("promise", "learned")
         .doesNotContain("not yet arrived", "lost");
 
     // Only the current phase has arrows, so the entry must come and go with the crosses.

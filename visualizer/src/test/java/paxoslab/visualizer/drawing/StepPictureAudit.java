@@ -111,6 +111,7 @@ final class StepPictureAudit {
     }
     checkTimes(step, layout);
     checkCurrentTime(step, layout);
+    new GeometryAudit(layout).problems().forEach(problem -> require(false, problem, step));
     TextAudit.problems(layout.drawing()).forEach(problem -> require(false, problem, step));
     return layout;
   }
@@ -144,17 +145,27 @@ final class StepPictureAudit {
     }
   }
 
-  /** On a page, each message of the step has its label. */
+  /** On a page, each message of the step has its label, or begins at a bar that has. */
   private void checkLabels(Step step, DiagramLayout layout) {
     if (step.diagram() instanceof Content.Replay page && !run.isPaxosAlone()) {
       for (Arrow arrow : page.current().arrows()) {
         require(
-            layout.labels().stream()
-                .anyMatch(label -> label.text().contains(MessageLabel.of(arrow, run).text())),
+            (arrow.kind() == Arrow.Kind.REQUEST && run.isClient(arrow.from()))
+                || layout.labels().stream()
+                    .anyMatch(label -> names(label.text(), MessageLabel.of(arrow, run))),
             "label missing",
             step);
       }
     }
+  }
+
+  /** Where a long text has no room at its arrow, its beginning will do. */
+  private static boolean names(String label, MessageLabel message) {
+    String beginning = label.replaceFirst("…\"?$", "");
+    return label.contains(message.text())
+        || label.equals(message.brief())
+        || message.text().startsWith(beginning)
+        || message.name().startsWith(beginning);
   }
 
   private void checkOnlyAdds(Step step, DiagramLayout previous, DiagramLayout layout) {
@@ -180,7 +191,7 @@ final class StepPictureAudit {
   }
 
   private void checkBars(Step step, DiagramLayout layout) {
-    double height = Math.min(DiagramSizes.BAR_HEIGHT * SLIDE.scale(), layout.laneHeight() * 0.8);
+    double height = DiagramSizes.BAR_HEIGHT * SLIDE.scale();
     List<Mark.Box> bars =
         layout.drawing().marks(Mark.Box.class).stream()
             .filter(

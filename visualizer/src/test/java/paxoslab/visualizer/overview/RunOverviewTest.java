@@ -263,7 +263,7 @@ class RunOverviewTest {
 
     assertThat(RunOverview.of(new Timeline(trace.build())).faults)
         .flatExtracting(OverviewRow::items)
-        .containsExactly(RowItem.period(Kind.CLOGGED, clog, heal, "p0→p2", "p0→p2"));
+        .containsExactly(RowItem.period(Kind.CLOGGED, clog, heal, "p0→p2"));
   }
 
   @Test

@@ -93,7 +93,7 @@ class WhatIfPictureTest {
         .contains("time passes", "filled: committed")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
-        .contains("promise", "accepted")
+        .contains("promise", "start")
         .noneMatch(words -> words.contains("term"));
   }
 

@@ -33,19 +33,22 @@ public record Box(double x, double y, double width, double height) {
     return x < other.right() && other.x < right() && y < other.bottom() && other.y < bottom();
   }
 
-  boolean holds(Box other) {
-    return other.x >= x && other.right() <= right() && other.y >= y && other.bottom() <= bottom();
-  }
-
   public Box grown(double by) {
     return new Box(x - by, y - by, width + 2 * by, height + 2 * by);
   }
 
-  /** Where a line from a point to it ends, not quite at a corner. */
-  Point nearest(Point from) {
-    return new Point(
-        Math.max(x, Math.min(from.x(), right())),
-        Math.max(y + 2, Math.min(from.y(), bottom() - 2)));
+  double sharedArea(Box other) {
+    return Math.max(0, Math.min(right(), other.right()) - Math.max(x, other.x))
+        * Math.max(0, Math.min(bottom(), other.bottom()) - Math.max(y, other.y));
+  }
+
+  /** The same box, shifted as little as possible so that it lies within some bounds. */
+  Box movedInto(Box bounds) {
+    return new Box(
+        Math.max(bounds.x, Math.min(x, bounds.right() - width)),
+        Math.max(bounds.y, Math.min(y, bounds.bottom() - height)),
+        width,
+        height);
   }
 
   /** True if a straight line touches it. */

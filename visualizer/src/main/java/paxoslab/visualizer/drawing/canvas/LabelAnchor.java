@@ -9,15 +9,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The thing that a label describes, such as a symbol or an arrow. Each kind of anchor lists the
- * candidate positions for its label, from which {@link LabelSearch} picks a free one. Equal anchors
+ * candidate positions for its label, from which {@link LabelPlacer} picks a free one. Equal anchors
  * give equal candidates, so placements can be cached.
  */
 sealed interface LabelAnchor {
   /** The gap between a label and a line, at scale 1. */
   double MARGIN = 3;
 
-  /** The gap between a label and its symbol. */
-  double SYMBOL_GAP = 4;
+  /** The room around the dot or the cross at either end of a message. */
+  double END_RADIUS = 8;
+
+  /** The distance between the places along a ribbon. */
+  double STRIDE = 4;
 
   /** The gap between a label beside its message and any other message. */
   double OTHER_ARROW_GAP = 10;
@@ -36,14 +39,8 @@ sealed interface LabelAnchor {
           0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.46, 0.54, 0.38, 0.62, 0.3, 0.7,
           0.22, 0.78, 0.14, 0.86);
 
-  /**
-   * The area for labels.
-   *
-   * @param allowsLeaderLines true if a thin leader line may join a label to its target; false where
-   *     it would be mistaken for a message
-   * @param isDown true if time runs down the page
-   */
-  record Area(Box bounds, double scale, boolean allowsLeaderLines, boolean isDown) {
+  /** The area for labels. Time runs down the page if {@code isDown}. */
+  record Area(Box bounds, double scale, boolean isDown) {
     double px(double length) {
       return length * scale;
     }
@@ -70,6 +67,11 @@ sealed interface LabelAnchor {
     return List.of();
   }
 
+  /** False at a ribbon, which is too low for two rows, and whose edges the label must not touch. */
+  default boolean mayWrap() {
+    return true;
+  }
+
   /** Places a label around a symbol of the given radius, or else along one of the lines. */
   record AtPoint(Point at, double radius, LabelSide preferred, List<Polyline> lines)
       implements LabelAnchor {
@@ -82,40 +84,21 @@ sealed interface LabelAnchor {
     }
 
     private Spot around(LabelSide.Direction direction, Box size, Area area) {
-      // A diagonal label begins either at the symbol's centre, or at its far edge.
-      boolean startsAtCentre =
-          direction.dx < 0 ? preferred == LabelSide.LEFT : !area.allowsLeaderLines();
-      double diagonalGap = startsAtCentre ? 0 : -radius;
-      double gap = direction.dy == 0 ? radius + area.px(SYMBOL_GAP) : diagonalGap;
-      double x = at.x() + direction.dx * (size.width() / 2 + gap);
-      double y = at.y() + direction.dy * (radius + size.height() / 2 + area.px(SYMBOL_GAP));
-
-      // Near either end of the lanes, shift the label inwards so that it stays in the area.
-      double margin = area.px(MARGIN + 1);
-      if (direction.dx == 0 && !area.allowsLeaderLines()) {
-        x = Math.max(x, area.bounds().x() + margin + size.width() / 2);
-      }
-      if (direction.dx >= 0) {
-        x = Math.min(x, Math.max(at.x(), area.bounds().right() - margin) - size.width() / 2);
-      }
-      return new Spot(new Point(x, y), at, /* line= */ null, /* covers= */ false);
+      // A diagonal label begins above or below the symbol's centre.
+      double gap = direction.dy == 0 ? radius : 0;
+      Point centre =
+          at.plus(
+              direction.dx * (size.width() / 2 + gap),
+              direction.dy * (radius + size.height() / 2 + area.px(1)));
+      return new Spot(centre, at, /* line= */ null, /* covers= */ false);
     }
   }
 
-  /**
-   * Places a label right of a point and close to its lane, between the arrows that fan out from it.
-   */
-  record Ahead(Point at) implements LabelAnchor {
+  /** The one place of a label, which it takes whatever lies there. */
+  record Fixed(Point centre) implements LabelAnchor {
     @Override
     public Stream<Spot> spots(Box size, Area area) {
-      double gap = area.px(OTHER_ARROW_GAP);
-      return DoubleStream.iterate(
-              gap,
-              offset -> offset < area.px(5 * OTHER_ARROW_GAP),
-              offset -> offset + area.px(MARGIN))
-          .mapToObj(offset -> at.plus(offset + size.width() / 2, size.height() / 2 + gap))
-          .flatMap(below -> Stream.of(new Point(below.x(), 2 * at.y() - below.y()), below))
-          .map(centre -> Spot.at(centre, /* covers= */ false));
+      return Stream.of(Spot.at(centre, /* covers= */ false));
     }
   }
 
@@ -132,8 +115,10 @@ sealed interface LabelAnchor {
   /**
    * Places the shared label of several messages on the longest arrow that has room, or else beside
    * one. A message from a node to itself is the last choice.
+   *
+   * @param mayGoToEnds true if it may also stand where the first of them begins or ends
    */
-  record OnLines(List<Polyline> lines) implements LabelAnchor {
+  record OnLines(List<Polyline> lines, boolean mayGoToEnds) implements LabelAnchor {
     @Override
     public Stream<Spot> spots(Box size, Area area) {
       List<Polyline> loops = lines.stream().filter(Polyline::isLoop).toList();
@@ -143,7 +128,18 @@ sealed interface LabelAnchor {
       List<Polyline> longEnough =
           others.stream().filter(line -> line.isLongEnoughFor(size, area.scale())).toList();
       Stream<Spot> beside = Stream.concat(beside(others, size, area), beside(loops, size, area));
-      return Stream.concat(along(longEnough, ON_LINE, size, area), beside);
+      Stream<Spot> atEnds =
+          lines.stream()
+              .limit(mayGoToEnds ? 1 : 0)
+              .flatMap(
+                  line ->
+                      Stream.of(
+                          new AtPoint(
+                              line.points().get(0), area.px(END_RADIUS), LabelSide.LEFT, List.of()),
+                          new AtPoint(
+                              line.end(), area.px(END_RADIUS), LabelSide.BESIDE, List.of())))
+              .flatMap(end -> end.spots(size, area));
+      return Stream.concat(Stream.concat(along(longEnough, ON_LINE, size, area), beside), atEnds);
     }
   }
 
@@ -156,9 +152,14 @@ sealed interface LabelAnchor {
   record InRibbon(Polyline lane, Point start, double right, boolean isDown) implements LabelAnchor {
     @Override
     public Stream<Spot> spots(Box size, Area area) {
-      return DoubleStream.iterate(start.x(), x -> x <= right, x -> x + area.px(SYMBOL_GAP))
+      return DoubleStream.iterate(start.x(), x -> x <= right, x -> x + area.px(STRIDE))
           .mapToObj(x -> isDown ? new Point(start.y(), x) : new Point(x, start.y()))
           .map(at -> new Spot(at, at, lane, /* covers= */ true));
+    }
+
+    @Override
+    public boolean mayWrap() {
+      return false;
     }
   }
 
@@ -172,7 +173,7 @@ sealed interface LabelAnchor {
     @Override
     public Stream<Spot> spots(Box size, Area area) {
       Point start = ribbon.start();
-      double step = area.px(SYMBOL_GAP);
+      double step = area.px(STRIDE);
       DoubleStream along =
           DoubleStream.iterate(0, x -> x <= ribbon.right() - start.x(), x -> x + step);
       DoubleStream before = DoubleStream.iterate(0, x -> -x < size.width() / 2, x -> x - step);
@@ -183,7 +184,18 @@ sealed interface LabelAnchor {
           .filter(x -> ribbon.isDown() || isClear(start.x() + x, size.width() / 2 - step))
           .boxed()
           .flatMap(x -> Stream.of(start.plus(x, -offset), start.plus(x, offset)))
-          .map(at -> new Spot(toPage(at), toPage(start), /* line= */ null, /* covers= */ false));
+          .map(
+              at ->
+                  new Spot(
+                      toPage(at),
+                      toPage(new Point(Math.max(start.x(), at.x()), start.y())),
+                      /* line= */ null,
+                      /* covers= */ false));
+    }
+
+    @Override
+    public boolean mayWrap() {
+      return false;
     }
 
     private boolean isClear(double middle, double half) {
@@ -222,7 +234,7 @@ sealed interface LabelAnchor {
     // perpendicular to it.
     Box room = size.grown(area.px(MARGIN));
     double corner = (Math.abs(on.right()) * room.width() + Math.abs(on.down()) * room.height()) / 2;
-    double offset = side * (corner + area.px(SYMBOL_GAP - MARGIN));
+    double offset = side * corner;
     return new Spot(
         on.at().plus(on.right() * offset, on.down() * offset),
         on.at(),

@@ -11,11 +11,11 @@ import static paxoslab.visualizer.drawing.canvas.LabelSide.Direction.W;
 
 import java.util.List;
 
-/** The side of a symbol on which its label should preferably go. */
+/** The place of a label at its symbol. Only if that is taken does it go to another side. */
 public enum LabelSide {
   /** For the start of something, because arrows leave to the right. */
   LEFT,
-  /** The same between lanes that leave no room for a label. */
+  /** For a symbol before which the time axis leaves room on the lane. */
   BEFORE,
   ABOVE,
   BELOW,
@@ -50,12 +50,12 @@ public enum LabelSide {
   List<Direction> directions() {
     return switch (this) {
       case LEFT -> List.of(NW, SW, N, S, SE, NE);
-      case BEFORE -> List.of(W, NW, SW, N, S);
+      case BEFORE -> List.of(W, NW, SW, N, S, NE, SE);
       case ABOVE -> List.of(N, S, E, W, NE, NW, SE, SW);
       case BELOW -> List.of(S, SE, SW, N, E, W, NE, NW);
       case AFTER -> List.of(E, W, SE, NE, NW, SW, N, S);
       case BESIDE -> List.of(E, NE, SE, N, S, NW, SW);
-      case RIGHT -> List.of(NE, SE);
+      case RIGHT -> List.of(NE, SE, N, S);
     };
   }
 }

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 
 /**
@@ -13,13 +16,13 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
  */
 public final class Labels {
   /** From this rank on a label is part of a proof, and has to be seen. */
-  public static final double PROOF = LabelSearch.PROOF_RANK;
+  public static final double PROOF = 100;
 
-  /** The rank of a message that a lecture is about. */
-  public static final double CITED = LabelSearch.CITED_RANK;
+  /** The rank of a message that a lecture is about. It covers arrows only while it is required. */
+  public static final double CITED = PROOF + 1.5;
 
-  /** The rank of what the current step is about. Such a label is always written. */
-  public static final double CURRENT = LabelSearch.CURRENT_RANK;
+  /** The rank of what the current step is about. Such a label is placed first. */
+  public static final double CURRENT = 5 * PROOF;
 
   /** The ink of a label that has its place, but isn't written yet. */
   public static final int LATER = 0x00ffffff;
@@ -27,12 +30,15 @@ public final class Labels {
   /** So far from its beginning the centre of a role's label may be, at scale 1. */
   private static final double ROLE_REACH = 200;
 
-  /** An arrow stays faintly visible behind a label. */
-  private static final int BACKGROUND_ALPHA = 0xe0ffffff;
+  /** The rank of a label that names a server's role, such as leader. */
+  private static final double ROLE = PROOF - 1.5;
+
+  /** The size of the square that stays free at either end of an arrow, at scale 1. */
+  private static final double ARROW_END = 9;
 
   /** Keeps recent placements: from one event to the next, most drawings have the same labels. */
   public static final class Cache {
-    private final Memo<LabelSearch.Input, List<LabelSearch.Placement>> memo = new Memo<>();
+    private final Memo<LabelPlacer.Input, List<LabelPlacer.Placement>> memo = new Memo<>();
   }
 
   /**
@@ -50,7 +56,7 @@ public final class Labels {
 
     /** Gives an important label a shorter text for where it has no room. */
     public void orElse(String shorter) {
-      LabelSearch.Label label = labels.get(index);
+      LabelPlacer.Label label = labels.get(index);
       labels.set(index, label.orElse(shorter, label.anchor()));
     }
   }
@@ -61,28 +67,21 @@ public final class Labels {
   private final Sketch sketch;
   private final LabelAnchor.Area area;
   private final List<Polyline> lines = new ArrayList<>();
+  private final List<Double> lanes = new ArrayList<>();
+  private final List<Point> arrowEnds = new ArrayList<>();
+  private final List<Polyline> passing = new ArrayList<>();
   private final List<Polyline> edges = new ArrayList<>();
   private final List<Box> taken = new ArrayList<>();
   private final List<Box> bands = new ArrayList<>();
-  private final List<LabelSearch.Label> labels = new ArrayList<>();
+  private final Map<Box, Integer> backgrounds = new LinkedHashMap<>();
+  private final List<LabelPlacer.Label> labels = new ArrayList<>();
   private final List<Inks> inks = new ArrayList<>();
   private final BitSet required = new BitSet();
   private final List<Written> written = new ArrayList<>();
-  private boolean hidesLines;
 
-  /**
-   * Labels within some bounds.
-   *
-   * @param leads false where a leader line would be mistaken for a message
-   */
-  public Labels(Sketch sketch, Box bounds, boolean leads) {
+  public Labels(Sketch sketch, Box bounds) {
     this.sketch = sketch;
-    this.area =
-        new LabelAnchor.Area(sketch.place(bounds), sketch.frame().scale(), leads, sketch.isDown());
-  }
-
-  public boolean leads() {
-    return area.allowsLeaderLines();
+    this.area = new LabelAnchor.Area(sketch.place(bounds), sketch.frame().scale(), sketch.isDown());
   }
 
   // ---- what labels must not cover ----
@@ -92,14 +91,43 @@ public final class Labels {
     taken.add(sketch.place(box));
   }
 
+  /** Registers a lane, which no label of another lane's mark may be near. */
+  public void lane(double y) {
+    if (!sketch.isDown()) {
+      lanes.add(y);
+      Collections.sort(lanes);
+    }
+  }
+
   /** Gives the labels that lie on a band a background, so that it doesn't run through them. */
   public void band(Box band) {
     bands.add(sketch.place(band));
   }
 
-  /** Gives all labels a background, for a drawing whose arrows aren't registered here. */
-  public void hideLines() {
-    hidesLines = true;
+  /** Gives the labels on a part of the drawing a background of a colour. */
+  public void background(Box part, int ink) {
+    backgrounds.put(sketch.place(part), ink);
+  }
+
+  /** Registers an arrow, whose ends stay free. */
+  public Polyline arrow(List<Point> drawn) {
+    reserveEnds(drawn);
+    return line(drawn);
+  }
+
+  /** The same for a line of only some steps. Labels that stay from step to step don't avoid it. */
+  public Polyline passingArrow(List<Point> drawn) {
+    reserveEnds(drawn);
+    Polyline line = Polyline.of(place(drawn));
+    passing.add(line);
+    return line;
+  }
+
+  private void reserveEnds(List<Point> drawn) {
+    for (Point end : List.of(drawn.get(0), drawn.get(drawn.size() - 1))) {
+      arrowEnds.add(sketch.place(end));
+      reserve(Box.around(end, area.px(ARROW_END), area.px(ARROW_END)));
+    }
   }
 
   /** Keeps the labels of messages from lying half on a box. */
@@ -122,9 +150,10 @@ public final class Labels {
   // ---- labels ----
 
   /** A label beside a symbol with a radius. */
-  public void at(
+  public Added at(
       Point at, double radius, LabelSide best, String text, Font font, int ink, double rank) {
     atOrBeside(at, radius, best, List.of(), text, font, ink, rank);
+    return new Added();
   }
 
   /** The same, or at its messages if that point has no room. */
@@ -138,11 +167,6 @@ public final class Labels {
       int ink,
       double rank) {
     add(new LabelAnchor.AtPoint(sketch.place(at), radius, best, own), text, font, ink, rank);
-  }
-
-  /** A label right of a point from which messages leave to both sides, close to its lane. */
-  public void ahead(Point at, String text, Font font, int ink, double rank) {
-    add(new LabelAnchor.Ahead(sketch.place(at)), text, font, ink, rank);
   }
 
   /** A label centred on the first of some points that has room. */
@@ -162,15 +186,22 @@ public final class Labels {
     add(new LabelAnchor.AtPlaces(walls, place(beside), false), text, font, ink, rank);
   }
 
+  /** A label for which its painter has left room. Others avoid it, and an empty one is left out. */
+  public void fixed(Point centre, String text, Font font, int ink) {
+    if (!text.isEmpty()) {
+      add(new LabelAnchor.Fixed(centre), text, font, ink, Double.POSITIVE_INFINITY);
+    }
+  }
+
   /** One label for messages that say the same. */
   public Added on(List<Polyline> same, String text, Font font, int ink, double rank) {
-    add(new LabelAnchor.OnLines(List.copyOf(same)), text, font, ink, rank);
+    add(new LabelAnchor.OnLines(List.copyOf(same), rank >= CITED), text, font, ink, rank);
     return new Added();
   }
 
   /** A label in a stretch of a lane's ribbon. */
   public void within(Polyline lane, Box ribbon, int fill, String text, Font font, int ink) {
-    labels.add(new LabelSearch.Label(text, font, 0, inside(lane, ribbon), null));
+    labels.add(new LabelPlacer.Label(text, font, 0, inside(lane, ribbon), null));
     inks.add(new Inks(ink, fill));
   }
 
@@ -204,12 +235,11 @@ public final class Labels {
     LabelAnchor.InRibbon near =
         inside(lane, new Box(ribbon.x(), ribbon.y(), reach, ribbon.height()));
     LabelAnchor beside =
-        new LabelAnchor.BesideRibbon(near, ribbon.height() / 2 + font.size(), others);
+        new LabelAnchor.BesideRibbon(near, ribbon.height() / 2 + 0.7 * font.size(), others);
     LabelAnchor in = inside(lane, ribbon);
     RoleText first = texts.get(0);
     var label =
-        new LabelSearch.Label(
-                first.inside(), font, LabelSearch.ROLE_RANK, first.hasVotes() ? near : in, null)
+        new LabelPlacer.Label(first.inside(), font, ROLE, first.hasVotes() ? near : in, null)
             .orElse(first.named(), beside);
     for (RoleText shorter : texts.subList(1, texts.size())) {
       label = label.orElse(shorter.inside(), in).orElse(shorter.named(), beside);
@@ -226,11 +256,11 @@ public final class Labels {
   private void add(LabelAnchor anchor, String text, Font font, int ink, double rank) {
     // A phone has no room to keep free for later labels.
     double priority = ink == LATER && area.isDown() ? Double.NEGATIVE_INFINITY : rank;
-    labels.add(new LabelSearch.Label(text, font, priority, anchor, null));
+    labels.add(new LabelPlacer.Label(text, font, priority, anchor, null));
     inks.add(new Inks(ink, sketch.theme().ground()));
   }
 
-  /** Writes the labels since there were {@code size} even without room. No other label moves. */
+  /** Lets the labels since there were {@code size} cover lines and replace optional labels. */
   public void requireFrom(int size) {
     required.set(size, labels.size());
   }
@@ -251,37 +281,55 @@ public final class Labels {
 
   /** Writes all labels that find a place. Nothing may be added afterwards. */
   public void write(Cache cache) {
-    LabelSearch.Input input = new LabelSearch.Input(area, labels, lines, edges, taken, required);
-    cache.memo.get(input, () -> LabelSearch.run(input, sketch.measure())).forEach(this::write);
+    LabelPlacer.Input input =
+        new LabelPlacer.Input(area, labels, lanes, lines, passing, edges, taken, required);
+    cache.memo.get(input, () -> LabelPlacer.place(input, sketch.measure())).forEach(this::write);
   }
 
-  /** The labels that have been written. */
+  /** The labels that have been placed and written, without the fixed ones. */
   public List<Written> written() {
     return List.copyOf(written);
   }
 
-  private void write(LabelSearch.Placement placed) {
-    Inks ink = inks.get(placed.label());
+  private boolean isOnLine(Box box) {
+    return lanes.stream().anyMatch(y -> box.y() < y && y < box.bottom())
+        || bands.stream().anyMatch(box::overlaps)
+        || Stream.of(lines, passing, edges)
+            .flatMap(List::stream)
+            .anyMatch(line -> line.touches(box));
+  }
+
+  /** The colour of what lies behind most of a box. */
+  public int backgroundAt(Box box) {
+    return backgrounds.entrySet().stream()
+        .filter(part -> 2 * part.getKey().sharedArea(box) > box.width() * box.height())
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse(sketch.theme().ground());
+  }
+
+  private void write(LabelPlacer.Placement placed) {
+    Inks ink = inks.get(placed.index());
     if (ink.letters() == LATER) {
       return;
     }
     Sketch page = sketch.upright();
-    if (!placed.leader().isEmpty()) {
-      page.line(placed.leader().get(0), placed.leader().get(1), 1, page.theme().muted());
-    }
     Box box = placed.box();
-    if (placed.covers() || sketch.isDown() || bands.stream().anyMatch(box::overlaps)) {
-      page.box(box, 0, placed.covers() ? ink.fill() : page.theme().ground());
-    } else if (hidesLines) {
-      page.box(box.grown(-page.px(1.5)), 0, page.theme().ground() & BACKGROUND_ALPHA);
+    Point target = placed.spot().target();
+    boolean hidesEnd =
+        arrowEnds.stream().anyMatch(end -> box.grown(area.px(ARROW_END / 2)).isCutBy(end, end));
+    if (!hidesEnd && (placed.spot().covers() || sketch.isDown() || isOnLine(box))) {
+      page.box(box, 0, ink.fill() == page.theme().ground() ? backgroundAt(box) : ink.fill());
     }
     List<String> rows = placed.rows();
-    written.add(new Written(String.join(" ", rows), box, placed.target()));
-    Font font = placed.font();
+    if (!(placed.label().anchor() instanceof LabelAnchor.Fixed)) {
+      written.add(new Written(String.join(" ", rows), box, target));
+    }
+    Font font = placed.label().font();
     double[] widths = rows.stream().mapToDouble(row -> page.measure().width(row, font)).toArray();
     double widest = Arrays.stream(widths).max().orElse(0);
     // A short row in the middle of the box could be nearer to another message than to its own.
-    double off = placed.target().x() - box.x() - box.width() / 2;
+    double off = target.x() - box.x() - box.width() / 2;
     double side = Math.abs(off) > box.width() / 4 ? Math.signum(off) : 0;
     for (int i = 0; i < rows.size(); i++) {
       double x = box.x() + (box.width() + side * (widest - widths[i])) / 2;

@@ -1,8 +1,7 @@
 package paxoslab.visualizer.drawing.canvas;
 
-import java.awt.geom.Line2D;
 import java.util.List;
-import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /** A polyline in a diagram, which the labels of other lines must not cover. */
 public record Polyline(List<Point> points, Box bounds) {
@@ -80,21 +79,9 @@ public record Polyline(List<Point> points, Box bounds) {
         && Math.min(Math.abs(start.x() - end().x()), Math.abs(start.y() - end().y())) < 1;
   }
 
-  boolean isCrossedBy(Point from, Point to) {
-    Line2D other = new Line2D.Double(from.x(), from.y(), to.x(), to.y());
-    return anySegment((a, b) -> other.intersectsLine(a.x(), a.y(), b.x(), b.y()));
-  }
-
   boolean touches(Box box) {
-    return bounds.overlaps(box) && anySegment(box::isCutBy);
-  }
-
-  private boolean anySegment(BiPredicate<Point, Point> wanted) {
-    for (int i = 1; i < points.size(); i++) {
-      if (wanted.test(points.get(i - 1), points.get(i))) {
-        return true;
-      }
-    }
-    return false;
+    return bounds.overlaps(box)
+        && IntStream.range(1, points.size())
+            .anyMatch(i -> box.isCutBy(points.get(i - 1), points.get(i)));
   }
 }

@@ -93,14 +93,6 @@ public record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks
     add(new Mark.Line(from, to, px(width), px(dash), ink));
   }
 
-  /** True if a message is drawn with dashes; a frame, which may have them, ends where it began. */
-  public boolean hasDashes() {
-    return finish().marks(Mark.Path.class).stream()
-        .filter(way -> way.dash() > 0)
-        .map(Mark.Path::points)
-        .anyMatch(way -> !way.get(0).equals(way.get(way.size() - 1)));
-  }
-
   /** The outline of a box. */
   public void frame(Box box, double width, double dash, int ink) {
     add(new Mark.Path(box.outline(), px(width), px(dash), ink));

@@ -25,6 +25,7 @@ import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.ValueLabel;
+import paxoslab.wire.Value;
 
 /**
  * Builds the time axis of every diagram of Paxos peers. It places the events in order, each as far
@@ -55,7 +56,11 @@ public final class BallotAxis {
   /** After so many changes of the network with nothing in between, the rest get little room. */
   private static final int MAX_WIDE_FAULTS = 6;
 
-  private static final double MAX_START_LABEL = 60;
+  private static final double CALL_LABEL_MARGIN = 15;
+
+  /** A longer label would take too much of a page, and goes above its lane. */
+  private static final double MAX_CALL_LABEL = 90;
+
   private static final double DEADLINE_WIDTH = 2.2 * COLUMN;
 
   private final Timeline run;
@@ -127,9 +132,17 @@ public final class BallotAxis {
     return new BallotAxis(events, marked, gaps, firstEvent, carried, run, Density.TIGHT);
   }
 
-  /** True if no label fits between two lanes of boxes on a slide. */
-  public static boolean hasLowLanes(Timeline run) {
-    return run.peerLanes().size() > 6;
+  /** The label of a call, for which the axis leaves room on the lane before its symbol. */
+  public static String callLabel(TraceEvent.Call call, boolean namesInstance, Timeline run) {
+    if (!call.op().equals("start")) {
+      return call.op() + " " + call.seq();
+    }
+    // A bare number would look like a ballot, and a bare value beside a diamond like a decision.
+    int end = run.lastOfStep(run.indexOf(call.id()));
+    boolean hasLearned = Acceptors.of(run).at(end, call.seq(), call.peer()).chosen() != null;
+    return (namesInstance ? "#" + call.seq() + " " : "")
+        + (call.value() instanceof Value.Text && !hasLearned ? "" : "start ")
+        + ValueLabel.format(call.value(), Wording.LABEL_VALUE, run);
   }
 
   /** The width of the lanes on a slide. The contents of disks need a table beside them. */
@@ -236,17 +249,13 @@ public final class BallotAxis {
     int sent = run.sent(first);
     if (sent >= 0 && run.arrows().leaving(sent).noneMatch(Arrow::loopback)) {
       double flight = run.event(sent) instanceof TraceEvent.Send ? REQUEST_FLIGHT : REPLY_FLIGHT;
-      flight *= density == Density.TIGHT ? 0.6 : 1;
+      flight *= density == Density.TIGHT ? 0.5 : 1;
       position = Math.max(position, positionOf(sent) + flight);
-    } else if (event instanceof TraceEvent.Call call
-        && call.value() != null
-        && (density != Density.TIGHT || hasLowLanes(run))) {
-      String label = ValueLabel.format(call.value(), Wording.LABEL_VALUE, run);
-      position =
-          Math.max(
-              position,
-              Math.min(MAX_START_LABEL, VoteBox.textWidth(label) + SPACING)
-                  + (hasLowLanes(run) ? FAULT_WIDTH : 0));
+    } else if (event instanceof TraceEvent.Call call) {
+      double label = VoteBox.textWidth(callLabel(call, namesInstances, run)) + CALL_LABEL_MARGIN;
+      label = label > MAX_CALL_LABEL ? MAX_CALL_LABEL / 2 : label;
+      position = Math.max(position, freeFromByLane.getOrDefault(run.lane(first), 0.0) + label);
+      endRepeatedValue(run.lane(first), position - label);
     }
     double radius = 0;
     for (int index = first; index <= run.lastOfStep(first); index++) {

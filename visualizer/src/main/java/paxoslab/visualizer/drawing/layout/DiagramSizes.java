@@ -18,10 +18,7 @@ public final class DiagramSizes {
   public static final double DISC_RADIUS = 14;
 
   /** The height of an operation's bar. */
-  public static final double BAR_HEIGHT = 36;
-
-  /** The distance from a client's lane at which labels clear its bars. */
-  public static final double BAR_CLEARANCE = BAR_HEIGHT / 2 + 4;
+  public static final double BAR_HEIGHT = 7;
 
   private DiagramSizes() {}
 }

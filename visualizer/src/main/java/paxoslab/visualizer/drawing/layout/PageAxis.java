@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Operations;
 
 /**
@@ -63,7 +64,8 @@ public final class PageAxis {
         } else if (elapsed > 0) {
           position += STEP_GAP;
         }
-        position = Math.max(position, nextFreeByLane.getOrDefault(lane, 0.0));
+        position =
+            Math.max(position, nextFreeByLane.getOrDefault(lane, 0.0) + overhang(index, run));
         if (run.sent(index) >= 0 && events.get(run.sent(index))) {
           position = Math.max(position, positions[run.column(run.sent(index))] + MESSAGE_WIDTH);
         }
@@ -81,7 +83,10 @@ public final class PageAxis {
           Origins.isCrashOrRestart(event)
               || event instanceof TraceEvent.Drop
               || event instanceof TraceEvent.Call;
-      nextFreeByLane.merge(lane, position + (hasWideSymbol ? MESSAGE_WIDTH : STEP_GAP), Math::max);
+      nextFreeByLane.merge(
+          lane,
+          position + (hasWideSymbol ? MESSAGE_WIDTH : STEP_GAP + overhang(index, run)),
+          Math::max);
       positions[column] = position;
       previous = index;
     }
@@ -89,6 +94,11 @@ public final class PageAxis {
     Arrays.fill(
         positions, previous < 0 ? 0 : run.column(previous) + 1, positions.length, length + MARGIN);
     return new Axis(run, positions, length, pauses);
+  }
+
+  /** How much wider than a dot the diamond of a learned value is, on either side. */
+  private static double overhang(int index, Timeline run) {
+    return Acceptors.of(run).learns(index) ? STEP_GAP : 0;
   }
 
   /** A shorter wait gets a break if it is far longer than the page's median. */

@@ -4,7 +4,7 @@
  * <p>Imports {@code lab}, {@code trace}, {@code visualizer.drawing.canvas}, {@code
  * visualizer.playback}, {@code visualizer.playback.ballots}, {@code visualizer.playback.file},
  * {@code visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
- * visualizer.playback.selection}, {@code visualizer.playback.state}.
+ * visualizer.playback.selection}, {@code visualizer.playback.state}, {@code wire}.
  *
  * <pre>{@code
  * Content excerpt = new Content.Excerpt(events);

@@ -14,7 +14,7 @@ class LabelsTest {
       new Sketch(
           new DrawingOptions(SIDE, SIDE, Theme.DARK, 1),
           (text, font) -> text.length() * font.size() * 0.6);
-  private final Labels labels = new Labels(sketch, new Box(0, 0, SIDE, SIDE), true);
+  private final Labels labels = new Labels(sketch, new Box(0, 0, SIDE, SIDE));
 
   private Polyline line(double x1, double y1, double x2, double y2) {
     return labels.line(List.of(new Point(x1, y1), new Point(x2, y2)));
@@ -47,7 +47,7 @@ class LabelsTest {
   void bothRowsOfALabelBesideItsMessageAreNextToIt() {
     Polyline message = line(115, 75, 155, 125);
     labels.on(List.of(message), "rejected, promised 594", FONT, 0, 0);
-    labels.reserve(new Box(0, 0, 30, SIDE));
+    labels.reserve(new Box(0, 0, 90, SIDE));
 
     List<Mark.Words> rows = written();
     assertThat(rows).hasSize(2);
@@ -64,8 +64,8 @@ class LabelsTest {
 
   @Test
   void noLabelHidesItsArrowhead() {
-    Polyline message = line(20, 100, 180, 100);
-    labels.reserve(new Box(0, 95, 125, 10));
+    Polyline message = labels.arrow(List.of(new Point(20, 100), new Point(180, 100)));
+    labels.reserve(new Box(0, 99, 125, 2));
     labels.on(List.of(message), "accept 3", FONT, 0, 0);
     assertThat(written())
         .singleElement()
@@ -104,31 +104,24 @@ class LabelsTest {
   }
 
   @Test
-  void aProofLabelWithoutRoomGetsALeaderLineToAFreePartOfItsArrow() {
-    Polyline crowded = line(60, 100, 130, 100);
-    labels.reserve(new Box(40, 80, 45, 40));
-    labels.reserve(new Box(105, 80, 45, 40));
-    labels.on(List.of(crowded), "accept 3", FONT, 0, Labels.PROOF);
-    assertThat(written()).hasSize(1);
-    assertThat(sketch.finish().marks(Mark.Line.class))
-        .singleElement()
-        .satisfies(pointer -> assertThat(pointer.from()).isEqualTo(new Point(95, 100)));
-    assertThat(sketch.finish().marks(Mark.Disc.class)).as("what looks like an event").isEmpty();
+  void noLabelLeavesItsMarkEvenIfThereIsRoomElsewhere() {
+    List.of(60.0, 100.0, 140.0).forEach(labels::lane);
+    labels.reserve(new Box(0, 62, SIDE, 76));
+    labels.at(new Point(95, 100), 6, LabelSide.ABOVE, "adopts 3", FONT, 0, Labels.CURRENT);
+    assertThat(written()).isEmpty();
   }
 
   @Test
-  void noLeaderLineCrossesALane() {
-    line(0, 60, SIDE, 60);
-    line(0, 140, SIDE, 140);
-    labels.reserve(new Box(0, 62, SIDE, 76));
-    labels.at(new Point(95, 100), 6, LabelSide.ABOVE, "accepts 3", FONT, 0, 2 * Labels.PROOF);
-    assertThat(written()).as("there is room beyond the lanes only").isEmpty();
+  void aLabelGoesBesideItsMarkIfAboveItWouldBeNearerToTheNextLane() {
+    List.of(76.0, 100.0, 124.0).forEach(labels::lane);
+    labels.at(new Point(95, 100), 8, LabelSide.ABOVE, "crashed", FONT, 0, 0);
+    assertThat(box(written().get(0)).isCutBy(new Point(103, 100), new Point(SIDE, 100))).isTrue();
   }
 
   @Test
   void aLabelWrapsBeforeItsValueIfOneRowDoesNotFit() {
-    assertThat(LabelSearch.splitIntoRows("accept 6 \"v0\"")).containsExactly("accept 6", "\"v0\"");
-    assertThat(LabelSearch.splitIntoRows("promise 6, had 3 \"x\""))
+    assertThat(LabelPlacer.splitIntoRows("accept 6 \"v0\"")).containsExactly("accept 6", "\"v0\"");
+    assertThat(LabelPlacer.splitIntoRows("promise 6, had 3 \"x\""))
         .containsExactly("promise 6,", "had 3 \"x\"");
   }
 
@@ -136,7 +129,7 @@ class LabelsTest {
   void aLabelWrapsRatherThanMovingFarFromItsTarget() {
     labels.reserve(new Box(0, 35, 68, SIDE));
     labels.reserve(new Box(132, 35, 68, SIDE));
-    labels.reserve(new Box(80, 76, 40, 48));
+
     labels.at(new Point(100, 100), 5, LabelSide.ABOVE, "chosen \"v0\" x", FONT, 0, Labels.PROOF);
     assertThat(written()).extracting(Mark.Words::text).containsExactly("chosen", "\"v0\" x");
   }
@@ -159,13 +152,12 @@ class LabelsTest {
   }
 
   @Test
-  void aShortSlantedArrowIsLabelledAlongsideWithoutALeaderLine() {
+  void aShortSlantedArrowIsLabelledAlongside() {
     Polyline slanted = line(88, 88, 112, 112);
     labels.on(List.of(slanted), "accept 3", FONT, 0, Labels.PROOF);
     assertThat(written())
         .singleElement()
         .satisfies(word -> assertThat(slanted.touches(box(word))).isFalse());
-    assertThat(sketch.finish().marks(Mark.Line.class)).isEmpty();
   }
 
   @Test
@@ -206,24 +198,12 @@ class LabelsTest {
   }
 
   @Test
-  void aLabelThatReachesOverAnotherSymbolHasALineToItsOwn() {
-    line(0, 100, SIDE, 100);
-    labels.at(new Point(60, 100), 4, LabelSide.ABOVE, "done 0", FONT, 0, 0);
-    labels.at(new Point(90, 100), 4, LabelSide.LEFT, "start, long", FONT, 0, 1);
-    labels.at(new Point(150, 30), 4, LabelSide.LEFT, "start, alone", FONT, 0, 1);
-    labels.write(new Labels.Cache());
-
-    assertThat(sketch.finish().marks(Mark.Line.class))
-        .singleElement()
-        .matches(leader -> leader.from().distance(new Point(90, 100)) < 10);
-  }
-
-  @Test
   void beyondTheLabelLimitOnlyTheHighestRanksAreTried() {
-    Point outside = new Point(-SIDE, -SIDE);
+    Point taken = new Point(100, 100);
+    labels.reserve(Box.around(taken, 2, 2));
     labels.near(List.of(new Point(100, 50)), "last", FONT, 1, 0);
-    for (int i = 0; i < LabelSearch.MAX_LABELS; i++) {
-      labels.near(List.of(outside), "no room", FONT, 1, 1);
+    for (int i = 0; i < LabelPlacer.MAX_LABELS; i++) {
+      labels.near(List.of(taken), "no room", FONT, 1, 1);
     }
     labels.near(List.of(new Point(100, 150)), "first", FONT, 1, 2);
     assertThat(written()).extracting(Mark.Words::text).containsExactly("first");
