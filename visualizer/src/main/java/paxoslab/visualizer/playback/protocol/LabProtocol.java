@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.ReplyCounts;
@@ -294,14 +293,6 @@ final class LabProtocol extends Protocol {
   @Override
   public String resultVerb() {
     return "got";
-  }
-
-  @Override
-  public Optional<String> hiddenMessagesName() {
-    // A diagram of shards draws each group as one lane, and so hides the messages within groups.
-    boolean userExpandedGroups = run.isUnfolded();
-    boolean canHide = userExpandedGroups || GroupLanes.areUsed(run);
-    return canHide ? Optional.of("Servers") : Optional.empty();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.playback.protocol;
 
-import java.util.Optional;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -24,11 +23,6 @@ final class StoreProtocol extends PaxosProtocol {
   @Override
   public StateTable stateTable(int instance, int index) {
     return new StateTable.Promises(run, TraceEvent.NONE);
-  }
-
-  @Override
-  public Optional<String> hiddenMessagesName() {
-    return Optional.of("Paxos");
   }
 
   @Override

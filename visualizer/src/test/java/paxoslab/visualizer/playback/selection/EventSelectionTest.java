@@ -34,7 +34,6 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Evidence;
-import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -350,8 +349,6 @@ class EventSelectionTest {
         .doesNotContain(Phase.PREPARE, Phase.ACCEPT);
     assertThat(selection(run.unfolded()).forWholeRun().stream().mapToObj(run::phase))
         .contains(Phase.PREPARE, Phase.ACCEPT);
-    assertThat(Protocol.of(run("docs/gallery/03-why-promises.jsonl")).hiddenMessagesName())
-        .isEmpty();
   }
 
   @Test
