@@ -340,15 +340,13 @@ final class PhaseActions {
         || !votes.choices(run.matter().instance(exchange.start())).subMap(first, later).isEmpty()) {
       return true;
     }
-    // The ballots of a quick duel overlap, and each is still one step.
+    // A higher ballot ends only a slow phase, so that each ballot of a quick duel is one step.
     return !isPrompt(first, later)
         && (!isFirstBurst
             || exchange.votes().stream()
                 .anyMatch(
                     vote ->
-                        vote.granted()
-                            && votes.castAt(vote) < later
-                            && votes.overtaking(vote, later).isPresent()));
+                        votes.castAt(vote) < later && votes.overtaking(vote, later).isPresent()));
   }
 
   /** True if a change happens on a lane, or cuts it off from an exchange's sender. */
