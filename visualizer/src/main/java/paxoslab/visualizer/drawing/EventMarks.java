@@ -115,7 +115,7 @@ final class EventMarks extends DiagramPainter {
       }
     } else if (hasDiamond(i)) {
       int ink = past ? plan.chosenInk(Acceptors.of(timeline).instance(i)) : theme.decided();
-      sketch.diamond(at, sketch.px(10), past ? ink : theme.faint(ink, 0.3));
+      sketch.diamond(afterBox(i, at), sketch.px(10), past ? ink : theme.faint(ink, 0.3));
       explainDiamond(legend);
     } else if (e instanceof TraceEvent.Kill && (plan.isSlide() || !plan.hasDisc(i))) {
       sketch.bolt(at, sketch.px(BOLT), text);
@@ -176,6 +176,14 @@ final class EventMarks extends DiagramPainter {
     return plan.inSight()
         .anyMatch(
             i -> timeline.event(i) instanceof TraceEvent.Call call && call.op().equals("done"));
+  }
+
+  /** A peer may learn from the request for which it votes, and the box keeps its place. */
+  private Point afterBox(int index, Point at) {
+    Box box = plan.boxes().get(Votes.of(timeline).shownBy(timeline.firstOfStep(index)));
+    return box == null || box.right() < at.x()
+        ? at
+        : new Point(box.right() + sketch.px(14), at.y());
   }
 
   private boolean hasDot(int index, TraceEvent event) {

@@ -194,8 +194,7 @@ final class ClaimAudit {
     boolean isMarked =
         switch (kind) {
           case LEARNED ->
-              diamonds(run.lane(index)).stream()
-                  .anyMatch(at -> Math.abs(at.x() - layout.x(index)) < 0.01);
+              diamonds(run.lane(index)).stream().anyMatch(at -> at.x() >= layout.x(index) - 0.01);
           case DROPPED, MISSED, ARRIVED, INFORMED ->
               run.arrows().ending(index).allMatch(Arrow::loopback)
                   || layout.routes().stream().anyMatch(route -> route.arrow().end() == index);
@@ -263,6 +262,12 @@ final class ClaimAudit {
     boolean hasLearned = table(lane).chosen() != null;
 
     int life = lastCrash(lane);
+    require(
+        diamonds(lane).stream()
+            .noneMatch(
+                at -> layout.boxes().values().stream().anyMatch(Box.around(at, 1, 1)::overlaps)),
+        "has a diamond on a box",
+        lane);
     boolean hasDiamond =
         diamonds(lane).stream()
             .anyMatch(at -> life < 0 || !layout.view().shows(life) || at.x() >= layout.x(life));

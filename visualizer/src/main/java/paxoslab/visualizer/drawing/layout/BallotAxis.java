@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -269,6 +270,16 @@ public final class BallotAxis {
       }
     }
     double after = placeBoxes(first, radius);
+    Vote vote = Votes.of(run).shownBy(first);
+    if (vote != null
+        && vote.place() == first
+        && IntStream.rangeClosed(first, run.lastOfStep(first))
+            .anyMatch(Acceptors.of(run)::learns)) {
+      // The peer learns from this request, and its diamond follows the box.
+      repeatedValueByLane.remove(run.lane(first));
+      after += 2 * DIAMOND_RADIUS + SPACING;
+      freeFromByLane.put(run.lane(first), position + after + SPACING);
+    }
     positionByColumn.put(run.column(first), position);
     // A message in flight needs room for its arrow.
     edge = Math.max(edge, position + Math.max(after, COLUMN / 2));
