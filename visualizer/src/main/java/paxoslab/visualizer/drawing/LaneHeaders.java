@@ -45,9 +45,6 @@ final class LaneHeaders extends DiagramPainter {
   private static final double MIN_LANE_HEIGHT_FOR_DETAILS = 50;
   private static final double MIN_LANE_HEIGHT_ABOVE_VALUE_ROW = 64;
 
-  /** How far a detail line may extend into the lanes, which start with free space. */
-  static final double LANE_OVERLAP = 16;
-
   /** How far a detail line may hang below its lane without touching the next name. */
   private static final double MAX_OVERHANG = 12;
 

@@ -73,8 +73,7 @@ final class LaneLogs extends DiagramPainter {
     double gaps = sketch.px(2 * LogTable.GAP_WIDTH);
     double diagram = sketch.frame().width();
     if (protocol.drawsVoteBoxes()) {
-      double name = run.hasClients() ? 0 : cells.epochNameWidth();
-      return Math.max(sketch.px(MIN_INSTANCE_WIDTH), column + name);
+      return Math.max(sketch.px(MIN_INSTANCE_WIDTH), column);
     } else if (isOnlyColumn(run)) {
       double wanted = length <= STORE_COLUMNS ? length * column : STORE_COLUMNS * column + gaps;
       return Math.min(wanted, MAX_STORE_FRACTION * diagram);
@@ -121,8 +120,13 @@ final class LaneLogs extends DiagramPainter {
     }
     LogTerms terms = protocol.logTerms().orElseThrow();
     for (LogCells.Symbol symbol : cells.drawnSymbols()) {
-      // Only a store's diagram has no messages that show what an outline means.
-      if (symbol != LogCells.Symbol.TENTATIVE || isOnlyColumn(timeline)) {
+      // Votes and entries on the lanes show what an outline means, and votes have their ballots.
+      boolean isOnLanes =
+          symbol == LogCells.Symbol.TENTATIVE
+              ? !isOnlyColumn(timeline)
+              : symbol == LogCells.Symbol.BARE_EPOCH
+                  && StateColumns.isInstanceReplay(timeline, content);
+      if (!isOnLanes) {
         addToLegend(
             switch (symbol) {
               case TENTATIVE -> "outlined: " + terms.tentativeLabel();
@@ -132,10 +136,11 @@ final class LaneLogs extends DiagramPainter {
             });
       }
     }
-    if (table.positions().stream()
-        .anyMatch(position -> protocol.logCell(index, lane, position).equals(Cell.UNKNOWN))) {
-      addToLegend(Cell.UNKNOWN.text() + ": unknown");
-    }
+  }
+
+  boolean showsUnknown(int lane) {
+    return table.positions().stream()
+        .anyMatch(position -> protocol.logCell(index, lane, position).equals(Cell.UNKNOWN));
   }
 
   private void drawViolationFrame(Box place) {

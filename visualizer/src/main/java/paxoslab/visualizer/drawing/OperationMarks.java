@@ -8,7 +8,9 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.DiagramSizes;
+import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ObjectHistory;
@@ -52,8 +54,13 @@ final class OperationMarks extends DiagramPainter {
   void draw() {
     curtain.drawAtViolation(() -> drawn.forEach(this::drawRepeatedExecutions));
     drawn.forEach(operation -> curtain.drawFrom(operation.call(), () -> drawBar(operation)));
-    // A replay draws each operation on some page.
-    if (!plan.isReplay() && !plan.isWhatIf() && omitsAny()) {
+    // A replay draws each operation on some page, and a proof's bands may count them.
+    boolean areCounted =
+        content instanceof Content.Excerpt proof
+            && shownViolation().isPresent()
+            && Gap.inProof(proof.events(), timeline).stream()
+                .anyMatch(gap -> gap.counts().containsKey(Gap.Unit.OPERATION));
+    if (!plan.isReplay() && !plan.isWhatIf() && !areCounted && omitsAny()) {
       addToLegend("some operations omitted");
     }
   }

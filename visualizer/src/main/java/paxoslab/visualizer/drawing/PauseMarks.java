@@ -1,13 +1,12 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.Finding;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
@@ -25,10 +24,6 @@ import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 
 /** Draws a break in the lanes where a long time passes, and a band where messages are omitted. */
 final class PauseMarks extends DiagramPainter {
-  private static final double COUNT_ROW_HEIGHT = 20;
-
-  /** A lower diagram needs its height for the lanes. */
-  private static final double MIN_HEIGHT_FOR_COUNT_ROW = 180;
 
   private static final double FONT_SIZE = 14;
 
@@ -73,37 +68,27 @@ final class PauseMarks extends DiagramPainter {
         labelInCorner(new PageStatus(plan).inFlight(page));
       }
     } else if (plan.reveal() != null) {
-      plan.reveal().gaps().stream()
-          .filter(gap -> !gap.countsMessages())
-          .forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
+      plan.reveal().gaps().forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
     } else if (content instanceof Content.Excerpt proof && shownViolation().isPresent()) {
       Gap.inProof(proof.events(), timeline).forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
     }
   }
 
-  /** The height of the row that counts omitted messages; 0 if the diagram has no room for it. */
-  static double countRowHeight(Sketch sketch) {
-    boolean fits =
-        !sketch.isDown() && sketch.frame().height() >= sketch.px(MIN_HEIGHT_FOR_COUNT_ROW);
-    return fits ? sketch.px(COUNT_ROW_HEIGHT) : 0;
-  }
-
-  /** Marks the messages that a violation's diagram omits, in a row of counts if that fits. */
+  /** Counts the messages that a violation's diagram omits, which happens at almost every step. */
   void drawOmittedMessages() {
-    Content.Reveal step = plan.reveal();
-    List<Gap> gaps =
-        step == null
-            ? shownViolation()
-                .map(violation -> ProofContents.of(violation, timeline).gaps())
-                .orElse(List.of())
-            : step.gaps();
-    if (countRowHeight(sketch) > 0) {
-      drawCountRow(joinCrowded(gaps));
+    int last = plan.reveal() == null ? timeline.size() : plan.reveal().last();
+    int count =
+        shownViolation()
+            .map(found -> ProofContents.of(found, timeline).omittedMessages(last))
+            .orElse(0);
+    if (count == 0) {
+      return;
+    }
+    String text = (barHasCount() ? "other messages" : Phrases.count(count, "message")) + " omitted";
+    if (isVerticalDiagram() || LaneHeaders.isNarrow(sketch)) {
+      labelInCorner(text); // These have no legend.
     } else {
-      gaps.stream()
-          .filter(gap -> gap.countsMessages() && view.shows(gap.after()))
-          .reduce(Gap::joinMessages)
-          .ifPresent(gap -> labelInCorner(describe(gap)));
+      addToLegend(text);
     }
   }
 
@@ -157,65 +142,15 @@ final class PauseMarks extends DiagramPainter {
     requireLabel(places, text, Double.NEGATIVE_INFINITY);
   }
 
-  private double countRowTop() {
-    double valueRow = plan.hasObject() ? DiagramSizes.VALUE_ROW_HEIGHT : 0;
-    return view.area().bottom() + sketch.px(valueRow + DiagramSizes.RULER_HEIGHT);
-  }
-
-  /**
-   * Counts the omitted messages below the ruler. Most steps omit some, so bands would cover the
-   * proof.
-   */
-  private void drawCountRow(List<Gap> gaps) {
-
-    Font font = plainFont(FONT_SIZE);
-    double top = countRowTop() - sketch.px(2);
-    double baseline = top + sketch.px(17);
-    for (Gap gap : gaps) {
-      Point left = new Point(leftEdge(gap) + sketch.px(2), top);
-      Point right = new Point(view.x(gap.after()) - sketch.px(2), top);
-      List<Point> bracket =
-          List.of(left, left.plus(0, sketch.px(4)), right.plus(0, sketch.px(4)), right);
-      if (left.x() < right.x()) {
-        sketch.add(new Mark.Path(bracket, sketch.px(1), SOLID, theme.muted()));
-      }
-      sketch.words(countBox(gap).x(), baseline, describe(gap), font, theme.second());
-    }
-  }
-
-  /** The gaps of messages in sight. Neighbours become one if their counts would touch. */
-  private List<Gap> joinCrowded(List<Gap> gaps) {
-    Deque<Gap> joined = new ArrayDeque<>();
-    for (Gap gap : gaps) {
-      if (gap.countsMessages() && view.shows(gap.after())) {
-        Gap next = gap;
-        while (!joined.isEmpty()
-            && countBox(joined.getLast()).right() + sketch.px(FONT_SIZE) > countBox(next).x()) {
-          next = joined.removeLast().joinMessages(next);
-        }
-        joined.add(next);
-      }
-    }
-    return List.copyOf(joined);
-  }
-
-  private Box countBox(Gap gap) {
-    double width = sketch.width(describe(gap), plainFont(FONT_SIZE));
-    double centred = (leftEdge(gap) + view.x(gap.after()) - width) / 2;
-    return new Box(
-        Math.max(0, Math.min(centred, view.area().right() - width)),
-        countRowTop(),
-        width,
-        sketch.px(COUNT_ROW_HEIGHT));
-  }
-
   /** Beside a bar that counts a stalled operation's requests, more numbers would only confuse. */
+  private boolean barHasCount() {
+    return plan.hasBars()
+        && shownViolation().filter(found -> found.kind() == Finding.Kind.PROGRESS).isPresent()
+        && new OperationMarks(plan).countsRetries();
+  }
+
   private String describe(Gap gap) {
-    boolean barHasCount =
-        plan.hasBars()
-            && shownViolation().filter(found -> found.kind() == Finding.Kind.PROGRESS).isPresent()
-            && new OperationMarks(plan).countsRetries();
-    return barHasCount ? gap.describeWithoutCounts() : Gap.describe(List.of(gap));
+    return barHasCount() ? gap.describeWithoutCounts() : Gap.describe(List.of(gap));
   }
 
   private double leftEdge(Gap gap) {

@@ -8,6 +8,7 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.logs.LogCells;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
@@ -63,8 +64,13 @@ final class StateColumns extends DiagramPainter {
 
   /** The width of all columns, which is the same at every event of a run; 0 if it has none. */
   static double width(Sketch sketch, Timeline run) {
+    // Beside a promise, a vote's cell has room for the word "ballot".
+    boolean namesBallots =
+        Protocol.of(run).drawsVoteBoxes() && run.hasBallots() && !run.hasClients();
+    double name = namesBallots ? new LogCells(run, sketch).epochNameWidth() : 0;
     // A peer's done() and min() may replace its promise.
     return LaneLogs.width(sketch, run)
+        + name
         + IntStream.of(-1, run.size())
             .mapToObj(index -> Protocol.of(run).stateTable(/* instance= */ 0, index))
             .mapToDouble(table -> table.headings().size() * sketch.px(columnWidth(table)))
@@ -106,16 +112,21 @@ final class StateColumns extends DiagramPainter {
       sketch.words(row.x(), baseline, fits ? text : "scripted", plainFont(14), theme.second());
       return;
     }
+    boolean showsUnknown = false;
     for (int column = 0; column < columnCount; column++) {
-      drawCell(lane, column, baseline, fontSize);
+      showsUnknown |= drawCell(lane, column, baseline, fontSize).equals(StateTable.UNKNOWN);
     }
     if (logs != null && row.height() >= sketch.px(14)) {
       logs.drawRow(lane, y);
+      showsUnknown |= logs.showsUnknown(lane);
+    }
+    if (showsUnknown) {
+      addToLegend(StateTable.UNKNOWN + ": unknown");
     }
   }
 
-  /** Draws a cell, and highlights it if the current event has changed it. */
-  private void drawCell(int lane, int column, double baseline, double fontSize) {
+  /** Draws a cell, highlighted if the current event has changed it, and returns its value. */
+  private String drawCell(int lane, int column, double baseline, double fontSize) {
     // A new term appears as soon as its message arrives, but the vote only once it is written.
     // At a violation, include the writes that follow, so that the two cells agree.
     boolean includesWrites = shownViolation().isPresent() && view.ribbon() > 0 && curtain.isOpen();
@@ -125,9 +136,7 @@ final class StateColumns extends DiagramPainter {
             includesWrites ? ReconstructedDisks.of(timeline).afterWrites(now) : index,
             lane,
             column);
-    if (cell.equals(StateTable.UNKNOWN)) {
-      addToLegend(StateTable.UNKNOWN + ": unknown");
-    }
+
     boolean changed =
         !cell.isEmpty()
             && cell.equals(table.at(now, lane, column))
@@ -145,6 +154,7 @@ final class StateColumns extends DiagramPainter {
     }
     int ink = isTermColumn ? theme.words(palette.termInk(role.epoch())) : theme.text();
     sketch.words(left(column), baseline, text, font, ink);
+    return cell;
   }
 
   /** The instance whose cell in a store's log lies at a point. */

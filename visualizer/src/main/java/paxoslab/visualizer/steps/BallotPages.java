@@ -177,7 +177,7 @@ final class BallotPages implements Pages {
   private boolean fits(Page page, double share) {
     BitSet events = events(page);
     List<Gap> gaps = gaps(page, events);
-    double width = share * BallotAxis.slideWidth(run);
+    double width = share * BallotAxis.PAGE_WIDTH;
     return gaps.size() <= MAX_GAPS && layOut(width, events, gaps, page).width() <= width;
   }
 
@@ -220,7 +220,7 @@ final class BallotPages implements Pages {
     return new Content.Replay(
         axes.get(
             List.of(placed, shown),
-            () -> layOut(BallotAxis.slideWidth(run), placed, gaps, shown).page()),
+            () -> layOut(BallotAxis.PAGE_WIDTH, placed, gaps, shown).page()),
         Set.copyOf(run.peerLanes()),
         firstEvent,
         gaps.stream().filter(gap -> gap.after() <= revealed).toList(),

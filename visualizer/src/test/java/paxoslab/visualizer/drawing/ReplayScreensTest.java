@@ -106,7 +106,7 @@ class ReplayScreensTest {
 
   private List<Gap> bandsBeforeVerdict() {
     Content.Reveal last = (Content.Reveal) steps.get(steps.size() - 2).diagram();
-    return last.gaps().stream().filter(gap -> !gap.countsMessages()).toList();
+    return last.gaps();
   }
 
   private static int sumOfWrittenCounts(DiagramLayout layout) {

@@ -4,18 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.trace.TraceEvent.NONE;
 
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
-import paxoslab.visualizer.drawing.layout.Content;
-import paxoslab.visualizer.drawing.layout.Gap;
-import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.drawing.layout.ProofContents;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Value;
 
@@ -85,11 +81,6 @@ class FailureStoryTest {
     assertThat(story()).containsExactly(other, second);
   }
 
-  private static List<Gap> lastGaps(Timeline timeline) {
-    Steps steps = Steps.of(timeline, LectureStops.NONE, RunSources.NONE);
-    return ((Content.Reveal) steps.get(steps.size() - 2).diagram()).gaps();
-  }
-
   @Test
   void aPromiseInAnotherInstanceIsCounted() {
     int first = run.chosen(0, 0, "x", NONE);
@@ -97,7 +88,9 @@ class FailureStoryTest {
     run.deliverReply(
         run.reply(run.after(1_000).deliver(request), new PrepareReply(true, 9, -1, null)));
     int second = disagree(first);
-    assertThat(lastGaps(new Timeline(run.build())))
-        .containsExactly(new Gap(first, second, Map.of(Gap.Unit.MESSAGE, 2)));
+    Timeline timeline = new Timeline(run.build());
+    ProofContents proof = ProofContents.of(timeline.trace().findings().get(0), timeline);
+    assertThat(proof.omittedMessages(first)).isZero();
+    assertThat(proof.omittedMessages(second)).isEqualTo(2);
   }
 }

@@ -34,6 +34,9 @@ import paxoslab.wire.Value;
  * pixels at scale 1, which become columns only in the result.
  */
 public final class BallotAxis {
+  /** The width of the lanes on a replay's slide, which has a cell of the log beside them. */
+  public static final double PAGE_WIDTH = 650;
+
   /** The width of a column at which boxes have their full size. */
   public static final double COLUMN = 34;
 
@@ -146,8 +149,8 @@ public final class BallotAxis {
         + ValueLabel.format(call.value(), Wording.LABEL_VALUE, run);
   }
 
-  /** The width of the lanes on a slide. The contents of disks need a table beside them. */
-  public static double slideWidth(Timeline run) {
+  /** The width of a proof's lanes on a slide. The contents of disks need a table beside them. */
+  private static double slideWidth(Timeline run) {
     return ReconstructedDisks.of(run).areUsed() ? 525 : 745;
   }
 

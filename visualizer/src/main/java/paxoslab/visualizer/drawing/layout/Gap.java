@@ -30,8 +30,7 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
     BALLOT("ballot"),
     ELECTION("election"),
     RESEND("resend"),
-    HEARTBEAT("heartbeat"),
-    MESSAGE("message");
+    HEARTBEAT("heartbeat");
 
     private final String noun;
 
@@ -53,15 +52,6 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
       }
     }
     return List.copyOf(gaps.values());
-  }
-
-  static Gap ofMessages(int before, int after, int count) {
-    return new Gap(before, after, Map.of(Unit.MESSAGE, count));
-  }
-
-  /** One gap for the messages of this one and of the next. */
-  public Gap joinMessages(Gap next) {
-    return ofMessages(before, next.after, messages() + next.messages());
   }
 
   private static Gap around(int index, BitSet drawn, Map<Integer, Gap> gaps) {
@@ -107,19 +97,10 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
     return List.copyOf(gaps.values());
   }
 
-  /** True if it counts single messages, and not whole retries or operations. */
-  public boolean countsMessages() {
-    return counts.containsKey(Unit.MESSAGE);
-  }
-
-  public int messages() {
-    return counts.getOrDefault(Unit.MESSAGE, 0);
-  }
-
   /** A text such as "resends omitted". */
   public String describeWithoutCounts() {
     return counts.keySet().stream()
-        .map(unit -> (unit == Unit.MESSAGE ? "other " : "") + unit.noun + "s")
+        .map(unit -> unit.noun + "s")
         .collect(Collectors.joining(", ", "", " omitted"));
   }
 

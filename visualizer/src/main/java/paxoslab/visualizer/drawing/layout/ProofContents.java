@@ -2,11 +2,8 @@ package paxoslab.visualizer.drawing.layout;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import paxoslab.trace.Finding;
@@ -31,6 +28,9 @@ public final class ProofContents {
   private final List<Integer> omittedLanes;
   private final List<Arrow> arrows = new ArrayList<>();
   private final List<Gap> gaps = new ArrayList<>();
+
+  /** For each omitted message, the drawn event that follows it. */
+  private final List<Integer> afterOmitted = new ArrayList<>();
 
   public static ProofContents of(Finding violation, Timeline run) {
     BitSet selected = EventSelection.of(run).forViolation(violation);
@@ -59,8 +59,7 @@ public final class ProofContents {
         attempt.messages().forEach(request -> retries.add(request.start()));
       }
     }
-    addMessageGaps(retries);
-    gaps.sort(Comparator.comparingInt(Gap::after));
+    findOmittedMessages(retries);
   }
 
   public BitSet events() {
@@ -71,7 +70,12 @@ public final class ProofContents {
     return List.copyOf(arrows);
   }
 
-  /** All gaps, in order. */
+  /** The number of messages that are omitted before the drawn events up to {@code last}. */
+  public int omittedMessages(int last) {
+    return (int) afterOmitted.stream().filter(after -> after <= last).count();
+  }
+
+  /** The gaps for omitted retries and operations, in order. */
   public List<Gap> gaps() {
     return List.copyOf(gaps);
   }
@@ -94,13 +98,13 @@ public final class ProofContents {
   }
 
   /** The given requests and their replies aren't counted, because they have their own gaps. */
-  private void addMessageGaps(Set<Integer> retries) {
+  private void findOmittedMessages(Set<Integer> retries) {
     Set<Integer> lanes = new HashSet<>(run.peerLanes());
     omittedLanes.forEach(lanes::remove);
     events.stream().map(run::lane).forEach(lanes::add);
     int first = events.nextSetBit(0);
     int last = events.length() - 1;
-    Map<Integer, Integer> countByNextEvent = new HashMap<>();
+
     for (Arrow message : run.arrows().crossing(first, last)) {
       int index = message.isUnderWay(last) ? message.start() : message.end();
       if (index >= first
@@ -108,11 +112,9 @@ public final class ProofContents {
           && !retries.contains(run.matter().requestIndex(message.start()))
           && !arrows.contains(message)
           && !isOwnVote(message)) {
-        countByNextEvent.merge(events.nextSetBit(index), 1, Integer::sum);
+        afterOmitted.add(events.nextSetBit(index));
       }
     }
-    countByNextEvent.forEach(
-        (after, count) -> gaps.add(Gap.ofMessages(events.previousSetBit(after - 1), after, count)));
   }
 
   /** A drawn broadcast also stands for its sender's request to itself, and for the reply. */

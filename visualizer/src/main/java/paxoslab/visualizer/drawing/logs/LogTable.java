@@ -77,7 +77,10 @@ public final class LogTable {
           Math.max(
               table.widestText(servers),
               count == length || count == maxColumns ? narrow : preferred);
-      if (table.cellWidth + 0.5 >= (count <= named.size() ? MIN_SHRINK * narrow : needed)) {
+      double heading =
+          cells.sketch.width("#" + (table.positions().last() + 1), cells.font(/* bold= */ true));
+      double least = Math.max(heading + cells.sketch.px(4), MIN_SHRINK * narrow);
+      if (table.cellWidth + 0.5 >= (count <= named.size() ? least : needed)) {
         return table;
       }
     }

@@ -157,6 +157,22 @@ class LogTableTest {
   }
 
   @Test
+  void aProofCountsItsOmittedMessagesOnceAndNumbersItsDecisions() throws IOException {
+    open(SAVED + "logs/M01-1.jsonl.gz");
+    Step verdict = steps.get(steps.size() - 1);
+    var layout = new Diagram(run, MEASURE).layOut(SLIDE, verdict.shown(), verdict.diagram());
+
+    assertThat(texts(layout.drawing()))
+        .filteredOn(text -> text.endsWith("omitted"))
+        .as("two bands, and the messages")
+        .hasSize(3);
+    assertThat(layout.drawing().marks(Words.class))
+        .filteredOn(words -> words.left().x() > layout.left())
+        .extracting(words -> words.text().split(" ", 2)[0])
+        .contains("#0", "#41");
+  }
+
+  @Test
   void aClickOnAPinnedCellNamesItsInstance() throws IOException {
     open(SAVED + "logs/M01-1.jsonl.gz");
     Step verdict = steps.get(steps.size() - 1);
