@@ -111,15 +111,19 @@ final class CutMarks extends DiagramPainter {
           .forEach(y -> wall(left, right, y, begun, over, /* opacity= */ 1));
       return;
     }
-    // The words stand on the wall where it begins, and may be longer than it is.
-    double first = left;
+    // The words stand on the wall where it begins, and are longer than it only if it is short.
+    boolean holdsWords = end - left > 1.2 * wide;
     // A class would read them where the lecture hasn't come yet.
     double last =
-        Math.max(left + 1.6 * wide, plan.isSlide() ? left : Math.min(end, left + 4 * wide));
+        holdsWords ? Math.min(end, left + (plan.isSlide() ? 1.6 : 4) * wide) : left + 1.6 * wide;
     List<Polyline> walls = new ArrayList<>();
     List<Point> beside = new ArrayList<>();
     for (double y : borders(cut)) {
-      walls.add(labels.line(List.of(new Point(first, y), new Point(last, y))));
+      walls.add(labels.line(List.of(new Point(left, y), new Point(last, y))));
+      if (holdsWords) {
+        labels.reserve(Box.around(new Point(left, y), 1, 1));
+        labels.reserve(Box.around(new Point(end, y), 1, 1));
+      }
       if (end > last) {
         labels.line(List.of(new Point(last, y), new Point(end, y)));
       }
@@ -128,7 +132,11 @@ final class CutMarks extends DiagramPainter {
       }
       beside.add(new Point(left - wide / 2 - sketch.px(6), y));
     }
-    labels.onWall(walls, beside, words, font, plan.inkAt(cut.start(), theme.second()), CUT);
+    Labels.Added label =
+        labels.onWall(walls, beside, words, font, plan.inkAt(cut.start(), theme.second()), CUT);
+    if (cut.groups().size() > 1) {
+      label.orElse("cut: " + timeline.run().groups(cut.withLonePeers(timeline)));
+    }
     if (protocol.drawsVoteBoxes() && plan.isSlide() && !walls.isEmpty()) {
       labels.requireFrom(labels.size() - 1);
     }

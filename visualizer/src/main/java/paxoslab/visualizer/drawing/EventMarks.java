@@ -123,6 +123,11 @@ final class EventMarks extends DiagramPainter {
 
     } else if (e instanceof TraceEvent.Restart) {
       sketch.head(at.plus(sketch.px(8), 0), 0, sketch.px(16), Arrow.Kind.REQUEST, text);
+      legend.sign(
+          "restart",
+          (page, centre) ->
+              page.head(
+                  centre.plus(page.px(7), 0), 0, page.px(14), Arrow.Kind.REQUEST, theme.text()));
     } else if (e instanceof TraceEvent.Timeout
         || e instanceof TraceEvent.Deaf
         || (plan.isWhatIf() && ServerTable.of(timeline).beginsElection(i))) {
@@ -233,6 +238,7 @@ final class EventMarks extends DiagramPainter {
             .toArray();
     Box area = view.area();
     double top = area.bottom() + (plan.hasObject() ? sketch.px(DiagramSizes.VALUE_ROW_HEIGHT) : 0);
+    labels.band(new Box(area.x(), top, area.width(), sketch.px(DiagramSizes.RULER_HEIGHT)));
     new Ruler(sketch, timeline, new Box(area.x(), top, area.width(), 0), view::x, isCoarse)
         .draw(revealed, current);
   }

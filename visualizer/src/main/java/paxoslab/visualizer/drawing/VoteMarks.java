@@ -123,7 +123,8 @@ final class VoteMarks extends DiagramPainter {
             .add(vote);
       }
     }
-    promisesByReport.forEach(this::labelReport);
+    promisesByReport.forEach(
+        (report, promises) -> labelReport(report, promises, promisesByReport.size() > 1));
     plan.inSight()
         .filter(index -> timeline.carries(index) instanceof AcceptArgs)
         .map(Proposers.of(timeline)::firstAccept)
@@ -328,8 +329,10 @@ final class VoteMarks extends DiagramPainter {
     labels.passingArrow(path);
   }
 
-  /** Promises that report the same proposal share a label. */
-  private void labelReport(String report, List<Vote> promises) {
+  /**
+   * Promises that report the same proposal share a label. Among rival reports, it keeps the ballot.
+   */
+  private void labelReport(String report, List<Vote> promises, boolean hasRivals) {
     Vote first = promises.get(0);
     List<String> names =
         promises.stream().map(vote -> view.name(vote.acceptor())).distinct().sorted().toList();
@@ -344,7 +347,7 @@ final class VoteMarks extends DiagramPainter {
             plainFont(14),
             theme.text(),
             BallotArrows.LABEL_RANK + 1)
-        .orElse("has " + valueAt(first.index()));
+        .orElse(hasRivals ? report : "has " + valueAt(first.index()));
     labels.requireFrom(labels.size() - 1);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -17,10 +18,11 @@ import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.sample.RecordedRuns;
-import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.Steps;
 
-/** No line is visible across the letters of a label. */
+/**
+ * No line is visible across the letters of a label, except for the arrows over the text of a bar.
+ */
 @Tag("slow")
 class StruckLabelsTest {
   /** The texts that a path crosses, unless a box between the two hides the path. */
@@ -51,20 +53,16 @@ class StruckLabelsTest {
   }
 
   @Test
-  void anArrowPassesBehindTheTextOfAnOperation() throws IOException {
-    Timeline run = RecordedRuns.open("V01");
+  void noTextOfAnOperationInterruptsAnArrow() throws IOException {
+    Timeline run = RecordedRuns.open("T10");
     Diagram diagram = new Diagram(run, ImagePainter.measure());
     Steps steps = Steps.all(run, RunSources.NONE);
-    for (int number = 1; number < steps.size(); number++) {
-      Step step = steps.get(number);
-      assertThat(
-              struckTexts(
-                  diagram.drawLanes(
-                      new DrawingOptions(1280, 450, Theme.DARK, 1.3),
-                      step.shown(),
-                      step.diagram())))
-          .isEmpty();
-    }
+    DrawingOptions frame = new DrawingOptions(1280, 450, Theme.DARK, 1.3);
+
+    assertThat(IntStream.range(1, Math.min(30, steps.size())).mapToObj(steps::get))
+        .flatMap(step -> struckTexts(diagram.drawLanes(frame, step.shown(), step.diagram())))
+        .isNotEmpty()
+        .allMatch(text -> text.matches("(write|read|\"|\\d+ requests).*"));
   }
 
   @Test

@@ -85,7 +85,11 @@ sealed interface LabelAnchor {
 
     private Spot around(LabelSide.Direction direction, Box size, Area area) {
       // A diagonal label begins above or below the symbol's centre.
-      double gap = direction.dy == 0 ? radius : 0;
+      // The replies of other lanes pass close behind a symbol at which an arrow arrives.
+      double gap =
+          direction.dy != 0
+              ? -area.px(1)
+              : radius + (preferred == LabelSide.BESIDE ? area.px(MARGIN) : 0);
       Point centre =
           at.plus(
               direction.dx * (size.width() / 2 + gap),

@@ -140,7 +140,12 @@ final class LabelPlacer {
         .forEach(index -> takeClear(index, label(index)));
     input.required().stream()
         .filter(index -> placements.stream().noneMatch(placed -> placed.index() == index))
-        .forEach(this::force);
+        .forEach(
+            index -> {
+              if (!takeOverLanes(index)) {
+                force(index);
+              }
+            });
     return placements;
   }
 
@@ -160,17 +165,22 @@ final class LabelPlacer {
    * resort, because the label would seem to name that one.
    */
   private void squeeze(int index) {
-    Label label = label(index);
-    boolean mayCover = label.rank() >= Labels.PROOF;
-    boolean isPlaced =
-        label
-            .texts()
-            .anyMatch(
-                text ->
-                    mayCover ? takeOverLines(index, text, ARROW_COST - 1) : takeClear(index, text));
-    if (!isPlaced && mayCover && label.rank() != Labels.CITED) {
+    double rank = label(index).rank();
+    if (rank < Labels.PROOF) {
+      label(index)
+          .texts()
+          .flatMap(label -> places(index, label))
+          .filter(place -> isFree(place) && isClear(place))
+          .findFirst()
+          .ifPresent(placements::add);
+    } else if (!takeOverLanes(index) && rank != Labels.CITED) {
       takeOverAnyLines(index);
     }
+  }
+
+  /** Places the longest of a label's texts that hides nothing but lanes and walls. */
+  private boolean takeOverLanes(int index) {
+    return label(index).texts().anyMatch(label -> takeOverLines(index, label, ARROW_COST - 1));
   }
 
   /** Places the longest of a label's texts that hides nothing but lines. */

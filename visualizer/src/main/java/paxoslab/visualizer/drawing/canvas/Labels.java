@@ -68,7 +68,7 @@ public final class Labels {
   private final LabelAnchor.Area area;
   private final List<Polyline> lines = new ArrayList<>();
   private final List<Double> lanes = new ArrayList<>();
-  private final List<Point> arrowEnds = new ArrayList<>();
+  private final List<Polyline> arrows = new ArrayList<>();
   private final List<Polyline> passing = new ArrayList<>();
   private final List<Polyline> edges = new ArrayList<>();
   private final List<Box> taken = new ArrayList<>();
@@ -112,7 +112,9 @@ public final class Labels {
   /** Registers an arrow, whose ends stay free. */
   public Polyline arrow(List<Point> drawn) {
     reserveEnds(drawn);
-    return line(drawn);
+    Polyline line = line(drawn);
+    arrows.add(line);
+    return line;
   }
 
   /** The same for a line of only some steps. Labels that stay from step to step don't avoid it. */
@@ -125,7 +127,7 @@ public final class Labels {
 
   private void reserveEnds(List<Point> drawn) {
     for (Point end : List.of(drawn.get(0), drawn.get(drawn.size() - 1))) {
-      arrowEnds.add(sketch.place(end));
+
       reserve(Box.around(end, area.px(ARROW_END), area.px(ARROW_END)));
     }
   }
@@ -171,8 +173,7 @@ public final class Labels {
 
   /** A label centred on the first of some points that has room. */
   public Added near(List<Point> centres, String text, Font font, int ink, double rank) {
-    onWall(List.of(), centres, text, font, ink, rank);
-    return new Added();
+    return onWall(List.of(), centres, text, font, ink, rank);
   }
 
   /** The same for a label that may hide thin lines, which aren't registered here. */
@@ -181,9 +182,10 @@ public final class Labels {
   }
 
   /** A label on a wall, or else at the first free one of some points. */
-  public void onWall(
+  public Added onWall(
       List<Polyline> walls, List<Point> beside, String text, Font font, int ink, double rank) {
     add(new LabelAnchor.AtPlaces(walls, place(beside), false), text, font, ink, rank);
+    return new Added();
   }
 
   /** A label for which its painter has left room. Others avoid it, and an empty one is left out. */
@@ -316,13 +318,16 @@ public final class Labels {
     Sketch page = sketch.upright();
     Box box = placed.box();
     Point target = placed.spot().target();
-    boolean hidesEnd =
-        arrowEnds.stream().anyMatch(end -> box.grown(area.px(ARROW_END / 2)).isCutBy(end, end));
-    if (!hidesEnd && (placed.spot().covers() || sketch.isDown() || isOnLine(box))) {
+    // An arrow that vanished behind a bar's text would seem to begin at that bar.
+    boolean isFixed = placed.label().anchor() instanceof LabelAnchor.Fixed;
+    boolean showsArrow =
+        isFixed
+            && arrows.stream().anyMatch(arrow -> arrow.touches(box.grown(area.px(ARROW_END / 2))));
+    if (!showsArrow && (placed.spot().covers() || sketch.isDown() || isOnLine(box))) {
       page.box(box, 0, ink.fill() == page.theme().ground() ? backgroundAt(box) : ink.fill());
     }
     List<String> rows = placed.rows();
-    if (!(placed.label().anchor() instanceof LabelAnchor.Fixed)) {
+    if (!isFixed) {
       written.add(new Written(String.join(" ", rows), box, target));
     }
     Font font = placed.label().font();

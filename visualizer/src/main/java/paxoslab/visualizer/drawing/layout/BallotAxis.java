@@ -47,6 +47,7 @@ public final class BallotAxis {
   public static final double CARRIED_MARGIN = 5;
 
   private static final double MIN_LENGTH = 8 * COLUMN;
+  private static final double MIN_SLIDE_WIDTH = 525;
   private static final double SPACING = 3;
   private static final double REQUEST_FLIGHT = 24;
   private static final double REPLY_FLIGHT = 12;
@@ -75,6 +76,10 @@ public final class BallotAxis {
 
   private final boolean namesInstances;
   private final Density density;
+
+  /** The least factor by which the axis will be stretched. */
+  private final double stretch;
+
   private final Map<Integer, Set<Vote>> votesByColumn = new HashMap<>();
   private final Map<Vote, VoteBox> boxes = new LinkedHashMap<>();
   private final Map<List<Integer>, Vote> firstAcceptanceByBallot = new HashMap<>();
@@ -100,15 +105,29 @@ public final class BallotAxis {
 
   /** Lays out a diagram that isn't divided into pages. */
   public static Axis of(BitSet events, Set<Integer> marked, List<Gap> gaps, Timeline run) {
-    return within(slideWidth(run), events, marked, gaps, /* firstEvent= */ 0, List.of(), run)
-        .whole();
+    BallotAxis layout =
+        within(slideWidth(run), events, marked, gaps, /* firstEvent= */ 0, List.of(), run);
+    // A short diagram is stretched to the width of the lanes, but its labels aren't.
+    double stretch = MIN_SLIDE_WIDTH / Math.max(MIN_LENGTH, layout.width());
+    return layout.density == Density.ROOMY && stretch > 1
+        ? new BallotAxis(
+                events, marked, gaps, /* firstEvent= */ 0, List.of(), run, Density.ROOMY, stretch)
+            .whole()
+        : layout.whole();
   }
 
   /** Lays out a diagram that scrolls. */
   public static Axis unlimited(BitSet events, Set<Integer> marked, Timeline run) {
     BallotAxis layout =
         new BallotAxis(
-            events, marked, List.of(), /* firstEvent= */ 0, List.of(), run, Density.ROOMY);
+            events,
+            marked,
+            List.of(),
+            /* firstEvent= */ 0,
+            List.of(),
+            run,
+            Density.ROOMY,
+            /* stretch= */ 1);
     layout.placeSkippedTimes();
     return layout.whole().withLength(Math.max(1, layout.width() / COLUMN - 1));
   }
@@ -128,12 +147,14 @@ public final class BallotAxis {
       List<Vote> carried,
       Timeline run) {
     for (Density density : List.of(Density.ROOMY, Density.FEWER_VALUES)) {
-      BallotAxis layout = new BallotAxis(events, marked, gaps, firstEvent, carried, run, density);
+      BallotAxis layout =
+          new BallotAxis(events, marked, gaps, firstEvent, carried, run, density, /* stretch= */ 1);
       if (layout.width() <= width) {
         return layout;
       }
     }
-    return new BallotAxis(events, marked, gaps, firstEvent, carried, run, Density.TIGHT);
+    return new BallotAxis(
+        events, marked, gaps, firstEvent, carried, run, Density.TIGHT, /* stretch= */ 1);
   }
 
   /** The label of a call, for which the axis leaves room on the lane before its symbol. */
@@ -151,7 +172,7 @@ public final class BallotAxis {
 
   /** The width of a proof's lanes on a slide. The contents of disks need a table beside them. */
   private static double slideWidth(Timeline run) {
-    return ReconstructedDisks.of(run).areUsed() ? 525 : 745;
+    return ReconstructedDisks.of(run).areUsed() ? MIN_SLIDE_WIDTH : 745;
   }
 
   private BallotAxis(
@@ -161,8 +182,10 @@ public final class BallotAxis {
       int firstEvent,
       List<Vote> carried,
       Timeline run,
-      Density density) {
+      Density density,
+      double stretch) {
     this.density = density;
+    this.stretch = stretch;
     this.run = run;
     this.events = (BitSet) selected.clone();
     this.marked = marked;
@@ -257,7 +280,7 @@ public final class BallotAxis {
       position = Math.max(position, positionOf(sent) + flight);
     } else if (event instanceof TraceEvent.Call call) {
       double label = VoteBox.textWidth(callLabel(call, namesInstances, run)) + CALL_LABEL_MARGIN;
-      label = label > MAX_CALL_LABEL ? MAX_CALL_LABEL / 2 : label;
+      label = (label > MAX_CALL_LABEL ? MAX_CALL_LABEL / 2 : label) / stretch;
       position = Math.max(position, freeFromByLane.getOrDefault(run.lane(first), 0.0) + label);
       endRepeatedValue(run.lane(first), position - label);
     }
