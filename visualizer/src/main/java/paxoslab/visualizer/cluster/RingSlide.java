@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -13,10 +14,10 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.drawing.logs.NamedPositions;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
-import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
@@ -72,6 +73,9 @@ public final class RingSlide {
   /** How many of the cited events, from the first, have a numbered caption. */
   private final int numberedCount;
 
+  /** True for a lecture's last slide, unless it has a question or a violation. */
+  private final boolean sumsUp;
+
   /** Caches the still frame for each size and theme. */
   private final Map<DrawingOptions, Rendering> stillFrames = new HashMap<>();
 
@@ -87,6 +91,11 @@ public final class RingSlide {
     this.lastShownEvent = LectureStops.lastShownIndex(note, slideEvent, questionIsOpen, run);
     this.lastRevealedEvent = questionIsOpen ? lastEventOfPreviousSlide(stops) : lastShownEvent;
     this.citedEvents = eventsCitedBy(questionIsOpen ? null : note);
+    this.sumsUp =
+        note != null
+            && note.ask().isEmpty()
+            && slideEvent == stops.notes().lastKey()
+            && !stops.hasViolation(note, run);
     // A note without a question may use its list of choices as captions for the cited events.
     this.numberedCount =
         note != null && note.labelsMarks()
@@ -149,28 +158,29 @@ public final class RingSlide {
       cited.add(slideEvent);
     }
     CitedMessages messages = new CitedMessages(run, now, cited, numberedCount);
-    return render(frame, measure, messages, messages.flights());
+    // A summary needs an event too, but isn't about the messages that happen to be there.
+    return render(
+        frame, measure, messages, sumsUp && cited.isEmpty() ? List.of() : messages.flights());
   }
 
   /** The duration of the animation from the slide that showed an earlier event. */
   public double secondsFrom(int fromEvent) {
-    return Math.max(0, Math.min(MAX_ANIMATION_SECONDS, naturalSecondsFrom(fromEvent)));
+    return Math.max(
+        0, Math.min(MAX_ANIMATION_SECONDS, secondsAt(lastShownEvent) - secondsAt(fromEvent)));
   }
 
-  /** The duration that the animation would have if it weren't sped up. */
-  private double naturalSecondsFrom(int fromEvent) {
-    return RunAnimation.of(run).secondsAt(RunAnimation.of(run).stillFrameAt(lastShownEvent))
-        - RunAnimation.of(run).secondsAt(RunAnimation.of(run).stillFrameAt(fromEvent));
+  /** When an event's still frame would appear if the whole run were played. */
+  private double secondsAt(int event) {
+    return RunAnimation.of(run).secondsAt(RunAnimation.of(run).stillFrameAt(event));
   }
 
   /** Draws the frame at a given second of the animation from an earlier event. */
   public Drawing drawAnimationFrame(
       DrawingOptions frame, TextMeasure measure, int fromEvent, double second) {
     RunAnimation animation = RunAnimation.of(run);
-    double naturalSeconds = naturalSecondsFrom(fromEvent) * second / secondsFrom(fromEvent);
-    PlaybackMoment at =
-        animation.atSecond(
-            animation.secondsAt(RunAnimation.of(run).stillFrameAt(fromEvent)) + naturalSeconds);
+    double start = secondsAt(fromEvent);
+    double elapsed = (secondsAt(lastShownEvent) - start) * second / secondsFrom(fromEvent);
+    PlaybackMoment at = animation.atSecond(start + elapsed);
     // Later events at the same virtual time would reveal an answer.
     PlaybackMoment now =
         new PlaybackMoment(at.micros(), Math.max(fromEvent, Math.min(at.index(), lastShownEvent)));
@@ -191,12 +201,17 @@ public final class RingSlide {
     List<NodeState> nodes = nodeStatesAfter(now.index());
     MajorityMarks majorities = new MajorityMarks(run, now.index(), lastRevealedEvent, nodes);
 
-    // Null if the run has no log to show.
-    LogTerms logTerms = Protocol.of(run).logTerms().filter(any -> longestLog() > 0).orElse(null);
     Box ringArea =
         tall ? new Box(0, 0, width, height) : new Box(0.15 * width, 0, 0.7 * width, height);
-    if (logTerms != null) {
-      LogTable table = new LogTable(run, nodes, logTerms, pen, majorities);
+    if (longestLog() > 0) {
+      List<Integer> events = Stream.concat(citedEvents.stream(), Stream.of(slideEvent)).toList();
+      List<Integer> named =
+          Stream.concat(
+                  NamedPositions.ofEvents(run, now.index(), events).stream(),
+                  majorities.positions())
+              .distinct()
+              .toList();
+      RingLogs table = new RingLogs(run, now.index(), nodes, named, pen, majorities);
       Box fullArea = new Box(0, 0, width, height);
       ringArea =
           tall
@@ -236,23 +251,17 @@ public final class RingSlide {
    * The length of the longest log at the end of the run, so that all slides have the same columns.
    */
   private int longestLog() {
-    return run.cached(
-        RingSlide.class,
-        () ->
-            nodeStatesAfter(run.size() - 1).stream()
-                .mapToInt(node -> node.log().size())
-                .max()
-                .orElse(0));
+    return Protocol.of(run).longestLog();
   }
 
   /**
    * Draws the majorities' captions and the logs in the right 40% of a wide frame, and returns the
    * area that is left for the ring.
    */
-  private Box drawLogsBeside(Box frame, LogTable table, MajorityMarks majorities, Pen pen) {
+  private Box drawLogsBeside(Box frame, RingLogs table, MajorityMarks majorities, Pen pen) {
     double captionsHeight = Majority.findAll(run).isEmpty() ? 0 : 4.6 * MajorityMarks.LINE_HEIGHT;
     double spareHeight =
-        frame.height() - captionsHeight - LogTable.height(run.peerLanes().size(), MAX_ROW_HEIGHT);
+        frame.height() - captionsHeight - RingLogs.height(run.peerLanes().size(), MAX_ROW_HEIGHT);
     Box captionsArea =
         new Box(
             0.6 * frame.width() + 16,
@@ -275,12 +284,12 @@ public final class RingSlide {
    * Draws the captions and the logs at the bottom of a tall frame, and returns the area that is
    * left for the ring.
    */
-  private Box drawLogsBelow(Box frame, LogTable table, MajorityMarks majorities, Pen pen) {
+  private Box drawLogsBelow(Box frame, RingLogs table, MajorityMarks majorities, Pen pen) {
     boolean fitsOneRow = table.hasOnePosition();
     double preferredHeight =
         fitsOneRow
-            ? LogTable.height(/* rows= */ 1, /* rowHeight= */ 32)
-            : LogTable.height(run.peerLanes().size(), COMPACT_ROW_HEIGHT);
+            ? RingLogs.height(/* rows= */ 1, /* rowHeight= */ 32)
+            : RingLogs.height(run.peerLanes().size(), COMPACT_ROW_HEIGHT);
     double height = Math.min(preferredHeight, frame.height() / 2);
     Box logs = new Box(4, frame.height() - height, frame.width() - 8, height);
     if (fitsOneRow) {

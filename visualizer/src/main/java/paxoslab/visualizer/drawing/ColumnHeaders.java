@@ -2,7 +2,6 @@ package paxoslab.visualizer.drawing;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -11,18 +10,12 @@ import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.state.ServerTable;
-import paxoslab.visualizer.playback.state.StateTable;
-import paxoslab.wire.Value;
 
 /**
  * Draws the header of the vertical diagram for phones, in which time runs down and each node's lane
  * is a column. The header has a table of the servers' state, and below it each lane's name and
- * status. In the code, a {@code column} is always one of that table. Constants are in pixels at
- * scale 1.
+ * status. Constants are in pixels at scale 1.
  */
 final class ColumnHeaders extends DiagramPainter {
   /** The height of the lanes' names and statuses. */
@@ -30,17 +23,10 @@ final class ColumnHeaders extends DiagramPainter {
 
   private static final double ROW_HEIGHT = 22;
 
-  /** The number of table columns that fit. */
-  private static final int MAX_COLUMNS = 2;
-
   /** A table with more rows would leave no room for the diagram. */
   private static final int MAX_ROWS = 5;
 
   private static final double NAME_WIDTH = 40;
-  private static final double CELL_WIDTH_BESIDE_LOG = 76;
-
-  /** The fraction of the page's width that shows the disks of Paxos peers. */
-  private static final double DISK_WIDTH_FRACTION = 0.5;
 
   /**
    * The sketch in page coordinates. The inherited one swaps x and y, so a lane's y is its x here.
@@ -55,7 +41,7 @@ final class ColumnHeaders extends DiagramPainter {
   static double tableHeight(Timeline run) {
     boolean empty =
         Protocol.of(run).stateTable(/* instance= */ 0, /* index= */ -1).headings().isEmpty()
-            && ServerTable.of(run).log().isEmpty();
+            && !Protocol.of(run).hasLogBesideLanes();
     return empty ? 0 : ROW_HEIGHT * (Math.min(run.peerLanes().size(), MAX_ROWS) + 1) + 8;
   }
 
@@ -120,86 +106,19 @@ final class ColumnHeaders extends DiagramPainter {
     }
   }
 
-  /** Draws a row for each server: its name, its cells, and then its log or its disk, if any. */
+  /** Draws a row for each server: its name, and its {@link StateColumns}. */
   private void drawTable() {
-    StateTable table = plan.holdings();
-    boolean showsLogs = !ServerTable.of(timeline).log().isEmpty();
-    int columns = Math.min(showsLogs ? 1 : MAX_COLUMNS, table.headings().size());
-    boolean showsDisks =
-        plan.isSlide()
-            && table.hasBallots()
-            && tableLanes().stream()
-                .anyMatch(
-                    lane -> !ReconstructedDisks.of(timeline).at(timeline.size(), lane).isEmpty());
-    double right = page.frame().width() * (showsDisks ? 1 - DISK_WIDTH_FRACTION : 1);
-    double columnWidth =
-        showsLogs ? page.px(CELL_WIDTH_BESIDE_LOG) : (right - page.px(NAME_WIDTH)) / MAX_COLUMNS;
-    LogBoxes logBoxes =
-        new LogBoxes(
-            plan.upright(),
-            plan.present(),
-            page.px(NAME_WIDTH) + columns * columnWidth,
-            right - page.px(14));
+    double left = page.px(NAME_WIDTH);
+    Box row = new Box(left, 0, page.frame().width() - left - page.px(4), page.px(ROW_HEIGHT));
+    StateColumns columns = new StateColumns(plan.upright(), plan.present(), row);
     double baseline = page.px(16);
-    for (int column = 0; column < columns; column++) {
-      double room =
-          column == columns - 1 && !showsLogs
-              ? right - columnLeft(column, columnWidth)
-              : columnWidth;
-      page.fitted(
-          columnLeft(column, columnWidth),
-          baseline,
-          room,
-          table.headings().get(column),
-          plainFont(14),
-          theme.muted());
-    }
-    Font small = plainFont(14);
-    if (table.hasBallots() && Acceptors.of(timeline).manyInstances()) {
-      page.words(0, baseline, "#" + table.instance(), small, theme.second());
-    }
-    if (showsLogs) {
-      logBoxes.drawHeadings(baseline);
-    } else if (showsDisks) {
-      page.words(right, baseline, "on disk", small, theme.muted());
-    }
+    columns.drawHeadings(baseline);
     for (int lane : tableLanes()) {
-      baseline += page.px(ROW_HEIGHT);
+      baseline += row.height();
       page.fitted(
-          0,
-          baseline,
-          page.px(NAME_WIDTH - 4),
-          timeline.laneName(lane),
-          boldFont(15),
-          theme.text());
-      for (int column = 0; column < columns; column++) {
-        drawCell(
-            table, lane, column, new Point(columnLeft(column, columnWidth), baseline), columnWidth);
-      }
-      if (showsLogs && !timeline.isScripted(plan.present(), lane)) {
-        logBoxes.draw(lane, baseline);
-      } else if (showsDisks) {
-        page.fitted(
-            right,
-            baseline,
-            page.frame().width() - right,
-            syncedRecords(lane),
-            small,
-            theme.second());
-      }
+          0, baseline, left - page.px(4), timeline.laneName(lane), boldFont(15), theme.text());
+      columns.drawRow(lane, baseline - page.px(5));
     }
-  }
-
-  private String syncedRecords(int lane) {
-    String saved =
-        ReconstructedDisks.of(timeline).at(plan.present(), lane).stream()
-            .filter(
-                entry ->
-                    entry.durable() instanceof Value.Struct
-                        && !StorageLine.isOfOtherInstance(plan, lane, entry))
-            .flatMap(entry -> protocol.describeDurable(entry, /* onOneLine= */ true).stream())
-            .collect(Collectors.joining("; "));
-    return saved.isEmpty() ? StateTable.NOTHING : saved;
   }
 
   /**
@@ -212,21 +131,5 @@ final class ColumnHeaders extends DiagramPainter {
         .limit(MAX_ROWS)
         .sorted()
         .toList();
-  }
-
-  private double columnLeft(int column, double columnWidth) {
-    return page.px(NAME_WIDTH) + column * columnWidth;
-  }
-
-  private void drawCell(StateTable table, int lane, int column, Point at, double columnWidth) {
-    boolean changed = table.changes(plan.present(), lane, column);
-    boolean isViolation =
-        plan.findings().stream().anyMatch(finding -> timeline.indexOf(finding) == plan.present());
-    int ink = theme.second();
-    if (changed) {
-      ink = isViolation ? theme.violation() : theme.text();
-    }
-    String text = table.at(plan.present(), lane, column);
-    page.fitted(at.x(), at.y(), columnWidth - page.px(4), text, page.font(15, changed), ink);
   }
 }

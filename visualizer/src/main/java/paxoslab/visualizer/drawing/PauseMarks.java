@@ -1,12 +1,12 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.trace.Finding;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
@@ -24,13 +24,9 @@ import paxoslab.visualizer.drawing.layout.WhatIfColumns;
 
 /** Draws a break in the lanes where a long time passes, and a band where messages are omitted. */
 final class PauseMarks extends DiagramPainter {
-  private static final double COUNT_ROW_HEIGHT = 20;
-
-  /** A lower diagram needs its height for the lanes. */
-  private static final double MIN_HEIGHT_FOR_COUNT_ROW = 180;
 
   private static final double FONT_SIZE = 14;
-  private static final double LABEL_SHIFT = 15;
+
   private static final double GAP_WIDTH = 16;
   private static final double GAP_SHADE = 0.13;
 
@@ -46,11 +42,6 @@ final class PauseMarks extends DiagramPainter {
     Font font = new Font(FONT_SIZE * view.scale(), false);
     return measure.width(pause.label(view.timeline()), font)
         + 3 * DiagramSizes.DISC_RADIUS * view.scale();
-  }
-
-  static boolean isDrawn(Pause pause, Plan plan) {
-    Viewport view = plan.view();
-    return view.shows(pause.before()) && view.shows(pause.after()) && !plan.isHidden(pause.after());
   }
 
   void draw() {
@@ -77,37 +68,27 @@ final class PauseMarks extends DiagramPainter {
         labelInCorner(new PageStatus(plan).inFlight(page));
       }
     } else if (plan.reveal() != null) {
-      plan.reveal().gaps().stream()
-          .filter(gap -> !gap.countsMessages())
-          .forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
+      plan.reveal().gaps().forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
     } else if (content instanceof Content.Excerpt proof && shownViolation().isPresent()) {
       Gap.inProof(proof.events(), timeline).forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
     }
   }
 
-  /** The height of the row that counts omitted messages; 0 if the diagram has no room for it. */
-  static double countRowHeight(Sketch sketch) {
-    boolean fits =
-        !sketch.isDown() && sketch.frame().height() >= sketch.px(MIN_HEIGHT_FOR_COUNT_ROW);
-    return fits ? sketch.px(COUNT_ROW_HEIGHT) : 0;
-  }
-
-  /** Marks the messages that a violation's diagram omits, in a row of counts if that fits. */
+  /** Counts the messages that a violation's diagram omits, which happens at almost every step. */
   void drawOmittedMessages() {
-    Content.Reveal step = plan.reveal();
-    List<Gap> gaps =
-        step == null
-            ? shownViolation()
-                .map(violation -> ProofContents.of(violation, timeline).gaps())
-                .orElse(List.of())
-            : step.gaps();
-    if (countRowHeight(sketch) > 0) {
-      drawCountRow(joinCrowded(gaps));
+    int last = plan.reveal() == null ? timeline.size() : plan.reveal().last();
+    int count =
+        shownViolation()
+            .map(found -> ProofContents.of(found, timeline).omittedMessages(last))
+            .orElse(0);
+    if (count == 0) {
+      return;
+    }
+    String text = (barHasCount() ? "other messages" : Phrases.count(count, "message")) + " omitted";
+    if (isVerticalDiagram() || LaneHeaders.isNarrow(sketch)) {
+      labelInCorner(text); // These have no legend.
     } else {
-      gaps.stream()
-          .filter(gap -> gap.countsMessages() && view.shows(gap.after()))
-          .reduce(Gap::joinMessages)
-          .ifPresent(gap -> labelInCorner(describe(gap)));
+      addToLegend(text);
     }
   }
 
@@ -161,65 +142,15 @@ final class PauseMarks extends DiagramPainter {
     requireLabel(places, text, Double.NEGATIVE_INFINITY);
   }
 
-  private double countRowTop() {
-    double valueRow = plan.hasObject() ? DiagramSizes.VALUE_ROW_HEIGHT : 0;
-    return view.area().bottom() + sketch.px(valueRow + DiagramSizes.RULER_HEIGHT);
-  }
-
-  /**
-   * Counts the omitted messages below the ruler. Most steps omit some, so bands would cover the
-   * proof.
-   */
-  private void drawCountRow(List<Gap> gaps) {
-
-    Font font = plainFont(FONT_SIZE);
-    double top = countRowTop() - sketch.px(2);
-    double baseline = top + sketch.px(17);
-    for (Gap gap : gaps) {
-      Point left = new Point(leftEdge(gap) + sketch.px(2), top);
-      Point right = new Point(view.x(gap.after()) - sketch.px(2), top);
-      List<Point> bracket =
-          List.of(left, left.plus(0, sketch.px(4)), right.plus(0, sketch.px(4)), right);
-      if (left.x() < right.x()) {
-        sketch.add(new Mark.Path(bracket, sketch.px(1), SOLID, theme.muted()));
-      }
-      sketch.words(countBox(gap).x(), baseline, describe(gap), font, theme.second());
-    }
-  }
-
-  /** The gaps of messages in sight. Neighbours become one if their counts would touch. */
-  private List<Gap> joinCrowded(List<Gap> gaps) {
-    Deque<Gap> joined = new ArrayDeque<>();
-    for (Gap gap : gaps) {
-      if (gap.countsMessages() && view.shows(gap.after())) {
-        Gap next = gap;
-        while (!joined.isEmpty()
-            && countBox(joined.getLast()).right() + sketch.px(FONT_SIZE) > countBox(next).x()) {
-          next = joined.removeLast().joinMessages(next);
-        }
-        joined.add(next);
-      }
-    }
-    return List.copyOf(joined);
-  }
-
-  private Box countBox(Gap gap) {
-    double width = sketch.width(describe(gap), plainFont(FONT_SIZE));
-    double centred = (leftEdge(gap) + view.x(gap.after()) - width) / 2;
-    return new Box(
-        Math.max(0, Math.min(centred, view.area().right() - width)),
-        countRowTop(),
-        width,
-        sketch.px(COUNT_ROW_HEIGHT));
-  }
-
   /** Beside a bar that counts a stalled operation's requests, more numbers would only confuse. */
+  private boolean barHasCount() {
+    return plan.hasBars()
+        && shownViolation().filter(found -> found.kind() == Finding.Kind.PROGRESS).isPresent()
+        && new OperationMarks(plan).countsRetries();
+  }
+
   private String describe(Gap gap) {
-    boolean barHasCount =
-        plan.hasBars()
-            && shownViolation().filter(found -> found.kind() == Finding.Kind.PROGRESS).isPresent()
-            && new OperationMarks(plan).countsRetries();
-    return barHasCount ? gap.describeWithoutCounts() : Gap.describe(List.of(gap));
+    return barHasCount() ? gap.describeWithoutCounts() : Gap.describe(List.of(gap));
   }
 
   private double leftEdge(Gap gap) {
@@ -239,8 +170,19 @@ final class PauseMarks extends DiagramPainter {
     Box band = new Box(middle - half, area.y(), 2 * half, area.height());
     sketch.behind(band, theme.faint(theme.text(), GAP_SHADE));
     labels.band(band);
+
     String text = describe(gap);
-    requireLabel(placesAcrossLanes(middle, text), text, rank);
+    // The counts stay on their band, even if each of them gets a row.
+    double shift =
+        isVerticalDiagram()
+            ? sketch.px(GAP_WIDTH)
+            : 0.35 * sketch.width(text, plainFont(FONT_SIZE)) / Math.max(1, gap.counts().size());
+    requireLabel(
+        Stream.of(middle, middle + shift, middle - shift)
+            .flatMap(x -> placesAcrossLanes(x, text).stream())
+            .toList(),
+        text,
+        rank);
   }
 
   private double margin(String text, Font font) {
@@ -253,7 +195,7 @@ final class PauseMarks extends DiagramPainter {
     double margin = margin(text, font);
     double x = Math.max(area.x() + margin, Math.min(middle, area.right() - margin));
     List<Point> places = new ArrayList<>();
-    for (double y = area.y() - font.size() / 2; y < area.bottom(); y += font.size() / 2) {
+    for (double y = area.y() - font.size() / 2; y < area.bottom(); y += font.size() / 4) {
       places.add(new Point(x, y));
     }
     return places;
@@ -276,18 +218,24 @@ final class PauseMarks extends DiagramPainter {
     List<Point> places = new ArrayList<>();
     String text = pause.label(timeline);
     boolean isOnlyElapsedTime = !isMissedDeadline && !pause.isWait(timeline);
+    double distance = laneGap(middle, 0).height() / 2 + 0.7 * font.size();
     int waitingLane =
         isMissedDeadline
             ? plan.focus().map(Finding::peer).orElse(-1)
             : timeline.lane(pause.after());
     for (int lane : view.lanes()) {
       double y = view.y(lane);
-      sketch.box(laneGap(middle, lane), 0, theme.ground());
-      drawBreak(sketch, new Point(middle, y));
+      // Under a bar, the slashes would only strike through its text.
+      if (!plan.hasBars() || !timeline.isClient(lane) || view.rows() != null) {
+        sketch.box(laneGap(middle, lane), 0, labels.backgroundAt(laneGap(middle, lane)));
+        drawBreak(sketch, new Point(middle, y));
+        legend.sign("time passes", PauseMarks::drawBreak);
+      }
       // On another lane, a label with a name would seem to describe the wrong peer.
       if (lane == waitingLane || isMissedDeadline || isOnlyElapsedTime) {
         places.addAll(
-            lane == waitingLane ? 0 : places.size(), labelPositions(new Point(middle, y), font));
+            lane == waitingLane ? 0 : places.size(),
+            List.of(new Point(middle, y + distance), new Point(middle, y - distance)));
       }
     }
     boolean isLabelRedundant = plan.isReplay() || (plan.isWordedProof() && !isMissedDeadline);
@@ -302,7 +250,7 @@ final class PauseMarks extends DiagramPainter {
   }
 
   /** Draws the two slashes that mark a break in a lane. */
-  static void drawBreak(Sketch sketch, Point at) {
+  private static void drawBreak(Sketch sketch, Point at) {
     for (double side : new double[] {-4, 4}) {
       Point middle = at.plus(sketch.px(side), 0);
       Point low = middle.plus(-sketch.px(3), sketch.px(7));
@@ -316,22 +264,5 @@ final class PauseMarks extends DiagramPainter {
     sketch.add(new Mark.Ring(at, radius, sketch.px(2), ink));
     List<Point> hands = List.of(at.plus(0, -0.6 * radius), at, at.plus(0.5 * radius, 0));
     sketch.add(new Mark.Path(hands, sketch.px(2), 0, ink));
-  }
-
-  /**
-   * The label positions below and above a break, nearest first, including slightly shifted ones.
-   */
-  private List<Point> labelPositions(Point middle, Font font) {
-    List<Point> places = new ArrayList<>();
-    double first = sketch.px(10) + font.size() * 0.7;
-    double farthest = Math.max(sketch.px(60), view.laneHeight() / 2);
-    for (double distance = first; distance < farthest; distance += font.size() * 1.2) {
-      for (double shift :
-          new double[] {0, -LABEL_SHIFT, LABEL_SHIFT, -2 * LABEL_SHIFT, 2 * LABEL_SHIFT}) {
-        places.add(middle.plus(sketch.px(shift), distance));
-        places.add(middle.plus(sketch.px(shift), -distance));
-      }
-    }
-    return places;
   }
 }

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
@@ -19,12 +18,14 @@ import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.Operations;
 
 /**
  * The steps of a run without lecture notes, which are derived from its events. They are numbered as
@@ -150,7 +151,7 @@ final class ReplaySteps implements Steps {
       int previous = chapters.containsKey(number) ? -1 : index(number - 1);
       String caption = new StepCaptions(run).caption(group, previous, page);
       String ending = number == size() - 1 ? ". The run has no violation." : "";
-      return step(group.index(), Slide.of(caption + ending), page);
+      return step(group.index(), Slide.of(caption + ending), page, group.claims());
     }
     int revealed = position == 0 ? startIndex : story.lastRevealed(position - 1);
     Content.Reveal diagram = story.diagram(revealed, story.lastRevealed(position), group.layer());
@@ -158,11 +159,24 @@ final class ReplaySteps implements Steps {
     List<ProofPoint> evidence =
         groups.subList(0, position + 1).stream()
             .flatMap(earlier -> earlier.evidence().stream())
+            .map(this::withoutHindsight)
             .toList();
     Slide text =
         new Slide(
             caption, Slide.Kind.STATEMENT, /* violation= */ null, evidence, /* correctChoice= */ 0);
-    return step(group.index(), text, diagram);
+    return step(group.index(), text, diagram, group.claims());
+  }
+
+  /** At a client's call, a proof sums up the whole operation, which the verdict may tell. */
+  private ProofPoint withoutHindsight(ProofPoint point) {
+    return Operations.of(run)
+        .at(point.index())
+        .filter(operation -> operation.call() == point.index())
+        .map(
+            operation ->
+                run.laneName(operation.client()) + " calls " + operation.text(Wording.LABEL_VALUE))
+        .map(call -> new ProofPoint(point.number(), point.index(), call))
+        .orElse(point);
   }
 
   private Step openingStep() {
@@ -170,10 +184,10 @@ final class ReplaySteps implements Steps {
       return OverviewStep.of(run);
     }
     Slide text = Slide.of(new OpeningCaption(run).after(startIndex).orElseThrow());
-    return step(index(0), text, story.diagram(startIndex, startIndex, Layer.EMPTY));
+    return step(index(0), text, story.diagram(startIndex, startIndex, Layer.EMPTY), List.of());
   }
 
-  private static Step step(int index, Slide text, Content.Stepwise diagram) {
+  private static Step step(int index, Slide text, Content.Stepwise diagram, List<Claim> claims) {
     List<Integer> events =
         diagram
             .current()
@@ -183,7 +197,7 @@ final class ReplaySteps implements Steps {
             .boxed()
             .toList();
     int shown = diagram instanceof Content.Reveal reveal ? Math.max(index, reveal.last()) : index;
-    return new Step(index, shown, events, text, diagram, /* code= */ null);
+    return new Step(index, shown, events, text, diagram, /* code= */ null, claims);
   }
 
   @Override
@@ -191,25 +205,17 @@ final class ReplaySteps implements Steps {
     return Evidence.violationToShow(run, index)
         .filter(violation -> run.indexOf(violation) == index)
         .map(this::violationStep)
-        .orElseGet(() -> singleEventStep(index, UnaryOperator.identity()));
+        .orElseGet(() -> singleEventStep(index));
   }
 
-  @Override
-  public Step quizAt(int index) {
-    return singleEventStep(index, Content.Stepwise::asking);
-  }
-
-  /**
-   * Shows one event on the diagram of the steps around it, after applying {@code adjust} to that
-   * diagram.
-   */
-  private Step singleEventStep(int index, UnaryOperator<Content.Stepwise> adjust) {
+  /** Shows one event on the diagram of the steps around it. */
+  private Step singleEventStep(int index) {
     if (run.size() == 0) {
       return openingStep();
     }
     if (story == null && GroupLanes.areUsed(run) && GroupLanes.isInternal(index, run)) {
       return run.cached(GroupReplay.class, () -> new ReplaySteps(run.unfolded(), RunSources.NONE))
-          .singleEventStep(index, adjust);
+          .singleEventStep(index);
     }
     Action event = Action.ofEvent(index, run);
 
@@ -217,7 +223,7 @@ final class ReplaySteps implements Steps {
         story != null && story.shows(event)
             ? story.diagram(index, index, event.layer())
             : page(stepWithPageOf(index), index, event.layer(), event.instance(run));
-    return step(index, Slide.of(new Captions(run).at(index)), adjust.apply(diagram));
+    return step(index, Slide.of(new Captions(run).at(index)), diagram, List.of());
   }
 
   /** The step on whose page an event lies, within the chapter of its instance if there is one. */

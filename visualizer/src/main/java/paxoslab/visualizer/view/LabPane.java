@@ -2,7 +2,7 @@ package paxoslab.visualizer.view;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import javafx.application.Platform;
@@ -15,7 +15,6 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.diagnose.Hints;
@@ -25,7 +24,9 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
+import paxoslab.visualizer.view.ScreenSwitcher.Presentation;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.run.Playback;
@@ -52,7 +53,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
 
   private final Settings settings;
   private final Path gallery;
-  final PlaybackController player = new PlaybackController(this::moved, this::movesByEvents);
+  final PlaybackController player = new PlaybackController(this::moved, this::showsWhatIf);
   final Toast notice = new Toast();
   final LectureController lecture;
   final NoteBar notes;
@@ -92,8 +93,6 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
 
   boolean offersWhatIf;
 
-  private boolean enlargedForPresentation;
-
   /** The file of the run; null if it was never saved. */
   @Nullable Path file;
 
@@ -117,12 +116,11 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
             controls::handleArrowKey,
             controls::toggleWhatIf,
             this::toggleStart,
-            this::togglePresent);
+            this::stopPresenting);
     screens =
         new ScreenSwitcher(
             player, lecture, notice, settings, debuggers, branches, remote, this::switched);
     cluster = new ClusterScreen(this, settings);
-    screens.onPresentationEnded = this::restoreAfterPresentation;
     screens.slide.pointer.onNode = cluster.slideClusters::showCard;
     screens.slide.header.whatIfHint.setOnMouseClicked(e -> controls.toggleWhatIf());
     top = new TopBar(this, course);
@@ -203,13 +201,16 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     file = path;
 
     lecture.open(path);
+    if (anywhere) {
+      player.setDetail(Detail.MAIN);
+    }
     // A lecture begins at its beginning, a search for a mistake where it shows.
     boolean turned = anywhere && lecture.goToInitialStep(screens.isPresentationMode());
     news.watch(path, run(), cluster.solutionName);
     switched();
-    if ((turned && presented)
-        || (!lecture.hasNoStops() && CourseLectures.contains(path, gallery))) {
-      screens.presentLecture();
+    boolean isLecture = !lecture.hasNoStops() && CourseLectures.contains(path, gallery);
+    if (((turned && presented) || isLecture) && !screens.isPresentationMode()) {
+      screens.setPresentation(Presentation.LECTURE);
     }
     try {
       settings.addRecent(path);
@@ -292,12 +293,18 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
   }
 
   @Override
+  public List<Integer> eventsOfStep() {
+    StepCursor cursor = player.cursor();
+    return cursor.isOnStep() && !cursor.steps().isLecture() ? cursor.current().events() : List.of();
+  }
+
+  @Override
   public boolean isAtLectureStop() {
     return lecture.stops.notes().containsKey(index());
   }
 
-  private boolean movesByEvents() {
-    return screens.showsWhatIf() || screens.slide.quizQuestion() != null;
+  private boolean showsWhatIf() {
+    return screens.showsWhatIf();
   }
 
   // ---- the screens ----
@@ -333,7 +340,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
   /** Leaves the cluster view for the diagram of the open run, at an event. */
   void showDiagram(int index, boolean debugger) {
     if (debugger && screens.isPresentationMode()) {
-      screens.togglePresent();
+      stopPresenting();
     }
     screens.showMainScreen();
     player.goTo(index);
@@ -342,8 +349,8 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     }
   }
 
-  private void togglePresent() {
-    screens.togglePresent();
+  private void stopPresenting() {
+    screens.setPresentation(Presentation.OFF);
   }
 
   /** To be done after another screen is shown. */
@@ -403,41 +410,15 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
       return;
     } else if (notice.isShowingExplanation()) {
       showNotice("");
-    } else if (starts()) {
+    } else if (starts() && canLeaveStart()) {
       toggleStart();
-    } else if (screens.isPresenting() && (!branches.isShown() || branches.isManual())) {
-      screens.togglePresent();
+    } else if (screens.isPresentationMode() && (!branches.isShown() || branches.isManual())) {
+      stopPresenting();
     } else if (branches.isShown()) {
       branches.toggle();
     } else if (screens.spotlight.highlightedEvents() != null && !cluster.isShown()) {
       screens.spotlight.clear();
-    } else if (stage().filter(Stage::isFullScreen).isPresent()) {
-      toggleFullScreen();
     }
-  }
-
-  /** Fills the screen until the presentation ends. */
-  void enlargeForPresentation() {
-    if (stage().filter(stage -> !stage.isFullScreen()).isPresent()) {
-      toggleFullScreen();
-      enlargedForPresentation = true;
-    }
-  }
-
-  private void restoreAfterPresentation() {
-    if (enlargedForPresentation) {
-      enlargedForPresentation = false;
-      stage().ifPresent(stage -> stage.setFullScreen(false));
-    }
-  }
-
-  void toggleFullScreen() {
-    enlargedForPresentation = false;
-    stage().ifPresent(stage -> stage.setFullScreen(!stage.isFullScreen()));
-  }
-
-  private Optional<Stage> stage() {
-    return getScene().getWindow() instanceof Stage stage ? Optional.of(stage) : Optional.empty();
   }
 
   /** Shows what there is to open, or, if that is shown, the run again, if there is one. */

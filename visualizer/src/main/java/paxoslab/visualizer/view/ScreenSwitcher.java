@@ -1,17 +1,17 @@
 package paxoslab.visualizer.view;
 
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
-import paxoslab.visualizer.playback.narration.Quiz;
+import javafx.stage.Stage;
 import paxoslab.visualizer.view.cluster.ClusterView;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.run.OverviewControl;
+import paxoslab.visualizer.view.start.StartView;
 import paxoslab.visualizer.view.whatif.WhatIfController;
 import paxoslab.visualizer.view.widgets.Styles;
 import paxoslab.visualizer.view.widgets.Toast;
@@ -39,20 +39,19 @@ final class ScreenSwitcher extends StackPane {
   private final Runnable onSwitched;
   final Spotlight spotlight;
 
-  /** Runs when the user leaves presentation mode, but not between two lectures. */
-  Runnable onPresentationEnded = () -> {};
+  /** It stays while another screen temporarily replaces the slides. */
+  private Presentation presentation = Presentation.OFF;
 
-  /**
-   * True if the main screen is the slides. It stays true while another screen temporarily replaces
-   * them.
-   */
-  private boolean presentationMode;
+  enum Presentation {
+    OFF,
+    /** A lecture has opened as slides, which end when another run is opened. */
+    LECTURE,
+    /** The user has asked for a presentation. */
+    FULL_SCREEN
+  }
 
-  /** True if opening a lecture turned presentation mode on, rather than the user. */
-  private boolean presentationStartedByLecture;
-
-  /** True if the current screen is a cluster view that was opened during a presentation. */
-  private boolean presentsCluster;
+  /** True if the window didn't fill the screen before the presentation. */
+  private boolean enlargedWindow;
 
   /**
    * Creates the screens, with the desk in front.
@@ -86,18 +85,17 @@ final class ScreenSwitcher extends StackPane {
           if (current() == slide) {
             slideControls.reveal(Pos.TOP_LEFT); // Covers only the run's title.
 
-          } else if (presentationMode && showsWhatIf()) {
+          } else if (isPresentationMode() && showsWhatIf()) {
             slideControls.reveal(Pos.BOTTOM_RIGHT);
           }
         });
   }
 
-  /** Called when another file is opened. Leaves presentation mode if a lecture had started it. */
+  /** Called when another run is opened. Leaves presentation mode if a lecture had started it. */
   void onRunOpened() {
-    if (presentationStartedByLecture) {
-      presentationMode = false;
+    if (presentation == Presentation.LECTURE) {
+      presentation = Presentation.OFF;
     }
-    presentationStartedByLecture = false;
   }
 
   /** Loads a run into both main screens, without switching screens. */
@@ -115,8 +113,10 @@ final class ScreenSwitcher extends StackPane {
 
   /** Replaces the current screen. */
   void switchTo(Node screen) {
-    presentsCluster = screen instanceof ClusterView && isPresenting();
-    blackCover.setVisible(isBlank() && presentationMode);
+    if (screen instanceof ClusterView && current() instanceof StartView) {
+      onRunOpened();
+    }
+    blackCover.setVisible(isBlank() && isPresentationMode());
     slideControls.setVisible(false);
     // Setting the same screen again would make JavaFX restyle all of its nodes.
     if (current() != screen) {
@@ -127,33 +127,34 @@ final class ScreenSwitcher extends StackPane {
 
   /** Returns to the slides when presenting, and otherwise to the desk. */
   void showMainScreen() {
-    switchTo(presentationMode ? slide : desk);
+    switchTo(isPresentationMode() ? slide : desk);
   }
 
   /** True if {@link #showMainScreen} leads to the slides. */
   boolean isPresentationMode() {
-    return presentationMode;
+    return presentation != Presentation.OFF;
   }
 
   boolean showsWhatIf() {
     return current() == whatIfs.screen();
   }
 
-  /**
-   * Toggles presentation mode. A what-if or a presented cluster stays on the screen; any other
-   * screen gives way to the new main screen.
-   */
-  void togglePresent() {
-    presentationMode = !presentationMode;
-    presentationStartedByLecture = false;
-    slide.endQuiz();
-    if (!presentationMode) {
-      onPresentationEnded.run();
+  /** Switches between the desk and the slides. Any other screen stays. */
+  void setPresentation(Presentation next) {
+    presentation = next;
+    if (getScene().getWindow() instanceof Stage stage) {
+      if (next == Presentation.FULL_SCREEN) {
+        enlargedWindow |= !stage.isFullScreen();
+        stage.setFullScreen(true);
+      } else if (enlargedWindow) {
+        enlargedWindow = false;
+        stage.setFullScreen(false);
+      }
     }
-    if (showsWhatIf() || presentsCluster) {
-      switchTo(current());
-    } else {
+    if (current() == desk || current() == slide) {
       showMainScreen();
+    } else {
+      switchTo(current());
     }
   }
 
@@ -162,41 +163,7 @@ final class ScreenSwitcher extends StackPane {
    * toolbars.
    */
   boolean isPresenting() {
-    return presentationMode && (showsWhatIf() || presentsCluster || current() == slide);
-  }
-
-  /** The index of the next event with a quiz question, wrapping around; empty if there is none. */
-  OptionalInt nextQuizEvent() {
-    return new Quiz(player.run().timeline()).next(player.index());
-  }
-
-  /**
-   * Starts or ends a quiz, in which the class guesses the next event. Starting one turns
-   * presentation mode on.
-   */
-  void toggleQuiz() {
-    if (presentationMode && slide.quizQuestion() != null) {
-      slide.endQuiz();
-      return;
-    }
-    OptionalInt questionIndex = nextQuizEvent();
-    if (questionIndex.isEmpty()) {
-      notice.show("There is nothing to guess in this run.");
-      return;
-    }
-    player.goTo(questionIndex.getAsInt());
-    presentationMode = true;
-    presentationStartedByLecture = false;
-    showMainScreen();
-    slide.startQuiz();
-  }
-
-  /** Shows a newly opened lecture as slides. */
-  void presentLecture() {
-    if (!presentationMode) {
-      togglePresent();
-      presentationStartedByLecture = true;
-    }
+    return isPresentationMode() && !(current() instanceof StartView);
   }
 
   /** Covers the screen with black. */
@@ -249,11 +216,11 @@ final class ScreenSwitcher extends StackPane {
 
   /** The overview of the main screen. */
   OverviewControl overview() {
-    return presentationMode ? slide.overview : desk.diagram.overview;
+    return isPresentationMode() ? slide.overview : desk.diagram.overview;
   }
 
   void openSearch() {
-    if (!presentationMode && !showsWhatIf()) {
+    if (!isPresentationMode() && !showsWhatIf()) {
       desk.openSearch();
     }
   }
@@ -274,9 +241,11 @@ final class ScreenSwitcher extends StackPane {
 
   /** Updates the current screen after the playhead has moved. */
   void update() {
+    Styles.setShown(slideControls.detail, !showsWhatIf());
+    slideControls.detail.update();
     if (showsWhatIf()) {
       whatIfs.setScreenScale(SlideView.screenScale(this));
-    } else if (presentationMode) {
+    } else if (isPresentationMode()) {
       if (!slideControls.isHover()) {
         slideControls.setVisible(false); // Uncover the slide when a key is used.
       }

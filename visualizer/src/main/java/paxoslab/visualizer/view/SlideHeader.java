@@ -14,11 +14,13 @@ import javafx.scene.layout.Region;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.view.run.RunTitles;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
@@ -27,7 +29,7 @@ import paxoslab.visualizer.view.widgets.Styles;
  * run.
  */
 final class SlideHeader extends HBox {
-  /** The legend's label for each phase, which is also the style class of its colour swatch. */
+  /** The style class of each phase's swatch in the legend, which is also a voting phase's label. */
   private static final Map<Phase, String> PHASE_NAMES =
       Map.of(Phase.PREPARE, "prepare", Phase.ACCEPT, "accept", Phase.DECIDE, "decided");
 
@@ -38,6 +40,7 @@ final class SlideHeader extends HBox {
   private final Hyperlink nextLectureLink = new Hyperlink();
   private final Label keysHint = Styles.label("?: keys", "quiet");
   private final Label overviewHint = Styles.label("Home: overview", "quiet", "clickable");
+  private final Label detailHint = Styles.label("Shift+E: less detail", "quiet", "clickable");
 
   /** A click on this hint starts a what-if, in which the user changes what happens to a message. */
   final Label whatIfHint = Styles.label("W: what if…", "clickable", "announced");
@@ -58,8 +61,10 @@ final class SlideHeader extends HBox {
     nextLectureLink.setOnAction(e -> lecture.openAdjacent(FORWARDS));
     nextLectureLink.setFocusTraversable(false);
     HBox hints =
-        Styles.growing(Styles.styled(new HBox(keysHint, overviewHint, whatIfHint), "hints"));
+        Styles.growing(
+            Styles.styled(new HBox(keysHint, detailHint, overviewHint, whatIfHint), "hints"));
     overviewHint.setOnMouseClicked(e -> player.goToStart());
+    detailHint.setOnMouseClicked(e -> player.changeDetail(MoveDirection.BACKWARDS));
     positionLabel.setMinWidth(USE_PREF_SIZE);
     getChildren().addAll(title, phaseLegend, hints, nextLectureLink, positionLabel, stopDots);
     getStyleClass().add("slide-head");
@@ -102,6 +107,7 @@ final class SlideHeader extends HBox {
     Note note = lecture.currentNote();
     Styles.setShown(
         whatIfHint, offersWhatIf && note != null && note.whatIf() != null && !step.asks());
+    Styles.setShown(detailHint, player.detail() != Detail.MAIN);
     Styles.setShown(overviewHint, player.canReturnToOverview());
     Styles.setShown(keysHint, player.cursor().number() == 0);
   }
@@ -114,7 +120,8 @@ final class SlideHeader extends HBox {
     for (Phase phase : drawnPhases) {
       String name = PHASE_NAMES.get(phase);
       if (name != null) {
-        Label label = Styles.label(name, "quiet");
+        Label label =
+            Styles.label(phase == Phase.DECIDE ? Wording.decisionMessage(run) : name, "quiet");
         label.setGraphic(Styles.styled(new Region(), "swatch", name));
         label.setMinWidth(USE_PREF_SIZE);
         phaseLegend.getChildren().add(label);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareArgs;
@@ -26,6 +27,7 @@ import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Evidence;
+import paxoslab.visualizer.playback.protocol.NodeState.Cell;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -49,6 +51,14 @@ class BallotScreensTest {
     return new StepPictureAudit(run).check(steps.get(number));
   }
 
+  /** The first step that has a box for such a vote. */
+  private int stepWith(Predicate<Vote> which) {
+    return IntStream.range(1, steps.size())
+        .filter(number -> layOut(number).boxes().keySet().stream().anyMatch(which))
+        .findFirst()
+        .orElseThrow();
+  }
+
   private List<String> texts(int number) {
     return LabPictureTest.texts(layOut(number).drawing());
   }
@@ -56,14 +66,15 @@ class BallotScreensTest {
   @Test
   void aPromiseThatWaitsForTheDiskStandsBeforeTheRejectionsThatItCauses() throws IOException {
     open("P05-14");
-    Map<Vote, Box> boxes = layOut(9).boxes();
+    int number = stepWith(vote -> vote.acceptor() == 1 && vote.ballot() == 8);
+    Map<Vote, Box> boxes = layOut(number).boxes();
     assertThat(
             boxes.keySet().stream()
                 .filter(vote -> vote.acceptor() == 1 && vote.ballot() > 5)
                 .sorted(Comparator.comparingDouble(vote -> boxes.get(vote).x())))
         .extracting(Vote::ballot, Vote::granted)
         .containsExactly(tuple(6, true), tuple(9, true), tuple(7, false), tuple(8, false));
-    assertThat(Acceptors.of(run).at(steps.index(9), 0, 1).np()).isEqualTo(9);
+    assertThat(Acceptors.of(run).at(steps.index(number), 0, 1).np()).isEqualTo(9);
   }
 
   @Test
@@ -100,14 +111,10 @@ class BallotScreensTest {
   }
 
   @Test
-  void aLatePageNamesTheChosenBallotAndListsOnlyTheFilesOfItsInstance() throws IOException {
+  void aLatePageNamesTheChosenBallot() throws IOException {
     open("S06-357");
     assertThat(steps.instance(130)).isZero();
-    assertThat(texts(130))
-        .anyMatch(text -> text.endsWith("ballot 64"))
-        .filteredOn(text -> text.contains(": seq "))
-        .isNotEmpty()
-        .allMatch(text -> text.contains(": seq 0"));
+    assertThat(texts(130)).anyMatch(text -> text.endsWith("ballot 64"));
   }
 
   @Test
@@ -129,7 +136,7 @@ class BallotScreensTest {
   }
 
   @Test
-  void changesOfTheNetworkThatNoMessageMeetsAreOneStep() {
+  void consecutiveChangesOfTheNetworkAreOneStep() {
     TraceBuilder trace = new TraceBuilder("T", "test", 3);
     trace.start(0, 0, "x");
     trace.after(1_000).partition("0 | 1 2");
@@ -178,9 +185,9 @@ class BallotScreensTest {
       if (run.event(steps.index(number)) instanceof TraceEvent.Result learned
           && learned.isChosen()) {
         instances.add(learned.seq());
-        assertThat(
-                Protocol.of(run).log().at(steps.index(number), learned.peer()).get(learned.seq()))
-            .matches(cell -> cell.chosen() && cell.value().equals(learned.value()));
+        assertThat(Protocol.of(run).logCell(steps.index(number), learned.peer(), learned.seq()))
+            .matches(
+                cell -> cell.decided() && cell.text().equals(Cell.textOf(learned.value(), run)));
       }
     }
     assertThat(instances).containsExactly(0, 1, 2, 3, 4, 5);

@@ -106,7 +106,7 @@ class ReplayScreensTest {
 
   private List<Gap> bandsBeforeVerdict() {
     Content.Reveal last = (Content.Reveal) steps.get(steps.size() - 2).diagram();
-    return last.gaps().stream().filter(gap -> !gap.countsMessages()).toList();
+    return last.gaps();
   }
 
   private static int sumOfWrittenCounts(DiagramLayout layout) {
@@ -314,21 +314,6 @@ class ReplayScreensTest {
     long micros = run.time(request.end()) - run.time(request.start());
 
     assertThat(arrival.text().sentence()).contains(VirtualTime.formatPrecise(micros));
-  }
-
-  @Test
-  void aCrashedServerDoesNotListItsLostWrites() throws IOException {
-    open("T23");
-    Step crash =
-        steps.stream()
-            .filter(
-                step ->
-                    run.event(step.shown()).peer() == 1 && run.faultsAfter(step.shown()).isDown(1))
-            .findFirst()
-            .orElseThrow();
-
-    // The two servers that are up have such a line.
-    assertThat(texts(crash)).filteredOn("wrote"::equals).hasSize(2);
   }
 
   @Test
@@ -566,13 +551,6 @@ class ReplayScreensTest {
     open("W05");
 
     assertThat(texts(steps.get(steps.size() - 1))).contains("replies \"\"");
-  }
-
-  @Test
-  void aValueThatABuggyServerMayLackIsCalledExpected() throws IOException {
-    open("M04");
-
-    assertThat(texts(steps.get(steps.size() - 1))).anyMatch(text -> text.startsWith("expected"));
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -20,12 +21,12 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
-import paxoslab.visualizer.playback.ballots.LearnedDecision;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.ValueLabel;
+import paxoslab.wire.Value;
 
 /**
  * Builds the time axis of every diagram of Paxos peers. It places the events in order, each as far
@@ -33,6 +34,9 @@ import paxoslab.visualizer.playback.state.ValueLabel;
  * pixels at scale 1, which become columns only in the result.
  */
 public final class BallotAxis {
+  /** The width of the lanes on a replay's slide, which has a cell of the log beside them. */
+  public static final double PAGE_WIDTH = 650;
+
   /** The width of a column at which boxes have their full size. */
   public static final double COLUMN = 34;
 
@@ -43,17 +47,25 @@ public final class BallotAxis {
   public static final double CARRIED_MARGIN = 5;
 
   private static final double MIN_LENGTH = 8 * COLUMN;
+  private static final double MIN_SLIDE_WIDTH = 525;
   private static final double SPACING = 3;
   private static final double REQUEST_FLIGHT = 24;
   private static final double REPLY_FLIGHT = 12;
-  private static final double DIAMOND_RADIUS = 10;
+  public static final double DIAMOND_RADIUS = 10;
   private static final double MIN_TAIL = 9;
   private static final double FAULT_WIDTH = 16;
+
+  /** Events that are so far apart must not seem simultaneous, even without the mark of a pause. */
+  private static final long LONG_WAIT_MICROS = 100_000;
 
   /** After so many changes of the network with nothing in between, the rest get little room. */
   private static final int MAX_WIDE_FAULTS = 6;
 
-  private static final double MAX_START_LABEL = 60;
+  private static final double CALL_LABEL_MARGIN = 15;
+
+  /** A longer label would take too much of a page, and goes above its lane. */
+  private static final double MAX_CALL_LABEL = 90;
+
   private static final double DEADLINE_WIDTH = 2.2 * COLUMN;
 
   private final Timeline run;
@@ -64,6 +76,10 @@ public final class BallotAxis {
 
   private final boolean namesInstances;
   private final Density density;
+
+  /** The least factor by which the axis will be stretched. */
+  private final double stretch;
+
   private final Map<Integer, Set<Vote>> votesByColumn = new HashMap<>();
   private final Map<Vote, VoteBox> boxes = new LinkedHashMap<>();
   private final Map<List<Integer>, Vote> firstAcceptanceByBallot = new HashMap<>();
@@ -89,15 +105,29 @@ public final class BallotAxis {
 
   /** Lays out a diagram that isn't divided into pages. */
   public static Axis of(BitSet events, Set<Integer> marked, List<Gap> gaps, Timeline run) {
-    return within(slideWidth(run), events, marked, gaps, /* firstEvent= */ 0, List.of(), run)
-        .whole();
+    BallotAxis layout =
+        within(slideWidth(run), events, marked, gaps, /* firstEvent= */ 0, List.of(), run);
+    // A short diagram is stretched to the width of the lanes, but its labels aren't.
+    double stretch = MIN_SLIDE_WIDTH / Math.max(MIN_LENGTH, layout.width());
+    return layout.density == Density.ROOMY && stretch > 1
+        ? new BallotAxis(
+                events, marked, gaps, /* firstEvent= */ 0, List.of(), run, Density.ROOMY, stretch)
+            .whole()
+        : layout.whole();
   }
 
   /** Lays out a diagram that scrolls. */
   public static Axis unlimited(BitSet events, Set<Integer> marked, Timeline run) {
     BallotAxis layout =
         new BallotAxis(
-            events, marked, List.of(), /* firstEvent= */ 0, List.of(), run, Density.ROOMY);
+            events,
+            marked,
+            List.of(),
+            /* firstEvent= */ 0,
+            List.of(),
+            run,
+            Density.ROOMY,
+            /* stretch= */ 1);
     layout.placeSkippedTimes();
     return layout.whole().withLength(Math.max(1, layout.width() / COLUMN - 1));
   }
@@ -117,22 +147,32 @@ public final class BallotAxis {
       List<Vote> carried,
       Timeline run) {
     for (Density density : List.of(Density.ROOMY, Density.FEWER_VALUES)) {
-      BallotAxis layout = new BallotAxis(events, marked, gaps, firstEvent, carried, run, density);
+      BallotAxis layout =
+          new BallotAxis(events, marked, gaps, firstEvent, carried, run, density, /* stretch= */ 1);
       if (layout.width() <= width) {
         return layout;
       }
     }
-    return new BallotAxis(events, marked, gaps, firstEvent, carried, run, Density.TIGHT);
+    return new BallotAxis(
+        events, marked, gaps, firstEvent, carried, run, Density.TIGHT, /* stretch= */ 1);
   }
 
-  /** True if no label fits between two lanes of boxes on a slide. */
-  public static boolean hasLowLanes(Timeline run) {
-    return run.peerLanes().size() > 6;
+  /** The label of a call, for which the axis leaves room on the lane before its symbol. */
+  public static String callLabel(TraceEvent.Call call, boolean namesInstance, Timeline run) {
+    if (!call.op().equals("start")) {
+      return call.op() + " " + call.seq();
+    }
+    // A bare number would look like a ballot, and a bare value beside a diamond like a decision.
+    int end = run.lastOfStep(run.indexOf(call.id()));
+    boolean hasLearned = Acceptors.of(run).at(end, call.seq(), call.peer()).chosen() != null;
+    return (namesInstance ? "#" + call.seq() + " " : "")
+        + (call.value() instanceof Value.Text && !hasLearned ? "" : "start ")
+        + ValueLabel.format(call.value(), Wording.LABEL_VALUE, run);
   }
 
-  /** The width of the lanes on a slide. The contents of disks need a table beside them. */
-  public static double slideWidth(Timeline run) {
-    return ReconstructedDisks.of(run).areUsed() ? 525 : 745;
+  /** The width of a proof's lanes on a slide. The contents of disks need a table beside them. */
+  private static double slideWidth(Timeline run) {
+    return ReconstructedDisks.of(run).areUsed() ? MIN_SLIDE_WIDTH : 745;
   }
 
   private BallotAxis(
@@ -142,14 +182,16 @@ public final class BallotAxis {
       int firstEvent,
       List<Vote> carried,
       Timeline run,
-      Density density) {
+      Density density,
+      double stretch) {
     this.density = density;
+    this.stretch = stretch;
     this.run = run;
     this.events = (BitSet) selected.clone();
     this.marked = marked;
     this.namesInstances = Acceptors.of(run).manyInstances(selected);
     selected.stream().forEach(index -> collectVotes(index, firstEvent));
-    carry(carried);
+    carry(carried, firstEvent);
     this.pauses =
         Pause.find(events, run, Pause.Detail.FEW).stream()
             .filter(pause -> density != Density.TIGHT || pause.after() == run.size())
@@ -170,6 +212,8 @@ public final class BallotAxis {
         position += SPACING;
       } else if (run.lane(index) < 0 || (previous >= 0 && run.lane(previous) < 0)) {
         position += FAULT_WIDTH;
+      } else if (previous >= 0 && run.time(index) - run.time(previous) >= LONG_WAIT_MICROS) {
+        position += REQUEST_FLIGHT;
       } else if (previous >= 0 && run.time(index) > run.time(previous)) {
         position++; // Each place on the ruler has one time.
       }
@@ -193,7 +237,7 @@ public final class BallotAxis {
     }
   }
 
-  private void carry(List<Vote> votes) {
+  private void carry(List<Vote> votes, int firstEvent) {
     Map<Integer, Double> rightByLane = new HashMap<>();
     for (Vote vote : votes) {
       VoteBox box = VoteBox.of(vote, namesInstances, run);
@@ -201,6 +245,10 @@ public final class BallotAxis {
       boxes.put(vote, box.beginningAt(left));
       rightByLane.put(vote.acceptor(), left + box.width() + frame(vote));
       edge = Math.max(edge, left + box.width() + frame(vote) + 2 * CARRIED_MARGIN);
+    }
+    if (!votes.isEmpty()
+        && !Acceptors.of(run).learners(firstEvent - 1, votes.get(0).instance()).isEmpty()) {
+      edge += 2 * DIAMOND_RADIUS + SPACING;
     }
     position += edge;
     run.peerLanes().forEach(lane -> freeFromByLane.put(lane, edge));
@@ -228,17 +276,13 @@ public final class BallotAxis {
     int sent = run.sent(first);
     if (sent >= 0 && run.arrows().leaving(sent).noneMatch(Arrow::loopback)) {
       double flight = run.event(sent) instanceof TraceEvent.Send ? REQUEST_FLIGHT : REPLY_FLIGHT;
-      flight *= density == Density.TIGHT ? 0.6 : 1;
+      flight *= density == Density.TIGHT ? 0.5 : 1;
       position = Math.max(position, positionOf(sent) + flight);
-    } else if (event instanceof TraceEvent.Call call
-        && call.value() != null
-        && (density != Density.TIGHT || hasLowLanes(run))) {
-      String label = ValueLabel.format(call.value(), Wording.LABEL_VALUE, run);
-      position =
-          Math.max(
-              position,
-              Math.min(MAX_START_LABEL, VoteBox.textWidth(label) + SPACING)
-                  + (hasLowLanes(run) ? FAULT_WIDTH : 0));
+    } else if (event instanceof TraceEvent.Call call) {
+      double label = VoteBox.textWidth(callLabel(call, namesInstances, run)) + CALL_LABEL_MARGIN;
+      label = (label > MAX_CALL_LABEL ? MAX_CALL_LABEL / 2 : label) / stretch;
+      position = Math.max(position, freeFromByLane.getOrDefault(run.lane(first), 0.0) + label);
+      endRepeatedValue(run.lane(first), position - label);
     }
     double radius = 0;
     for (int index = first; index <= run.lastOfStep(first); index++) {
@@ -246,14 +290,22 @@ public final class BallotAxis {
         radius =
             Math.max(
                 radius,
-                LearnedDecision.unreported(run).get(index)
-                    ? DIAMOND_RADIUS
-                    : symbolRadius(run.event(index)));
+                Acceptors.of(run).learns(index) ? DIAMOND_RADIUS : symbolRadius(run.event(index)));
         radius = Math.max(radius, marked.contains(index) ? VoteBox.HEIGHT / 2 : 0);
         leaveRoomForTail(Votes.of(run).at(index));
       }
     }
     double after = placeBoxes(first, radius);
+    Vote vote = Votes.of(run).shownBy(first);
+    if (vote != null
+        && vote.place() == first
+        && IntStream.rangeClosed(first, run.lastOfStep(first))
+            .anyMatch(Acceptors.of(run)::learns)) {
+      // The peer learns from this request, and its diamond follows the box.
+      repeatedValueByLane.remove(run.lane(first));
+      after += 2 * DIAMOND_RADIUS + SPACING;
+      freeFromByLane.put(run.lane(first), position + after + SPACING);
+    }
     positionByColumn.put(run.column(first), position);
     // A message in flight needs room for its arrow.
     edge = Math.max(edge, position + Math.max(after, COLUMN / 2));

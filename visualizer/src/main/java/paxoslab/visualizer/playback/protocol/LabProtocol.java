@@ -1,36 +1,29 @@
 package paxoslab.visualizer.playback.protocol;
 
-import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.ReplyCounts;
 import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.MessageLabel;
-import paxoslab.visualizer.playback.narration.ShardCaptions;
+import paxoslab.visualizer.playback.protocol.NodeState.Cell;
 import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Operations;
-import paxoslab.visualizer.playback.state.ReconstructedDisks;
+import paxoslab.visualizer.playback.state.RequestedOperation;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
-import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.StateTable;
-import paxoslab.wire.Brief;
 import paxoslab.wire.LabRequest;
-import paxoslab.wire.Value;
 import paxoslab.wire.ValueText;
 
 /**
@@ -47,6 +40,7 @@ import paxoslab.wire.ValueText;
  */
 final class LabProtocol extends Protocol {
   private static final int MAX_VALUE_LENGTH = 8;
+  private static final int MAX_SAMPLES = 12;
 
   /**
    * Describes the Paxos layer that replicates the lab's service; null if there is no such layer.
@@ -84,8 +78,7 @@ final class LabProtocol extends Protocol {
         title = table.headings().get(column) + " " + cell;
       }
     }
-    return new NodeState(
-        state, title, role.epoch(), role.leads(), down, logCells(table.log(), index, lane));
+    return new NodeState(state, title, role.epoch(), role.leads(), down, log(index, lane));
   }
 
   @Override
@@ -141,19 +134,68 @@ final class LabProtocol extends Protocol {
     return sender.leads() && sender.epoch() >= term;
   }
 
-  private List<NodeState.Cell> logCells(LogHistory log, int index, int lane) {
-    int inSnapshot = log.snapshotLength(index, lane);
-    int committed = Math.max(inSnapshot, log.commitIndex(index, lane));
-    List<NodeState.Cell> cells = new ArrayList<>();
-    for (LogHistory.Entry entry : log.at(index, lane)) {
-      String text = entry.text().isEmpty() ? "\"\"" : readableEntry(entry.text());
-      if (entry.isHole()) {
-        text = cells.size() < inSnapshot ? "…" : "";
-      }
-      cells.add(
-          new NodeState.Cell(text, entry.epoch(), entry.chosen() || cells.size() < committed));
+  private LogHistory history() {
+    return ServerTable.ofReplication(run).log();
+  }
+
+  @Override
+  public int logLength(int index, int lane) {
+    return paxos != null ? paxos.logLength(index, lane) : history().at(index, lane).size();
+  }
+
+  @Override
+  public int snapshotLength(int index, int lane) {
+    return history().snapshotLength(index, lane);
+  }
+
+  @Override
+  public Cell logCell(int index, int lane, int position) {
+    if (paxos != null) {
+      return paxos.logCell(index, lane, position);
+    } else if (position >= logLength(index, lane)) {
+      return Cell.EMPTY;
     }
-    return cells;
+    LogHistory.Entry entry = history().at(index, lane).get(position);
+    Cell.Status status = Cell.Status.TENTATIVE;
+    if (position < snapshotLength(index, lane)) {
+      status = Cell.Status.SNAPSHOT;
+    } else if (entry.isHole()) {
+      return Cell.EMPTY;
+    } else if (entry.chosen() || position < history().commitIndex(index, lane)) {
+      status = Cell.Status.DECIDED;
+    }
+    String text = entry.text().isEmpty() ? "\"\"" : readableEntry(entry.text());
+    RequestedOperation requested = requestsByCommand().get(entry.text());
+    String request = requested == null ? "" : Cell.requestOf(requested, run);
+    return new Cell(entry.isHole() ? "…" : text, entry.epoch(), status, request);
+  }
+
+  @Override
+  public Set<Cell> sampleCells() {
+    return paxos != null ? paxos.sampleCells() : run.cached(Cell.class, this::lastCells);
+  }
+
+  private Set<Cell> lastCells() {
+    return run.peerLanes().stream()
+        .map(lane -> log(run.size() - 1, lane))
+        .flatMap(log -> log.subList(Math.max(0, log.size() - MAX_SAMPLES), log.size()).stream())
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public List<Integer> logPositions(int event, int now) {
+    if (paxos != null) {
+      return paxos.logPositions(event, now);
+    }
+    return Stream.concat(
+            ServerTable.ofReplication(run).slotPositions(event).boxed(),
+            history().changedPositions(event, run.lane(event)).stream())
+        .toList();
+  }
+
+  @Override
+  public boolean hasLogBesideLanes() {
+    return !ServerTable.of(run).log().isEmpty();
   }
 
   /**
@@ -161,29 +203,32 @@ final class LabProtocol extends Protocol {
    * strings, which this replaces by labels such as {@code put(k, "a")}.
    */
   private String readableEntry(String entry) {
-    Map<String, String> labels = run.cached(LabProtocol.class, this::labelsByCommand);
+
     // A batch has one command on each line.
     return entry
         .lines()
-        .map(line -> labels.getOrDefault(line, ValueText.withoutEnumTypes(line)))
+        .map(
+            line ->
+                Optional.ofNullable(requestsByCommand().get(line))
+                    .map(requested -> requested.operation().text(MAX_VALUE_LENGTH))
+                    .orElseGet(() -> ValueText.withoutEnumTypes(line)))
         .collect(Collectors.joining(", "));
   }
 
-  /** Maps the serialized form of each client request in the run to the label of its operation. */
-  private Map<String, String> labelsByCommand() {
-    Map<String, String> labels = new HashMap<>();
+  private Map<String, RequestedOperation> requestsByCommand() {
+    return run.cached(LabProtocol.class, this::findRequests);
+  }
+
+  /** Maps the serialized form of each client request in the run to its operation. */
+  private Map<String, RequestedOperation> findRequests() {
+    Map<String, RequestedOperation> requests = new HashMap<>();
     for (int i = 0; i < run.size(); i++) {
       if (run.isClient(run.lane(i)) && run.carries(i) instanceof LabRequest request) {
-        Operations.of(run)
-            .at(i)
-            .ifPresent(
-                operation ->
-                    labels.put(
-                        ValueText.encode(request.body().unqualified(), /* defaultPackage= */ ""),
-                        operation.text(MAX_VALUE_LENGTH)));
+        String command = ValueText.encode(request.body().unqualified(), /* defaultPackage= */ "");
+        Operations.of(run).sentAt(i).ifPresent(requested -> requests.put(command, requested));
       }
     }
-    return labels;
+    return requests;
   }
 
   /** The label of a change to a log, with its entry made readable. */
@@ -199,7 +244,7 @@ final class LabProtocol extends Protocol {
     if (paxos != null) {
       return paxos.logTerms();
     }
-    LogHistory log = ServerTable.ofReplication(run).log();
+    LogHistory log = history();
     String epochName = Roles.of(run).epochName();
     if (log.name().isEmpty()) {
       return Optional.empty();
@@ -213,53 +258,6 @@ final class LabProtocol extends Protocol {
   @Override
   public StateTable stateTable(int instance, int present) {
     return new StateTable.Declared(run, instance);
-  }
-
-  @Override
-  public Map<String, String> summary(int index, int lane, int instance) {
-    Map<String, String> summary = new LinkedHashMap<>();
-    Roles.Role role = Roles.of(run).at(index, lane);
-    if (role.epoch() >= 0) {
-      summary.put(role.leads() ? "leads" : "in", role.epochName() + " " + role.epoch());
-    }
-    ShardHistory shards = ShardHistory.of(run).orElse(null);
-    if (shards != null) {
-      ShardCaptions captions = new ShardCaptions(run, shards);
-      for (String object : shards.objects()) {
-        captions
-            .valueLabel(object, index, lane, MAX_VALUE_LENGTH)
-            .ifPresent(value -> summary.put(object + " =", value));
-      }
-    }
-    putCells(
-        summary, index, lane, instance, /* skippedHeadings= */ Set.of(Roles.of(run).epochName()));
-    LogHistory log = ServerTable.of(run).log();
-    if (!log.at(index, lane).isEmpty()) {
-      summary.put(log.name(), log.describe(index, lane));
-    }
-    return summary;
-  }
-
-  /** Shows a disk from its server's first drawn restart on. Until then, messages show enough. */
-  @Override
-  public int listsDiskFrom(int lane, IntPredicate drawn) {
-    BitSet restarts =
-        run.cached(TraceEvent.Restart.class, () -> run.where(TraceEvent.Restart.class::isInstance));
-    return restarts.stream()
-        .filter(i -> run.lane(i) == lane)
-        .filter(drawn)
-        .findFirst()
-        .orElse(run.size());
-  }
-
-  @Override
-  public List<String> describeDurable(ReconstructedDisks.Entry file, boolean onOneLine) {
-    if (file.durable() == null) {
-      return List.of();
-    }
-    String name = file.durable() instanceof Value.Scalar ? file.name() + " " : "";
-    // A record reads like "current term 1, voted for nobody", so a comma separates its fields.
-    return List.of((name + Brief.parts(file.durable())).split(onOneLine ? "\n" : ", "));
   }
 
   @Override
@@ -295,14 +293,6 @@ final class LabProtocol extends Protocol {
   @Override
   public String resultVerb() {
     return "got";
-  }
-
-  @Override
-  public Optional<String> hiddenMessagesName() {
-    // A diagram of shards draws each group as one lane, and so hides the messages within groups.
-    boolean userExpandedGroups = run.isUnfolded();
-    boolean canHide = userExpandedGroups || GroupLanes.areUsed(run);
-    return canHide ? Optional.of("Servers") : Optional.empty();
   }
 
   @Override

@@ -1,16 +1,8 @@
 package paxoslab.visualizer.playback.protocol;
 
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import paxoslab.visualizer.playback.Findings;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
-import paxoslab.visualizer.playback.state.InstanceLog;
-import paxoslab.visualizer.playback.state.LogHistory;
-import paxoslab.visualizer.playback.state.ObjectHistory;
-import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.StateTable;
 
 /**
@@ -18,8 +10,6 @@ import paxoslab.visualizer.playback.state.StateTable;
  * operations usually explain the run, so each server's log stands for its Paxos messages.
  */
 final class StoreProtocol extends PaxosProtocol {
-  /** The characters shown of a value: enough for an append that was applied twice. */
-  private static final int MAX_VALUE_LENGTH = 10;
 
   StoreProtocol(Timeline run) {
     super(run);
@@ -31,29 +21,8 @@ final class StoreProtocol extends PaxosProtocol {
   }
 
   @Override
-  public LogHistory log() {
-    return InstanceLog.of(run);
-  }
-
-  @Override
   public StateTable stateTable(int instance, int index) {
-    boolean showsKey = !run.trace().findings().isEmpty() && Findings.concernsResults(run.trace());
-    return new StateTable.Keys(run, showsKey ? List.of(ObjectHistory.of(run).name()) : List.of());
-  }
-
-  @Override
-  public Map<String, String> summary(int index, int lane, int instance) {
-    Map<String, String> summary = new LinkedHashMap<>();
-    ServerStores stores = ServerStores.of(run);
-    stores
-        .at(index, lane)
-        .forEach((key, value) -> summary.put(key + " =", stores.quoted(value, MAX_VALUE_LENGTH)));
-    return summary;
-  }
-
-  @Override
-  public Optional<String> hiddenMessagesName() {
-    return Optional.of("Paxos");
+    return new StateTable.Promises(run, TraceEvent.NONE);
   }
 
   @Override

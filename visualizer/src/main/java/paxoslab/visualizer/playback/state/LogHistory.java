@@ -27,7 +27,7 @@ import paxoslab.wire.Value;
  * <p>An {@code index} is always an event's position in the timeline, and never a position in a log.
  * A {@code lane} is a server's number.
  */
-public sealed class LogHistory permits InstanceLog, SlotLog {
+public sealed class LogHistory permits SlotLog {
   /** Limits the log positions taken from messages, because a buggy server may send any number. */
   static final int MAX_ENTRIES = 10_000;
 
@@ -108,28 +108,6 @@ public sealed class LogHistory permits InstanceLog, SlotLog {
     logs.resetFrom(index, lane);
     commitIndexes.resetFrom(index, lane);
     snapshotLengths.resetFrom(index, lane);
-  }
-
-  /** A server's log as text, such as {@code snapshot 3, x (term 1), y (term 2)}. */
-  public String describe(int index, int lane) {
-    List<String> items = new ArrayList<>();
-    int snapshotLength = snapshotLength(index, lane);
-    // The snapshot's last entry stands for the snapshot, and supplies its term.
-    List<Entry> entries = at(index, lane).stream().skip(Math.max(0, snapshotLength - 1)).toList();
-    for (int i = 0; i < entries.size(); i++) {
-      Entry entry = entries.get(i);
-      // Entries of one term name it once, after the last of them.
-      boolean sameTermFollows =
-          i + 1 < entries.size() && entries.get(i + 1).epoch() == entry.epoch();
-      String termSuffix =
-          sameTermFollows || entry.epoch() < 0
-              ? ""
-              : " (" + epochName + "\u00a0" + entry.epoch() + ")";
-      items.add(
-          (snapshotLength > 0 && items.isEmpty() ? "snapshot " + snapshotLength : entry.text())
-              + termSuffix);
-    }
-    return String.join(", ", items);
   }
 
   /**
@@ -393,5 +371,30 @@ public sealed class LogHistory permits InstanceLog, SlotLog {
     changes.or(commitIndexes.changes());
     changes.or(snapshotLengths.changes());
     return changes;
+  }
+
+  /**
+   * The positions, from 0, of the last entry that an event commits or puts into a snapshot, and of
+   * the first and the last that it changes.
+   */
+  public List<Integer> changedPositions(int index, int lane) {
+    List<Integer> positions = new ArrayList<>();
+    if (commitIndex(index, lane) > commitIndex(index - 1, lane)) {
+      positions.add(Math.min(commitIndex(index, lane), at(index, lane).size()) - 1);
+    }
+    if (snapshotLength(index, lane) != snapshotLength(index - 1, lane)) {
+      positions.add(snapshotLength(index, lane) - 1);
+    }
+    List<Entry> before = at(index - 1, lane);
+    List<Entry> now = at(index, lane);
+    int last = Math.max(before.size(), now.size()) - 1;
+    while (last >= 0 && before.size() == now.size() && before.get(last).equals(now.get(last))) {
+      last--;
+    }
+    if (last >= 0) {
+      positions.addAll(List.of(commonPrefixLength(before, now), last));
+    }
+    positions.removeIf(position -> position < 0);
+    return positions;
   }
 }

@@ -1,9 +1,9 @@
 package paxoslab.visualizer.playback.state;
 
 import java.util.List;
+import paxoslab.api.Fate;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 
 /**
  * The table of server state that the visualizer shows beside a diagram, with one row for each
@@ -11,7 +11,7 @@ import paxoslab.visualizer.playback.Wording;
  * the timeline, and a {@code lane} is a server's number.
  */
 public sealed interface StateTable {
-  /** The cell for a server about which the {@link #source} has no data. */
+  /** The cell for a server of which the trace has shown nothing. */
   String NOTHING = "–";
 
   /** The cell for a server whose value is unknown, as after a restart. */
@@ -20,72 +20,55 @@ public sealed interface StateTable {
   /** The column headings. */
   List<String> headings();
 
-  /** Says how the values were inferred, because a trace doesn't record a server's memory. */
-  String source();
-
   /** A cell right after an event. */
   String at(int index, int lane, int column);
 
   /** The Paxos instance that the table is about; -1 for none. */
   int instance();
 
-  /** True if the columns are the promise and the vote of one instance. */
+  /** True if the table has the promises of one instance. */
   default boolean hasBallots() {
     return false;
   }
 
-  /** True if the event has changed a cell. */
-  default boolean changes(int index, int lane, int column) {
-    return !at(index, lane, column).equals(at(index - 1, lane, column));
-  }
-
-  /** The promise and the vote of each acceptor in one instance. */
-  record Votes(Timeline timeline, int instance) implements StateTable {
+  /** The promise of each acceptor in one instance; no column if there is no such instance. */
+  record Promises(Timeline timeline, int instance) implements StateTable {
     @Override
     public List<String> headings() {
-      return hasBallots() ? List.of("promised", "accepted") : List.of();
-    }
-
-    @Override
-    public String source() {
-      return "as the replies show";
+      return hasBallots() ? List.of("promised") : List.of();
     }
 
     @Override
     public boolean hasBallots() {
-      return instance >= 0;
+      return instance >= 0 && timeline.hasBallots();
     }
 
     @Override
     public String at(int index, int lane, int column) {
       AcceptorState state = Acceptors.of(timeline).at(index, instance, lane);
-      int ballot = column == 0 ? state.np() : state.na();
-      // A buggy peer may report a value without its ballot.
-      if (ballot < 0 && (column == 0 || state.va() == null)) {
-        return ballot == AcceptorState.UNSTATED ? UNKNOWN : NOTHING;
+
+      if (state.fate() == Fate.FORGOTTEN
+          || ForgettingTracker.of(timeline).isBelowMin(index, lane, instance)) {
+        return ""; // The log's cell says so.
+      } else if (state.equals(AcceptorState.UNKNOWN) && hasPromised(index, lane)) {
+        return "lost";
       }
-      return column == 0
-          ? String.valueOf(ballot)
-          : ValueLabel.format(state.va(), Wording.LABEL_VALUE, timeline) + " at " + ballot;
-    }
-  }
-
-  /** The vote of each acceptor in a protocol without ballots. */
-  record PlainVotes(Timeline timeline, int instance) implements StateTable {
-    @Override
-    public List<String> headings() {
-      return List.of("accepted");
+      if (state.np() < 0) {
+        return state.isPromiseUnknown() ? UNKNOWN : NOTHING;
+      }
+      return String.valueOf(state.np());
     }
 
-    @Override
-    public String source() {
-      return "as the replies show";
-    }
-
-    @Override
-    public String at(int index, int lane, int column) {
-      Object vote = Acceptors.of(timeline).at(index, instance, lane).va();
-      return vote == null ? NOTHING : ValueLabel.format(vote, Wording.LABEL_VALUE, timeline);
+    /** True if a peer had a promise at its last crash. */
+    private boolean hasPromised(int index, int lane) {
+      return timeline.size() > 0
+          && timeline
+              .last(index, lane, TraceEvent.Kill.class::isInstance)
+              .map(
+                  crash ->
+                      Acceptors.of(timeline).at(timeline.indexOf(crash.id()) - 1, instance, lane))
+              .filter(before -> before.np() >= 0)
+              .isPresent();
     }
   }
 
@@ -94,11 +77,6 @@ public sealed interface StateTable {
     @Override
     public List<String> headings() {
       return List.of("done", "min");
-    }
-
-    @Override
-    public String source() {
-      return "highest done() called, last min() returned";
     }
 
     @Override
@@ -112,46 +90,11 @@ public sealed interface StateTable {
     }
   }
 
-  /** The values of some keys in a store on Paxos. */
-  record Keys(Timeline timeline, List<String> keys) implements StateTable {
-    /** Number of trailing characters shown of a long value, because the end is most informative. */
-    private static final int MAX_VALUE_LENGTH = 12;
-
-    @Override
-    public List<String> headings() {
-      String origin = ServerStores.of(timeline).origin();
-      return keys.stream().map(key -> origin + " ‘" + key + "’").toList();
-    }
-
-    @Override
-    public String source() {
-      return "computed from the chosen operations";
-    }
-
-    @Override
-    public int instance() {
-      return TraceEvent.NONE;
-    }
-
-    @Override
-    public String at(int index, int lane, int column) {
-      ServerStores stores = ServerStores.of(timeline);
-      return stores.quoted(
-          stores.at(index, lane).getOrDefault(keys.get(column), ""), MAX_VALUE_LENGTH);
-    }
-  }
-
   /** The columns that a lab declares. */
   record Declared(Timeline timeline, int instance) implements StateTable {
     @Override
     public List<String> headings() {
       return ServerTable.of(timeline).headings();
-    }
-
-    @Override
-    public String source() {
-      Roles roles = Roles.of(timeline);
-      return roles.epochName().isEmpty() ? "as last sent" : roles.source();
     }
 
     @Override

@@ -62,7 +62,7 @@ public final class ClusterView extends BorderPane {
   private final TextMeasure measure = CanvasPainter.measure();
   private final CanvasView ring = new CanvasView("The servers and their messages");
   private final HeadlinePane headline = new HeadlinePane();
-  private final KeyButtons buttonFactory = new KeyButtons(this::requestFocus);
+
   private final Label caveatLabel = Styles.wrappingLabel("", "caveat");
 
   /** Null for a recorded run. */
@@ -113,7 +113,7 @@ public final class ClusterView extends BorderPane {
     this.commandBar =
         player.session().isEmpty()
             ? null
-            : new CommandBar(player, commands, cards, buttonFactory, window);
+            : new CommandBar(player, commands, cards, this::requestFocus, window);
     getStyleClass().add("cluster");
     setTop(new VBox(caveatLabel, headline));
     caveatLabel.setMaxWidth(Double.MAX_VALUE);
@@ -297,7 +297,7 @@ public final class ClusterView extends BorderPane {
     }
     switch (key.getCode()) {
       case SPACE -> playback().playOrPause();
-      case LEFT, RIGHT -> handleArrowKey(key);
+      case LEFT, RIGHT -> player.step(key.getCode() == KeyCode.RIGHT);
       case PAGE_UP, PAGE_DOWN -> player.turnPage(key.getCode() == KeyCode.PAGE_DOWN);
       case HOME -> playback().seek(0);
       case END -> playback().seek(1);
@@ -308,7 +308,6 @@ public final class ClusterView extends BorderPane {
       case D -> showDebugger();
       case M -> window.say(commands.selectNextMessage());
       case L -> window.runs().resume();
-      case F5, P -> window.toggleFullScreen();
       default -> {
         return false;
       }
@@ -322,17 +321,6 @@ public final class ClusterView extends BorderPane {
    */
   private void goToViolation() {
     player.goTo(player.run().violation() == null ? player.micros() : player.watchedUntil());
-  }
-
-  /** Moves by one step or, with Shift, by one event. */
-  private void handleArrowKey(KeyEvent key) {
-    boolean forwards = key.getCode() == KeyCode.RIGHT;
-    if (key.isShiftDown()) {
-      player.pause();
-      player.whenComputed(() -> player.goToEvent(player.now().index() + (forwards ? 1 : -1)));
-    } else {
-      player.step(forwards);
-    }
   }
 
   /**

@@ -115,6 +115,14 @@ class AcceptorsTest {
   }
 
   @Test
+  void aRejectionThatAPromiseExplainsMayNameAnyBallot() {
+    answer(new PrepareArgs(0, 3), new PrepareReply(true, 3, -1, null));
+    int reject = answer(new PrepareArgs(0, 2), new PrepareReply(false, 40, -1, null));
+
+    assertThat(Acceptors.of(new Timeline(builder.build())).at(reject, 0, 1).np()).isEqualTo(3);
+  }
+
+  @Test
   void aRejectionClaimsItsPromiseEvenForTheBallotThatItRejects() {
     answer(new PrepareArgs(0, 3), new PrepareReply(true, 3, -1, null));
     int reject = answer(new PrepareArgs(0, 8), new PrepareReply(false, 8, -1, null));
@@ -133,8 +141,7 @@ class AcceptorsTest {
   void aValueThatIsReportedWithoutItsBallotIsShown() {
     int promise = answer(new PrepareArgs(0, 5), new PrepareReply(true, 5, -1, X));
 
-    assertThat(new StateTable.Votes(new Timeline(builder.build()), 0).at(promise, 1, 1))
-        .contains("-1");
+    assertThat(Acceptors.of(new Timeline(builder.build())).at(promise, 0, 1).va()).isEqualTo(X);
   }
 
   @Test
