@@ -53,7 +53,9 @@ final class PauseMarks extends DiagramPainter {
             plan.isOutcome() && !protocol.drawsVoteBoxes()
                 ? view.x(pause.after()) - WhatIfColumns.PAUSE_WIDTH / 2 * view.columnWidth()
                 : view.x(pause);
-        view.lanes().forEach(lane -> labels.reserve(laneGap(middle, lane)));
+        view.lanes().stream()
+            .filter(lane -> hasBreaks(lane) && !(plan.isReplay() && plan.isHidden(pause.after())))
+            .forEach(lane -> labels.reserve(laneGap(middle, lane)));
         if (!plan.isHidden(pause.after())) {
           curtain.drawFrom(pause.after(), () -> draw(pause, middle));
         }
@@ -206,6 +208,11 @@ final class PauseMarks extends DiagramPainter {
     labels.requireFrom(labels.size() - 1);
   }
 
+  /** On a client's lane, the slashes would strike through a bar and its text. */
+  private boolean hasBreaks(int lane) {
+    return !plan.hasBars() || !timeline.isClient(lane) || view.rows() != null;
+  }
+
   private Box laneGap(double middle, int lane) {
     double height = Math.max(sketch.px(14), view.ribbon() + 2);
     return Box.around(new Point(middle, view.y(lane)), sketch.px(16), height);
@@ -225,8 +232,7 @@ final class PauseMarks extends DiagramPainter {
             : timeline.lane(pause.after());
     for (int lane : view.lanes()) {
       double y = view.y(lane);
-      // Under a bar, the slashes would only strike through its text.
-      if (!plan.hasBars() || !timeline.isClient(lane) || view.rows() != null) {
+      if (hasBreaks(lane)) {
         sketch.box(laneGap(middle, lane), 0, labels.backgroundAt(laneGap(middle, lane)));
         drawBreak(sketch, new Point(middle, y));
         legend.sign("time passes", PauseMarks::drawBreak);

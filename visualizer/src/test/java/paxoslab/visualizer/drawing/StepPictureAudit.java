@@ -145,12 +145,12 @@ final class StepPictureAudit {
     }
   }
 
-  /** On a page, each message of the step has its label, or begins at a bar that has. */
+  /** On a page, each message of the step has its label, or a client's bar that names it. */
   private void checkLabels(Step step, DiagramLayout layout) {
     if (step.diagram() instanceof Content.Replay page && !run.isPaxosAlone()) {
       for (Arrow arrow : page.current().arrows()) {
         require(
-            (arrow.kind() == Arrow.Kind.REQUEST && run.isClient(arrow.from()))
+            arrow.isOfClient(run)
                 || layout.labels().stream()
                     .anyMatch(label -> names(label.text(), MessageLabel.of(arrow, run))),
             "label missing",

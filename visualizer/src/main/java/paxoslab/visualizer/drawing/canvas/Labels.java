@@ -15,7 +15,7 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
  * drawn. A label with a higher rank chooses its place first.
  */
 public final class Labels {
-  /** From this rank on a label is part of a proof, and has to be seen. */
+  /** From this rank on a label is part of a proof, and may cover lines. */
   public static final double PROOF = 100;
 
   /** The rank of a message that a lecture is about. It covers arrows only while it is required. */
@@ -54,7 +54,7 @@ public final class Labels {
 
     private Added() {}
 
-    /** Gives an important label a shorter text for where it has no room. */
+    /** Gives an important or required label a shorter text for where it has no room. */
     public void orElse(String shorter) {
       LabelPlacer.Label label = labels.get(index);
       labels.set(index, label.orElse(shorter, label.anchor()));
