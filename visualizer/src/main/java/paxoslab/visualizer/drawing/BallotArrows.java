@@ -161,6 +161,10 @@ final class BallotArrows extends DiagramPainter {
     double down = Math.signum(view.y(message.to()) - start.y());
     if (plan.isReplay() && !view.shows(message.start())) {
       start = new Point(view.area().x(), start.y() + down * view.laneHeight() / 4);
+    } else if (message.kind() == Arrow.Kind.REQUEST
+        && new VoteMarks(plan).shownBy(timeline.firstOfStep(message.start())) != null) {
+      // A request that a peer sends as it votes would begin under that vote's box.
+      start = start.plus(0, down * (VoteBox.HEIGHT / 2 + 5) * view.boxScale());
     }
     double endX = view.x(inFlight ? Math.max(now, message.start()) : message.end());
     if (message.isHeard() && !inFlight) {

@@ -80,7 +80,16 @@ final class ClaimAudit {
   private void checkClaim(Claim claim) {
     Set<Integer> lanes = claim.votes().stream().map(Vote::acceptor).collect(Collectors.toSet());
     int peers = run.peerLanes().size();
-    int send = run.matter().requestIndex(diagram.current().arrows().get(0).start());
+    // All messages of a proposer that has waited long may be on an earlier page.
+    int send =
+        Stream.concat(
+                diagram.current().arrows().stream().map(Arrow::start),
+                diagram.current().votes().stream()
+                    .map(Vote::arrival)
+                    .filter(arrival -> arrival >= 0))
+            .findFirst()
+            .map(run.matter()::requestIndex)
+            .orElseThrow();
     boolean asksItself =
         run.arrows().stream()
             .anyMatch(
