@@ -11,8 +11,6 @@ import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
-import paxoslab.visualizer.playback.state.ValueLabel;
 
 /**
  * Gives each Paxos instance of a store one action, from its proposals to the first server that
@@ -119,6 +117,6 @@ final class LogActions {
   }
 
   private String label(int index) {
-    return ValueLabel.format(run.matter().value(index), Wording.LABEL_VALUE, run);
+    return new StepCaptions(run).formatValue(run.matter().value(index));
   }
 }

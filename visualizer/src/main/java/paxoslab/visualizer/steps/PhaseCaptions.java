@@ -12,12 +12,11 @@ import paxoslab.api.PrepareReply;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.narration.MessageLabel;
-import paxoslab.visualizer.playback.state.ValueLabel;
+import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.wire.Brief;
 
 /**
@@ -248,7 +247,10 @@ final class PhaseCaptions {
   }
 
   private String label(@Nullable Object value) {
-    String text = ValueLabel.format(value, Wording.LABEL_VALUE, run);
+    String text = new StepCaptions(run).formatValue(value);
+    if (!Operations.of(run).encodedIn(value).isEmpty()) {
+      return text;
+    }
     // At the start of a sentence, a value such as false would be capitalized.
     return Character.isLowerCase(text.charAt(0)) ? "value " + text : Brief.asValue(text);
   }

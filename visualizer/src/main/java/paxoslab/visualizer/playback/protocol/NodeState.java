@@ -7,9 +7,7 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.RequestedOperation;
 import paxoslab.visualizer.playback.state.StateTable;
-import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.visualizer.playback.state.ValueLabel;
-import paxoslab.wire.Brief;
 
 /**
  * The state of a node at one moment, as the visualizer's cluster view shows it.
@@ -39,8 +37,6 @@ public record NodeState(
     /** A restarted peer may have a vote on its disk that no reply has shown. */
     public static final Cell UNKNOWN = new Cell(StateTable.UNKNOWN, NO_EPOCH, Status.TENTATIVE, "");
 
-    private static final int MAX_WRITTEN_LENGTH = 8;
-
     /** What the node knows of the entry. A decided one is chosen or committed. */
     public enum Status {
       TENTATIVE,
@@ -53,24 +49,13 @@ public record NodeState(
       return status != Status.TENTATIVE;
     }
 
-    /**
-     * The text of a Paxos value's cell, in which strings need no quotes. A store's operation reads
-     * {@code get k}, {@code k = a} or {@code k += a}, and a batch of three adds {@code +2}.
-     */
+    /** The text of a Paxos value's cell, in which strings need no quotes. */
     public static String textOf(@Nullable Object value, Timeline run) {
       List<RequestedOperation> batch = Operations.of(run).encodedIn(value);
       if (batch.isEmpty()) {
         return ValueLabel.format(value, Wording.LABEL_VALUE, run).replaceFirst("^\"(.+)\"$", "$1");
       }
-      TimelineOperation first = batch.get(0).asProposedIn(value);
-      String written =
-          first.written().isEmpty() ? "\"\"" : Brief.fit(first.written(), MAX_WRITTEN_LENGTH);
-      String text = first.key() + (first.op().equals("put") ? " = " : " += ") + written;
-      if (!first.label().isEmpty()) {
-        text = first.label();
-      } else if (first.isRead()) {
-        text = "get " + first.key();
-      }
+      String text = ValueLabel.brief(batch.get(0).asProposedIn(value));
       return batch.size() == 1 ? text : text + " +" + (batch.size() - 1);
     }
 

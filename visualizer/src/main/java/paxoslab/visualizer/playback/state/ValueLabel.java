@@ -9,7 +9,7 @@ import paxoslab.wire.Value;
 
 /**
  * Labels a Paxos value. A value that encodes a client's operation is shown as that operation, such
- * as {@code c0's put(k, "a")}, or {@code c0 "a"} if room is short. A batch of three adds {@code
+ * as {@code c0's put(k, "a")}, or {@code c0 k = a} if room is short. A batch of three adds {@code
  * +2}.
  */
 public final class ValueLabel {
@@ -38,15 +38,24 @@ public final class ValueLabel {
     TimelineOperation first = operations.get(0).asProposedIn(value);
     String client = timeline.laneName(first.client());
     String batchSuffix = operations.size() == 1 ? "" : " +" + (operations.size() - 1);
-    if (!first.label().isEmpty()) {
-      return client + " " + first.label() + batchSuffix;
-    } else if (limit < LONG_FORM_OVERHEAD) {
-      String brief =
-          first.isRead() ? "get" : '"' + Brief.fit(first.written(), MIN_ARGUMENT_LENGTH) + '"';
-      return client + " " + brief + batchSuffix;
+    if (!first.label().isEmpty() || limit < LONG_FORM_OVERHEAD) {
+      return client + " " + brief(first) + batchSuffix;
     }
     String text = first.text(Math.max(MIN_ARGUMENT_LENGTH, limit - LONG_FORM_OVERHEAD));
     boolean isAsRequested = first.equals(operations.get(0).operation());
     return (isAsRequested ? client + "'s " + text : text + " for " + client) + batchSuffix;
+  }
+
+  /** An operation as in a log's cell: {@code get k}, {@code k = a} or {@code k += a}. */
+  public static String brief(TimelineOperation operation) {
+    if (!operation.label().isEmpty()) {
+      return operation.label();
+    } else if (operation.isRead()) {
+      return "get " + operation.key();
+    }
+    String written = operation.written();
+    return operation.key()
+        + (operation.op().equals("put") ? " = " : " += ")
+        + (written.isEmpty() ? "\"\"" : Brief.fit(written, MIN_ARGUMENT_LENGTH));
   }
 }
