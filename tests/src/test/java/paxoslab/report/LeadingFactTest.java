@@ -15,6 +15,8 @@ import paxoslab.check.store.StoreOperationIndex;
 import paxoslab.config.ProjectRoot;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Hints;
+import paxoslab.faults.FaultFile;
+import paxoslab.faults.FaultTrial;
 import paxoslab.history.ClientOperation;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
@@ -118,6 +120,20 @@ class LeadingFactTest {
 
     assertThat(problem("B", "L03").finding().text())
         .containsPattern("done\\(\\d+\\) twice.* instance \\d+");
+  }
+
+  @Test
+  void valueThatLacksASkippedInstanceIsNotBlamedOnTheNextWrite() {
+    FaultFile fault =
+        FaultFile.read(
+            ROOT.resolve("reference-solution/src/faults/store-idle-server-skips-hole.fault"));
+    sources.clear();
+    sources.putAll(
+        fault.apply(
+            FaultTrial.student(Assignment.of("B", ROOT).sources("reference", ROOT).files())));
+
+    assertThat(shortenedProblem("B", "N04").finding().cause())
+        .isNotEqualTo(Cause.WRITE_MISAPPLIED.id());
   }
 
   @Test

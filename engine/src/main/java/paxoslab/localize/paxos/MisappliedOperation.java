@@ -101,7 +101,9 @@ public record MisappliedOperation(
     for (Write write : chosen.effectiveWrites().stream().limit(MAX_WRITES).toList()) {
       MisappliedOperation search =
           new MisappliedOperation(run.index, get, chosen, write, server, reads);
-      if (search.isValueWrongAfterWrite()) {
+      if (search.firstTurnReadingDecision(write.seq()) < 0) {
+        break; // The server skipped this write, so all later values may be wrong.
+      } else if (search.isValueWrongAfterWrite()) {
         return search.explainWrongEffect(finding);
       }
     }
@@ -198,7 +200,7 @@ public record MisappliedOperation(
   /** True if the server's value is wrong once it has learned that the write was chosen. */
   private boolean isValueWrongAfterWrite() {
     int turn = firstTurnReadingDecision(suspect.seq());
-    if (turn < 0 || decisionsReadIn(turn).size() > 1) {
+    if (decisionsReadIn(turn).size() > 1) {
       return false; // The effect of this write can't be observed on its own.
     }
     String value = valueAfter(turn);
