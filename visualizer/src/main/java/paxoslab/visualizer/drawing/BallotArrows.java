@@ -279,9 +279,7 @@ final class BallotArrows extends DiagramPainter {
           plainFont(14),
           ink,
           LABEL_RANK);
-      if (plan.isReplay() || plan.reveal() != null) {
-        labels.requireFrom(labels.size() - 1);
-      }
+      labels.requireFrom(labels.size() - 1);
     }
   }
 }

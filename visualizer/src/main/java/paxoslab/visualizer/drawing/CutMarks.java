@@ -24,6 +24,10 @@ import paxoslab.visualizer.playback.GroupLanes;
 final class CutMarks extends DiagramPainter {
   private static final double CUT = Labels.PROOF - 2;
   private static final double WALL = 4;
+
+  /** Half the height of a wall's end, which is no higher than the words that may cover it. */
+  private static final double STOP = 7;
+
   private static final double HATCH = 8;
   private static final double CUT_OFF_SHADE = 0.1;
   private static final double EARLIER_SHADE = 0.04;
@@ -121,8 +125,8 @@ final class CutMarks extends DiagramPainter {
     for (double y : borders(cut)) {
       walls.add(labels.line(List.of(new Point(left, y), new Point(last, y))));
       if (holdsWords) {
-        labels.reserve(Box.around(new Point(left, y), 1, 1));
-        labels.reserve(Box.around(new Point(end, y), 1, 1));
+        labels.reserve(Box.around(new Point(left, y), 1, sketch.px(2 * STOP)));
+        labels.reserve(Box.around(new Point(end, y), 1, sketch.px(2 * STOP)));
       }
       if (end > last) {
         labels.line(List.of(new Point(last, y), new Point(end, y)));
@@ -272,8 +276,7 @@ final class CutMarks extends DiagramPainter {
   }
 
   private void stop(double x, double y, double opacity) {
-    // No higher than the words that may cover it.
-    double half = sketch.px(7);
+    double half = sketch.px(STOP);
     sketch.line(
         new Point(x, y - half), new Point(x, y + half), 2, theme.faint(theme.text(), opacity));
   }

@@ -42,6 +42,9 @@ final class EventMarks extends DiagramPainter {
   /** The radius of the part of a diamond that labels keep clear of. */
   private static final double DIAMOND_CORE = 7;
 
+  /** The radius of the ring around the current event. */
+  private static final double RING = 11;
+
   /** Half the height of the bolt where a node crashes. */
   private static final double BOLT = 14;
 
@@ -156,7 +159,7 @@ final class EventMarks extends DiagramPainter {
             && timeline.arrows().at(i).isEmpty();
     boolean atPlayhead = (hasPlayhead() ? i == playhead : isSymbolAtStop) && curtain.isOpen();
     if ((plan.isCurrent(i) || curtain.isCurrent(i) || atPlayhead) && done) {
-      sketch.add(new Mark.Ring(at, sketch.px(11), sketch.px(2.5), theme.text()));
+      sketch.add(new Mark.Ring(at, sketch.px(RING), sketch.px(2.5), theme.text()));
     }
   }
 
@@ -310,7 +313,9 @@ final class EventMarks extends DiagramPainter {
     } else {
       boolean disc = plan.hasDisc(i) || evidence.contains(i) || plan.cited().contains(i);
       boolean large = disc || e instanceof TraceEvent.Kill || (begins && plan.isWhatIf());
-      double sign = large || plan.isCurrent(i) ? DiagramSizes.DISC_RADIUS : SIGN;
+      // A call's label stays in place when its step puts a ring around it.
+      boolean mayHaveRing = plan.isCurrent(i) || (starts && protocol.drawsVoteBoxes());
+      double sign = large ? DiagramSizes.DISC_RADIUS : mayHaveRing ? RING + 1.5 : SIGN;
 
       if (hasOnlyInstance(i) && view.laneHeight() < sketch.px(2 * sign + 20) && sign == SIGN) {
         sign = DIAMOND_CORE; // Any further away, the number would be nearer to the next lane.

@@ -61,10 +61,10 @@ public final class BallotAxis {
   /** After so many changes of the network with nothing in between, the rest get little room. */
   private static final int MAX_WIDE_FAULTS = 6;
 
-  private static final double CALL_LABEL_MARGIN = 15;
+  private static final double CALL_LABEL_MARGIN = 19;
 
   /** A longer label would take too much of a page, and goes above its lane. */
-  private static final double MAX_CALL_LABEL = 90;
+  private static final double MAX_CALL_LABEL = 94;
 
   private static final double DEADLINE_WIDTH = 2.2 * COLUMN;
 
