@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.image.ImagePainter;
+import paxoslab.visualizer.image.SvgPainter;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
@@ -101,6 +103,10 @@ class RingSlideTest {
         assertThat(shown).as("%s: the run goes back", name).isGreaterThanOrEqualTo(before);
         assertShowsState(drawn, run, shown, name);
         assertThat(drawn).as(name).noneMatch(text -> text.endsWith("…"));
+        // The website's letters are wider.
+        assertThat(words(slide.draw(FRAME, SvgPainter.measure())))
+            .as(name)
+            .noneMatch(text -> text.endsWith("…"));
         for (int mark : waits ? List.<Integer>of() : LectureStops.markedIndexes(note, run)) {
           assertLabels(drawn, run, mark, name);
         }
@@ -109,6 +115,20 @@ class RingSlideTest {
         before = shown;
       }
     }
+  }
+
+  @Test
+  void theLabelOfALinksUpperArrowIsOnTop() throws IOException {
+    // An arrow lies right of its link, so the one from s1 on the right to s2 is the upper one.
+    assertThat(
+            slide("labs/raft/gallery/06-repair", 100, false)
+                .draw(FRAME, MEASURE)
+                .marks(Mark.Words.class)
+                .stream()
+                .filter(words -> words.text().contains(" sent: "))
+                .sorted(Comparator.comparing(words -> words.left().y()))
+                .map(words -> words.text().substring(0, 2)))
+        .containsExactly("s1", "s2");
   }
 
   private static void assertFitsAPhone(RingSlide slide, String name) {
