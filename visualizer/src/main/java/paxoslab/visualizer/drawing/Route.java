@@ -226,9 +226,11 @@ public record Route(Arrow arrow, List<Point> points) {
     Predicate<Integer> own =
         other -> passesAll || (sides != null && sides[other] == sides[arrow.from()]);
     int passed = (int) ahead.stream().takeWhile(own).count();
-    // Halfway between two clients lies the text of a bar.
-    double far =
-        (passed + (view.timeline().isClient(arrow.to()) ? 1 - UNHEARD_BEFORE : LOST_AT)) * lane;
+    // Halfway to the next lane lies the text of a client's bar.
+    int last = passed == 0 ? arrow.from() : ahead.get(passed - 1);
+    boolean meetsText =
+        passesAll && (view.timeline().isClient(arrow.to()) || view.timeline().isClient(last));
+    double far = (passed + (meetsText ? 1 - UNHEARD_BEFORE : LOST_AT)) * lane;
     double least = SHORTEST * view.scale();
     if (!passesAll) {
       // None gets through a cut, whose wall lies halfway between two lanes.
