@@ -63,7 +63,7 @@ final class CutMarks extends DiagramPainter {
       return;
     }
     if (!plan.hasWalls()) {
-      drawOnPage(cut, left, right, over);
+      drawOnPage(cut, Math.max(left, new VoteMarks(plan).axisStart()), right, over);
       return;
     }
     Predicate<Arrow> stopped = a -> Route.isCut(a, timeline) && plan.isDrawn(a);
@@ -156,7 +156,7 @@ final class CutMarks extends DiagramPainter {
    * are often not adjacent, so that its own messages would cross walls.
    */
   private void drawOnPage(Cut cut, double left, double right, boolean over) {
-    if (plan.isHidden(cut.start())) {
+    if (plan.isHidden(cut.start()) || right <= left) {
       return;
     }
     if (hasTints(cut)) {
@@ -216,10 +216,12 @@ final class CutMarks extends DiagramPainter {
 
   /** Where a partition's wall begins, and that of the one before it ends. */
   private double begins(int partition) {
+    // A page leaves room before a partition, so any further left it would begin at earlier events.
+    double lead = plan.isReplay() ? 0 : view.columnWidth() / 2;
     double x =
         plan.isWordedProof() || !plan.isKept(partition)
             ? plan.left(partition)
-            : view.clamp(afterBreak(partition, view.x(partition) - view.columnWidth() / 2));
+            : view.clamp(afterBreak(partition, view.x(partition) - lead));
     // Its time has its tick at a node's step, so further left it would seem to be earlier.
     return IntStream.range(partition, plan.hidesFuture() ? partition : timeline.size())
         .takeWhile(i -> timeline.time(i) == timeline.time(partition))

@@ -225,9 +225,7 @@ final class EventMarks extends DiagramPainter {
     if (events.length == 0) {
       return;
     }
-    // The digits depend on the whole page, so that they stay the same from step to step.
-    int last = plan.isReplay() ? view.end() - 1 : events[events.length - 1];
-    boolean isCoarse = Ruler.spansLong(timeline.time(events[0]), timeline.time(last));
+
     Content.Stepwise step = content instanceof Content.Replay page ? page : plan.reveal();
     int current =
         step == null ? -1 : step.current().events().previousSetBit(plan.atStep().present());
@@ -242,7 +240,7 @@ final class EventMarks extends DiagramPainter {
     Box area = view.area();
     double top = area.bottom() + (plan.hasObject() ? sketch.px(DiagramSizes.VALUE_ROW_HEIGHT) : 0);
     labels.band(new Box(area.x(), top, area.width(), sketch.px(DiagramSizes.RULER_HEIGHT)));
-    new Ruler(sketch, timeline, new Box(area.x(), top, area.width(), 0), view::x, isCoarse)
+    new Ruler(sketch, timeline, new Box(area.x(), top, area.width(), 0), view::x)
         .draw(revealed, current);
   }
 

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import paxoslab.api.AcceptArgs;
@@ -10,15 +9,11 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Votes;
-import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
-/**
- * Writes above a replay's lanes what holds now: the chosen value, late messages and the partition.
- */
+/** Writes above a replay's lanes what holds now: the chosen value and the partition. */
 final class PageStatus extends DiagramPainter {
   private static final double GAP = 24;
-  private static final int MAX_IN_FLIGHT_CHARS = 32;
 
   PageStatus(Plan plan) {
     super(plan);
@@ -31,34 +26,10 @@ final class PageStatus extends DiagramPainter {
             .map(cut -> cut.words(timeline, lane -> true))
             .collect(Collectors.joining("; "));
     double left = write(area.x(), choice(page), boldFont(14), theme.words(theme.decided()));
-    String inFlight = inFlight(page);
-    double room = area.right() - left - sketch.width(partition, plainFont(14)) - sketch.px(GAP);
-    if (sketch.width(inFlight, plainFont(14)) > room && !inFlight.isEmpty()) {
-      inFlight = page.passing().size() + " in flight";
-    }
-    left = write(left, inFlight, plainFont(14), theme.second());
+
     String fitting = sketch.fit(partition, plainFont(14), area.right() - left);
     write(
         area.right() - sketch.width(fitting, plainFont(14)), fitting, plainFont(14), theme.text());
-  }
-
-  /** Names the messages that pass a page without leaving or arriving on it; empty if none does. */
-  String inFlight(Content.Replay page) {
-    if (page.passing().isEmpty()) {
-      return "";
-    }
-    List<String> names =
-        page.passing().stream()
-            .map(
-                message ->
-                    timeline.laneName(message.from())
-                        + "'s "
-                        + MessageLabel.of(message, timeline).name())
-            .distinct()
-            .toList();
-    String text = String.join(", ", names);
-    boolean isLong = names.size() > 1 && text.length() > MAX_IN_FLIGHT_CHARS;
-    return "still in flight: " + (isLong ? page.passing().size() + " messages" : text);
   }
 
   private String choice(Content.Replay page) {

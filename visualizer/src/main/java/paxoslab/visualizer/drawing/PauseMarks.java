@@ -66,9 +66,7 @@ final class PauseMarks extends DiagramPainter {
   private void drawGaps() {
     if (content instanceof Content.Replay page) {
       page.gaps().forEach(gap -> drawGap(gap, Labels.CURRENT));
-      if (!page.passing().isEmpty() && isVerticalDiagram()) {
-        labelInCorner(new PageStatus(plan).inFlight(page));
-      }
+
     } else if (plan.reveal() != null) {
       plan.reveal().gaps().forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
     } else if (content instanceof Content.Excerpt proof && shownViolation().isPresent()) {
@@ -152,7 +150,7 @@ final class PauseMarks extends DiagramPainter {
   }
 
   private String describe(Gap gap) {
-    return barHasCount() ? gap.describeWithoutCounts() : Gap.describe(List.of(gap));
+    return barHasCount() ? gap.describeWithoutCounts() : gap.describe(timeline);
   }
 
   private double leftEdge(Gap gap) {

@@ -39,7 +39,7 @@ final class VoteMarks extends DiagramPainter {
   private static final double TAIL_OPACITY = 0.55;
   private static final int MAX_TAIL_LEVELS = 3;
   private static final int MAX_NAMES = 3;
-  private static final double CARRIED_SHADE = 0.07;
+
   private static final double DIMMED_OPACITY = 0.3;
 
   private final Votes votes = Votes.of(timeline);
@@ -103,7 +103,7 @@ final class VoteMarks extends DiagramPainter {
     List<Vote> inSight = inSight();
     List<Vote> visible = inSight.stream().filter(this::isVisible).toList();
     (plan.isReplay() ? visible : inSight).forEach(vote -> labels.reserve(bounds(vote)));
-    shadeCarried(visible);
+    drawEarlierColumn();
     explainInstances();
     visible.forEach(vote -> drawTail(vote, visible));
     Map<String, List<Vote>> promisesByReport = new LinkedHashMap<>();
@@ -250,44 +250,48 @@ final class VoteMarks extends DiagramPainter {
     labels.requireFrom(labels.size() - 1);
   }
 
-  /** Shades the votes of earlier pages, which aren't on this page's time axis. */
-  private void shadeCarried(List<Vote> visible) {
-    visible.stream()
-        .filter(this::isCarried)
+  /** Where the time axis begins, after the votes and diamonds of earlier pages. */
+  double axisStart() {
+    double diamond = earlierLearners().isEmpty() ? 0 : BallotAxis.DIAMOND_ROOM;
+    return carried()
         .mapToDouble(
             vote ->
                 bounds(vote).right() + (votes.hasChosen(vote, timeline.size()) ? sketch.px(3) : 0))
-        .max()
-        .ifPresent(
-            right -> {
-              Box area = view.area();
-              double width =
-                  drawEarlierLearners(right)
-                      + BallotAxis.CARRIED_MARGIN * view.boxScale()
-                      - area.x();
-              sketch.behind(
-                  new Box(area.x(), area.y(), width, area.height()),
-                  theme.faint(theme.text(), CARRIED_SHADE));
-              // The line tells this shade from that of a partition.
-              sketch.line(
-                  new Point(area.x() + width, area.y()),
-                  new Point(area.x() + width, area.bottom()),
-                  1,
-                  theme.muted());
-              addToLegend("left of the line: earlier");
-            });
+        .map(right -> right + (diamond + BallotAxis.CARRIED_MARGIN) * view.boxScale())
+        .reduce(view.area().x(), Math::max);
   }
 
-  /** Repeats the diamonds of earlier pages after the boxes, and returns where they end. */
-  private double drawEarlierLearners(double left) {
-    Content.Replay page = (Content.Replay) content;
-    List<Integer> lanes = Acceptors.of(timeline).learners(page.firstEvent() - 1, page.instance());
+  private Stream<Vote> carried() {
+    return boxes.keySet().stream().filter(this::isCarried);
+  }
+
+  private List<Integer> earlierLearners() {
+    return content instanceof Content.Replay page && carried().findAny().isPresent()
+        ? Acceptors.of(timeline).learners(page.firstEvent() - 1, page.instance())
+        : List.of();
+  }
+
+  /** Repeats the diamonds of earlier pages, each before the votes that followed it. */
+  private void drawEarlierColumn() {
+    double line = axisStart();
+    if (line > view.area().x()) {
+      sketch.line(
+          new Point(line, view.area().y()),
+          new Point(line, view.area().bottom()),
+          1,
+          theme.muted());
+      addToLegend("left of the line: earlier");
+    }
     double radius = BallotAxis.DIAMOND_RADIUS * view.boxScale();
-    for (int lane : lanes) {
-      sketch.diamond(new Point(left + 1.3 * radius, view.y(lane)), radius, theme.decided());
+    for (int lane : earlierLearners()) {
+      double right =
+          carried()
+              .filter(vote -> vote.acceptor() == lane && BallotAxis.followsLearning(vote, timeline))
+              .mapToDouble(vote -> bounds(vote).x() - sketch.px(3))
+              .reduce(line - BallotAxis.CARRIED_MARGIN * view.boxScale(), Math::min);
+      sketch.diamond(new Point(right - radius, view.y(lane)), radius, theme.decided());
       EventMarks.explainDiamond(legend);
     }
-    return lanes.isEmpty() ? left : left + 2.3 * radius;
   }
 
   /** True if an acceptor replies later than it has handled the request. */

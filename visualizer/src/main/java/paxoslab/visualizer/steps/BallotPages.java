@@ -224,24 +224,10 @@ final class BallotPages implements Pages {
         Set.copyOf(run.peerLanes()),
         firstEvent,
         gaps.stream().filter(gap -> gap.after() <= revealed).toList(),
-        lateRequests(index, onPage),
         new Layer(
             List.of(), symbols.subSet(firstEvent, index + 1).stream().filter(placed::get).toList()),
         onPage,
         Map.of(),
         instance);
-  }
-
-  /** The slow requests in flight, whose boxes would otherwise come as a surprise. */
-  private List<Arrow> lateRequests(int index, Layer current) {
-    return chapter.arrows().stream()
-        .filter(
-            message ->
-                message.isUnderWay(index)
-                    && message.kind() == Arrow.Kind.REQUEST
-                    && message.phase().isVoting())
-        .filter(
-            request -> MessageActions.isLate(request, run) && !current.arrows().contains(request))
-        .toList();
   }
 }

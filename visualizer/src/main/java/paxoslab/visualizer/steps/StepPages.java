@@ -31,8 +31,8 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * Divides the steps of a {@link Chapter} into pages that each fit a screen. A page covers the
  * events from the previous page's last step to its own, and draws every message that leaves or ends
  * there. Earlier messages come from the left edge, including those that an action on the page
- * waited for. Those in flight for the whole page are named. A page is laid out as a whole, so each
- * of its steps only adds to the diagram and nothing moves.
+ * waited for. A page is laid out as a whole, so each of its steps only adds to the diagram and
+ * nothing moves.
  */
 final class StepPages implements Pages {
   /** Enough for both phases of a ballot and its decision. */
@@ -65,7 +65,6 @@ final class StepPages implements Pages {
 
   private final Memo<Integer, Layer> pages = new Memo<>();
   private final Memo<List<Object>, Axis> axes = new Memo<>();
-  private final Memo<List<Integer>, List<Arrow>> passingMessages = new Memo<>();
 
   /** A message that is drawn only if the broadcast or gap for it lies on an earlier page. */
   private record Implied(int markedAt, Arrow message) {}
@@ -142,7 +141,8 @@ final class StepPages implements Pages {
           case PHASE, INSTANCE, REPLIES, REPLY_SENT, ARRIVAL, EVENT -> false;
         };
     long inFlight = earlierArrows.stream().filter(arrow -> arrow.end() > last).count();
-    return Math.min(inFlight, REACTION_COST) + (beginsRound ? 0 : REACTION_COST);
+    // What comes from the edge of a page that begins at time 0 would seem to precede the run.
+    return Math.min(inFlight, REACTION_COST) + (beginsRound && event.t() > 0 ? 0 : REACTION_COST);
   }
 
   /** The values at the events that the steps from {@code first} to before {@code end} cover. */
@@ -231,20 +231,10 @@ final class StepPages implements Pages {
         GroupReplay.lanes(lanes(page.and(current)), page.and(current), run),
         firstEvent,
         gaps.stream().filter(gap -> gap.after() <= index).toList(),
-        inFlightThroughout(firstEvent, Math.max(index, chapter.indexBefore(end))),
         earlier,
         current,
         numbers,
         instance);
-  }
-
-  private List<Arrow> inFlightThroughout(int firstEvent, int lastEvent) {
-    return passingMessages.get(
-        List.of(firstEvent, lastEvent),
-        () ->
-            chapter.arrows().stream()
-                .filter(arrow -> arrow.start() < firstEvent && arrow.isUnderWay(lastEvent))
-                .toList());
   }
 
   /** All pages have the same lanes, unless so many clients would leave the servers no room. */

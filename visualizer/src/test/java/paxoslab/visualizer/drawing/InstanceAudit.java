@@ -69,8 +69,7 @@ final class InstanceAudit {
         number);
     for (Gap gap : page.gaps()) {
       require(
-          layout.labels().stream()
-              .anyMatch(label -> label.text().equals(Gap.describe(List.of(gap)))),
+          layout.labels().stream().anyMatch(label -> label.text().equals(gap.describe(run))),
           "gap without label",
           number);
     }

@@ -83,14 +83,14 @@ class MarginsTest {
   }
 
   @Test
-  void aPauseIsAsLongAsTheTicksSay() {
+  void aTickIsAsExactAsTheClock() {
     TraceBuilder b = new TraceBuilder("T", "test", 1);
     b.start(0, 0, "x");
     int last = b.after(4_983_000).start(0, 1, "y");
 
     assertThat(LabPictureTest.texts(diagram(new Timeline(b.build())).draw(FRAME, last)))
-        .contains("5 s later", "5 s")
-        .doesNotContain("4.983 s");
+        .contains("4.983 s")
+        .doesNotContain("5 s");
   }
 
   @Test

@@ -180,8 +180,7 @@ final class ReplayAudit {
       int counted = 0;
       for (Gap gap : page.gaps()) {
         require(
-            layout.labels().stream()
-                .anyMatch(label -> label.text().equals(Gap.describe(List.of(gap)))),
+            layout.labels().stream().anyMatch(label -> label.text().equals(gap.describe(run))),
             "gap without label",
             gap.after());
         if (gap.after() > previous) {

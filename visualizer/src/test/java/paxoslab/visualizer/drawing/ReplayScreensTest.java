@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import paxoslab.api.AcceptArgs;
 import paxoslab.api.SeqArgs;
 import paxoslab.config.ProjectRoot;
 import paxoslab.diagnose.EventText;
@@ -142,7 +141,7 @@ class ReplayScreensTest {
     assertThat(gaps).hasSize(1);
     assertThat(get).isStrictlyBetween(gaps.get(0).before(), gaps.get(0).after());
     assertThat(gaps.get(0).counts().values()).containsExactly(1);
-    assertThat(texts(steps.get(steps.size() - 1))).contains(Gap.describe(gaps));
+    assertThat(texts(steps.get(steps.size() - 1))).contains(gaps.get(0).describe(run));
   }
 
   @Test
@@ -186,35 +185,6 @@ class ReplayScreensTest {
         .filteredOn(message -> message.to() == 2 && run.carries(message.start()) instanceof SeqArgs)
         .map(Arrow::from)
         .containsExactlyInAnyOrder(0, 1);
-  }
-
-  @Test
-  void aLateAcceptIsDrawnOrNamedUntilItArrives() throws IOException {
-    open("B05");
-    int named = 0;
-    for (Step step : steps) {
-      for (Arrow message : run.arrows().crossing(step.shown() + 1, step.shown())) {
-        if (step.diagram() instanceof Content.Replay page
-            && page.instance() == 0
-            && run.carries(message.start()) instanceof AcceptArgs accept
-            && accept.seq() == 0
-            && !message.loopback()
-            && !isDrawn(message, pictures.check(step))) {
-          // The step of an adoption ends where the accepts leave, and the next step draws them.
-          boolean isDrawnNext =
-              message.start() >= run.firstOfStep(step.shown())
-                  && isDrawn(message, pictures.check(steps.get(steps.indexOf(step) + 1)));
-          if (isDrawnNext) {
-            continue;
-          }
-          assertThat(texts(step))
-              .anyMatch(
-                  text -> text.contains("in flight") && text.contains("accept " + accept.n()));
-          named++;
-        }
-      }
-    }
-    assertThat(named).isPositive();
   }
 
   @Test
@@ -510,7 +480,7 @@ class ReplayScreensTest {
     double band = (layout.x(gap.before()) + layout.x(gap.after())) / 2;
 
     assertThat(layout.labels())
-        .filteredOn(label -> label.text().equals(Gap.describe(List.of(gap))))
+        .filteredOn(label -> label.text().equals(gap.describe(run)))
         .singleElement()
         .satisfies(label -> assertThat(band).isBetween(label.box().x(), label.box().right()));
   }

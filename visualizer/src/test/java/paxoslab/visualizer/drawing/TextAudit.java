@@ -52,9 +52,8 @@ final class TextAudit {
     return problems;
   }
 
-  /** True if a text gives a time, with all its digits or rounded. */
+  /** True if a text gives a time, as exactly as the headline does. */
   static boolean isTime(String text, long micros) {
-    return text.equals(VirtualTime.formatPrecise(micros))
-        || text.equals(micros == 0 ? "0 ms" : VirtualTime.format(micros));
+    return text.equals(VirtualTime.formatPrecise(micros));
   }
 }

@@ -43,7 +43,7 @@ public final class BallotAxis {
   /** In columns, how far the mark of a pause or an omission lies before the next event. */
   public static final double BREAK_LEAD = 0.8;
 
-  /** How far the shade behind the votes of earlier pages reaches beyond them. */
+  /** The distance between the votes of earlier pages and the line after them. */
   public static final double CARRIED_MARGIN = 5;
 
   private static final double MIN_LENGTH = 8 * COLUMN;
@@ -52,6 +52,7 @@ public final class BallotAxis {
   private static final double REQUEST_FLIGHT = 24;
   private static final double REPLY_FLIGHT = 12;
   public static final double DIAMOND_RADIUS = 10;
+  public static final double DIAMOND_ROOM = 2 * DIAMOND_RADIUS + SPACING;
   private static final double MIN_TAIL = 9;
   private static final double FAULT_WIDTH = 16;
 
@@ -213,9 +214,13 @@ public final class BallotAxis {
       } else if (run.lane(index) < 0 || (previous >= 0 && run.lane(previous) < 0)) {
         position += FAULT_WIDTH;
       } else if (previous >= 0 && run.time(index) - run.time(previous) >= LONG_WAIT_MICROS) {
-        position += REQUEST_FLIGHT;
+        position = Math.max(position + REQUEST_FLIGHT, edge);
       } else if (previous >= 0 && run.time(index) > run.time(previous)) {
-        position++; // Each place on the ruler has one time.
+        // Each place on the ruler has one time, and so has the width of a crash's symbol.
+        position +=
+            IntStream.of(previous, index).mapToObj(run::event).anyMatch(Origins::isCrashOrRestart)
+                ? FAULT_WIDTH
+                : 1;
       }
       place(index);
       previous = index;
@@ -239,19 +244,27 @@ public final class BallotAxis {
 
   private void carry(List<Vote> votes, int firstEvent) {
     Map<Integer, Double> rightByLane = new HashMap<>();
+    Set<Integer> learners = new HashSet<>();
     for (Vote vote : votes) {
       VoteBox box = VoteBox.of(vote, namesInstances, run);
       double left = rightByLane.getOrDefault(vote.acceptor(), 0.0) + SPACING + frame(vote);
+      left += followsLearning(vote, run) && learners.add(vote.acceptor()) ? DIAMOND_ROOM : 0;
       boxes.put(vote, box.beginningAt(left));
       rightByLane.put(vote.acceptor(), left + box.width() + frame(vote));
       edge = Math.max(edge, left + box.width() + frame(vote) + 2 * CARRIED_MARGIN);
     }
     if (!votes.isEmpty()
         && !Acceptors.of(run).learners(firstEvent - 1, votes.get(0).instance()).isEmpty()) {
-      edge += 2 * DIAMOND_RADIUS + SPACING;
+      edge += DIAMOND_ROOM;
     }
     position += edge;
     run.peerLanes().forEach(lane -> freeFromByLane.put(lane, edge));
+  }
+
+  /** True if an acceptor already knows the instance's value when it votes. */
+  public static boolean followsLearning(Vote vote, Timeline run) {
+    return Acceptors.of(run).at(vote.place() - 1, vote.instance(), vote.acceptor()).chosen()
+        != null;
   }
 
   /** The user can select any event, so one at a later time must lie after the last drawn one. */
@@ -303,7 +316,7 @@ public final class BallotAxis {
             .anyMatch(Acceptors.of(run)::learns)) {
       // The peer learns from this request, and its diamond follows the box.
       repeatedValueByLane.remove(run.lane(first));
-      after += 2 * DIAMOND_RADIUS + SPACING;
+      after += DIAMOND_ROOM;
       freeFromByLane.put(run.lane(first), position + after + SPACING);
     }
     positionByColumn.put(run.column(first), position);

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
@@ -153,7 +152,6 @@ public sealed interface Content {
    * @param axis the places of all events of the page
    * @param lanes the lanes of the replay
    * @param firstEvent a message that left before this event comes from the edge
-   * @param passing the messages that are in flight for the whole page, and have no arrow
    * @param numbers by event, its number in the violation's proof
    */
   record Replay(
@@ -161,7 +159,6 @@ public sealed interface Content {
       Set<Integer> lanes,
       int firstEvent,
       List<Gap> gaps,
-      List<Arrow> passing,
       Layer earlier,
       Layer current,
       Map<Integer, Integer> numbers,

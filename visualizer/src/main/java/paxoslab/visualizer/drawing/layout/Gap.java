@@ -104,13 +104,10 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
         .collect(Collectors.joining(", ", "", " omitted"));
   }
 
-  /** A text such as "12 ballots omitted", for some gaps together. */
-  public static String describe(List<Gap> gaps) {
-    Map<Unit, Integer> totals = new EnumMap<>(Unit.class);
-    gaps.forEach(
-        gap -> gap.counts.forEach((unit, count) -> totals.merge(unit, count, Integer::sum)));
-    StringJoiner text = new StringJoiner(", ", "", " omitted");
-    totals.forEach((unit, count) -> text.add(Phrases.count(count, unit.noun)));
+  /** A text such as "12 ballots omitted". A gap after the last step lies in the slide's future. */
+  public String describe(Timeline run) {
+    StringJoiner text = new StringJoiner(", ", after == run.size() ? "later: " : "", " omitted");
+    counts.forEach((unit, count) -> text.add(Phrases.count(count, unit.noun)));
     return text.toString();
   }
 }

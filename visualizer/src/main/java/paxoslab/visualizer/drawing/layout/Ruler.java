@@ -10,25 +10,12 @@ import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * The row of times below the lanes. A time is written at its first event, or not at all.
+ * The row of times below the lanes. A time is written at its first event, or not at all, and has
+ * the same digits as in the headline.
  *
  * @param row the row's place, whose top touches the lanes
- * @param isCoarse true if the diagram spans so long that the last digits of its times are noise
  */
-public record Ruler(
-    Sketch sketch, Timeline run, Box row, IntToDoubleFunction eventX, boolean isCoarse) {
-
-  private static final long MILLISECOND = 1_000;
-  private static final long SECOND = 1_000_000;
-
-  /** True if at least ten rounded times lie between two times, in microseconds. */
-  public static boolean spansLong(long first, long last) {
-    return last - first >= 10 * roundingUnit(last);
-  }
-
-  private static long roundingUnit(long micros) {
-    return micros < SECOND ? MILLISECOND : SECOND / 10;
-  }
+public record Ruler(Sketch sketch, Timeline run, Box row, IntToDoubleFunction eventX) {
 
   /** Writes the times of some events. That of the event {@code current} takes precedence. */
   public void draw(int[] events, int current) {
@@ -43,7 +30,6 @@ public record Ruler(
     for (int i = 0; i < events.length; i++) {
       int index = events[i];
       if (eventX.applyAsDouble(index) < free
-          || (i > 0 && time(index) == time(events[i - 1]))
           || (i > 0 && text(index).equals(text(events[i - 1])))) {
         continue;
       }
@@ -61,14 +47,14 @@ public record Ruler(
     }
   }
 
-  /** True if an event's tick would also seem to be that of a much later event. */
+  /** True if an event's tick would also seem to be that of a much earlier or later event. */
   private boolean misdates(int index, int[] events) {
-    double limit = eventX.applyAsDouble(index) + sketch.px(10);
+    double tick = eventX.applyAsDouble(index);
     return IntStream.of(events)
         .anyMatch(
-            later ->
-                run.time(later) - run.time(index) >= Pause.MIN_MICROS
-                    && eventX.applyAsDouble(later) < limit);
+            other ->
+                Math.abs(run.time(other) - run.time(index)) >= Pause.MIN_MICROS
+                    && Math.abs(eventX.applyAsDouble(other) - tick) < sketch.px(10));
   }
 
   private double left(int index, Font font) {
@@ -76,12 +62,7 @@ public record Ruler(
         eventX.applyAsDouble(index) - sketch.px(10), row.right() - sketch.width(text(index), font));
   }
 
-  private long time(int index) {
-    long unit = isCoarse ? roundingUnit(run.time(index)) : 1;
-    return (run.time(index) + unit / 2) / unit * unit;
-  }
-
   private String text(int index) {
-    return VirtualTime.formatPrecise(time(index));
+    return VirtualTime.formatPrecise(run.time(index));
   }
 }
