@@ -58,7 +58,7 @@ final class CutMarks extends DiagramPainter {
     // A violation's diagram includes the beginning of each partition that matters.
     boolean matters =
         plan.isReplay() || (content instanceof Content.Excerpt && plan.isKept(cut.start()));
-    if (end <= left
+    if ((cut.end() < timeline.size() ? end : right) <= left
         || (!matters && IntStream.range(cut.start() + 1, cut.end()).noneMatch(plan::isKept))) {
       return;
     }
