@@ -70,7 +70,11 @@ final class WrittenValue {
     Value rest = new Value.Sequence(items.subList(commonPrefix, items.size()));
     return commonPrefix == items.size()
         ? field.name() + " cut to " + Phrases.count(commonPrefix, "item")
-        : text(new Value.Field(field.name() + " ending in", rest));
+        : text(
+            new Value.Field(
+                "%s with %s, then"
+                    .formatted(field.name(), Phrases.count(commonPrefix, "unchanged item")),
+                rest));
   }
 
   private static String text(Value.Field field) {
