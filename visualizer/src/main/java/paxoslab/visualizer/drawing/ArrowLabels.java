@@ -71,7 +71,7 @@ final class ArrowLabels extends DiagramPainter {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     if (isNotableLoss(arrow)) {
       return lossText(arrow, label);
-    } else if (isNetworkDuplicate(arrow)) {
+    } else if (arrow.copy()) {
       return "duplicate of " + originalName(arrow, label);
     }
     // Only a run about a repeated operation labels a client's request with its id, as in "opId 8".
@@ -84,7 +84,7 @@ final class ArrowLabels extends DiagramPainter {
   }
 
   private String lossText(Arrow arrow, MessageLabel label) {
-    if (!belongsToOperationBar(arrow)) {
+    if (!plan.isOfBar(arrow)) {
       return (isBareAckInProof(arrow) ? YES : plan.label(arrow)) + ", lost";
     }
     // The message belongs to a client's operation, whose bar already shows its content.
@@ -136,7 +136,7 @@ final class ArrowLabels extends DiagramPainter {
           .collect(Collectors.joining("", label.name(), ""));
     } else if (label.kind() == MessageLabel.Kind.PROMISE && !label.value().isEmpty()) {
       // The request already shows the ballot, so only the reported value is new.
-      return instancePrefix(arrow) + "reports " + Brief.proposal(label.ballot(), label.value());
+      return plan.instance(arrow) + "reports " + Brief.proposal(label.ballot(), label.value());
     }
     return isRemarkIrrelevant(label) ? textWithoutRemark(arrow, label) : plan.label(arrow);
   }
@@ -211,7 +211,7 @@ final class ArrowLabels extends DiagramPainter {
   /** Shorter labels for a message whose text has no room, the longest first. */
   List<String> shorterTexts(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
-    String brief = isBareAckInProof(arrow) ? YES : instancePrefix(arrow) + label.brief();
+    String brief = isBareAckInProof(arrow) ? YES : plan.instance(arrow) + label.brief();
     // A lab may declare a long label for a phase's request, but the first word names the phase.
     boolean startsWithPhase =
         label.kind() == MessageLabel.Kind.REQUEST && protocol.phase(arrow) != Phase.OTHER;
@@ -224,7 +224,7 @@ final class ArrowLabels extends DiagramPainter {
     long count =
         timeline.arrows().stream()
             .filter(arrow -> arrow.start() >= first.start() && arrow.from() == first.from())
-            .filter(arrow -> arrow.equals(first) || !isNetworkDuplicate(arrow))
+            .filter(arrow -> arrow.equals(first) || !arrow.copy())
             .filter(arrow -> Operations.of(timeline).at(arrow.start()).equals(operation))
             .takeWhile(next -> next.equals(first) || (next.isLost() && !isInDiagram(next.start())))
             .count();
@@ -290,7 +290,7 @@ final class ArrowLabels extends DiagramPainter {
     // In a worded proof, every message matters, except a lost one that belongs to no operation's
     // bar.
     boolean important =
-        plan.isWordedProof() ? !arrow.isLost() || belongsToOperationBar(arrow) : explainsRun(arrow);
+        plan.isWordedProof() ? !arrow.isLost() || plan.isOfBar(arrow) : explainsRun(arrow);
     return !important && provingFields(arrow).isEmpty() && hasEventLabel(arrow.start());
   }
 
@@ -329,7 +329,7 @@ final class ArrowLabels extends DiagramPainter {
    */
   boolean explainsRun(Arrow arrow) {
     boolean isImportantLoss = isNotableLoss(arrow) && (timeline.hasClients() || plan.isSlide());
-    return isImportantLoss || isPromiseWithValue(arrow);
+    return isImportantLoss || timeline.bringsValue(arrow.start());
   }
 
   /**

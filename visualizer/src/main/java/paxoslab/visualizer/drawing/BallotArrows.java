@@ -120,11 +120,13 @@ final class BallotArrows extends DiagramPainter {
     labelRequests(current);
   }
 
-  /** Equal requests share a label, but each numbered send has its own. */
+  /** Equal requests share a label, but each numbered send and each done has its own. */
   private void labelRequests(List<Arrow> messages) {
     Set<List<Object>> named = new HashSet<>();
     for (Arrow message : messages) {
-      int numberedColumn = plan.hasDisc(message.start()) ? timeline.column(message.start()) : -1;
+      boolean standsAlone =
+          plan.hasDisc(message.start()) || (plan.isReplay() && message.phase() == Phase.FORGET);
+      int column = standsAlone ? timeline.column(message.start()) : -1;
       boolean hasOnlyABox =
           message.loopback()
               && message.phase().isVoting()
@@ -136,8 +138,7 @@ final class BallotArrows extends DiagramPainter {
           && !hasOnlyABox
           && !plan.hasWhatIfArrow(message)
           && plan.isLit(message.start())
-          && named.add(
-              List.of(message.from(), message.copy(), numberedColumn, plan.label(message)))) {
+          && named.add(List.of(message.from(), message.copy(), column, plan.label(message)))) {
         label(message);
       }
     }
@@ -232,7 +233,6 @@ final class BallotArrows extends DiagramPainter {
     labels.passingArrow(route.points());
     if (route.dropped() && !isInFlight(message)) {
       ArrowMarks.end(plan, route, ink);
-
     } else {
       double angle = route.start().angleTo(route.end());
       sketch.head(

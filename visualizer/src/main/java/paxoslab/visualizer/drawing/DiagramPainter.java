@@ -10,7 +10,6 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Curtain;
 import paxoslab.visualizer.drawing.layout.Viewport;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
@@ -90,34 +89,12 @@ abstract class DiagramPainter {
     return plan.isWith(index, other);
   }
 
-  /** True for a request or reply of a client's operation that is drawn as a bar. */
-  final boolean belongsToOperationBar(Arrow arrow) {
-    return plan.isOfBar(arrow);
-  }
-
-  /** True for a promise that reports an accepted value. */
-  final boolean isPromiseWithValue(Arrow arrow) {
-    return timeline.bringsValue(arrow.start());
-  }
-
-  /**
-   * A prefix such as "#2 " for a message's label; empty unless several Paxos instances are drawn.
-   */
-  final String instancePrefix(Arrow arrow) {
-    return plan.instance(arrow);
-  }
-
-  /** True for the extra copy of a message that the network has duplicated. */
-  static boolean isNetworkDuplicate(Arrow arrow) {
-    return arrow.copy();
-  }
-
   /** The violation that the diagram explains, if any. */
   final Optional<Finding> shownViolation() {
     return plan.focus();
   }
 
   final void addToLegend(String note) {
-    plan.notes().add(note);
+    legend.note(note);
   }
 }

@@ -86,12 +86,21 @@ final class EventMarks extends DiagramPainter {
         if (!later && (view.rows() == null || timeline.isClient(lane))) {
           curtain.drawFrom(i, () -> drawPoint(i, timeline.event(i), view.at(i, lane)));
         }
-        double bolt = timeline.event(i) instanceof TraceEvent.Kill ? 2 * BOLT : 0;
+        TraceEvent event = timeline.event(i);
+        double bolt = event instanceof TraceEvent.Kill ? 2 * BOLT : 0;
         double sign =
             sketch.px(Math.max(bolt, hasDiamond(i) ? 2 * DIAMOND_CORE : beginsStep(i) ? SIGN : 0));
-        labels.reserve(Box.around(view.at(i, lane), sign, sign));
+        boolean isSymbol =
+            sign > sketch.px(SIGN)
+                || event instanceof TraceEvent.Call
+                || event instanceof TraceEvent.Restart;
+        labels.reserve(Box.around(view.at(i, lane), sign, sign), isSymbol && isPageOfBallots());
       }
     }
+  }
+
+  private boolean isPageOfBallots() {
+    return plan.isReplay() && protocol.drawsVoteBoxes();
   }
 
   private void drawPoint(int i, TraceEvent e, Point at) {
@@ -106,9 +115,9 @@ final class EventMarks extends DiagramPainter {
     if (!barred && (e instanceof TraceEvent.Call || completes)) {
       Box box = Box.around(at, sketch.px(12), sketch.px(12));
       sketch.box(box, 2, text);
-      if (e instanceof TraceEvent.Call call && call.op().equals("start")) {
+      if (e instanceof TraceEvent.Call call && !call.isStores()) {
         legend.sign(
-            hasDone() ? "start or done" : "start",
+            call.op(),
             (page, centre) ->
                 page.box(Box.around(centre, page.px(11), page.px(11)), 0, theme.text()));
       }
@@ -123,7 +132,6 @@ final class EventMarks extends DiagramPainter {
     } else if (e instanceof TraceEvent.Kill && (plan.isSlide() || !plan.hasDisc(i))) {
       sketch.bolt(at, sketch.px(BOLT), text);
       explainCrash(legend);
-
     } else if (e instanceof TraceEvent.Restart) {
       sketch.head(at.plus(sketch.px(8), 0), 0, sketch.px(16), Arrow.Kind.REQUEST, text);
       legend.sign(
@@ -178,12 +186,6 @@ final class EventMarks extends DiagramPainter {
 
   static void explainCrash(Legend legend) {
     legend.sign("crash", (page, at) -> page.bolt(at, page.px(8), page.theme().text()));
-  }
-
-  private boolean hasDone() {
-    return plan.inSight()
-        .anyMatch(
-            i -> timeline.event(i) instanceof TraceEvent.Call call && call.op().equals("done"));
   }
 
   /** A peer may learn from the request for which it votes, and the box keeps its place. */
@@ -352,7 +354,6 @@ final class EventMarks extends DiagramPainter {
     } else if (e instanceof TraceEvent.Call call && protocol.drawsVoteBoxes()) {
       return BallotAxis.callLabel(call, plan.manyInstances(), timeline);
     } else if (hasOnlyInstance(i)) {
-
       return "#" + Acceptors.of(timeline).instance(i);
     } else if (e instanceof TraceEvent.Call c) {
       return c.op().equals("start") ? started(c, timeline) : "done " + c.seq();
@@ -397,14 +398,15 @@ final class EventMarks extends DiagramPainter {
       String timer = due ? "election timeout" : "timer fires";
       return plan.isWordedProof() && evidence.size() > 1 ? "" : timer;
     } else if (e instanceof TraceEvent.Kill) {
-      return "crashed";
+      return isPageOfBallots() ? "" : "crashed";
     } else if (e instanceof TraceEvent.Restart r) {
       int snapshot = ServerTable.of(timeline).log().snapshotLength(i, r.peer());
       if (!r.memory() && snapshot > 0 && ServerTable.of(timeline).isLogFromDisk(r.peer())) {
         return "restarts, snapshot " + snapshot + " on disk";
       }
       boolean blank = ReconstructedDisks.of(timeline).at(i, r.peer()).isEmpty();
-      return r.memory() ? "resumes" : blank ? "restarts, empty disk" : "restarts";
+      String plain = isPageOfBallots() ? "" : "restarts";
+      return r.memory() ? "resumes" : blank ? "restarts, empty disk" : plain;
     } else if (e instanceof TraceEvent.Timeout) {
       // Except for an exception, what proves something there has nothing to do with the wait.
       boolean throwsThere =

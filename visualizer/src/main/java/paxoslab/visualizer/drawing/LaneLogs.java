@@ -129,9 +129,9 @@ final class LaneLogs extends DiagramPainter {
       if (!isOnLanes) {
         addToLegend(
             switch (symbol) {
-              case TENTATIVE -> "outlined: " + terms.tentativeLabel();
-              case DECIDED -> "filled: " + terms.finalLabel();
-              case FORGOTTEN -> "grey: forgotten";
+              case TENTATIVE -> "outlined cell: " + terms.tentativeLabel();
+              case DECIDED -> "filled cell: " + terms.finalLabel();
+              case FORGOTTEN -> "grey entry: forgotten, below min()";
               case BARE_EPOCH -> "number: " + terms.epochName();
             });
       }

@@ -72,9 +72,9 @@ final class Legend {
     notes.add("# marks the instance");
   }
 
-  /** The remarks without a symbol, to which painters add. */
-  Set<String> notes() {
-    return notes;
+  /** Adds a remark without a symbol. */
+  void note(String text) {
+    notes.add(text);
   }
 
   private void add(Kind kind, String text, Symbol symbol) {

@@ -62,6 +62,8 @@ final class OperationMarks extends DiagramPainter {
                 .anyMatch(gap -> gap.counts().containsKey(Gap.Unit.OPERATION));
     if (!plan.isReplay() && !plan.isWhatIf() && !areCounted && omitsAny()) {
       addToLegend("some operations omitted");
+    } else if (plan.isReplay() && !drawn.isEmpty()) {
+      addToLegend("bar: operation, dashed while pending");
     }
   }
 
@@ -260,7 +262,7 @@ final class OperationMarks extends DiagramPainter {
 
   /**
    * Writes a bar's label on the left, and its status on the right: the result, or a summary of the
-   * retries so far.
+   * retries so far, unless a replay's captions number them.
    */
   private void drawTexts(
       TimelineOperation operation, String label, Font font, double left, double right) {
@@ -272,7 +274,8 @@ final class OperationMarks extends DiagramPainter {
       status = ObjectHistory.resultText(timeline, operation);
       statusRight = right;
     } else {
-      status = Operations.of(timeline).retrySummary(operation, plan.present());
+      status =
+          plan.isReplay() ? "" : Operations.of(timeline).retrySummary(operation, plan.present());
       statusRight =
           endClearOfDiscs(operation, right, sketch.width(status, bold) + sketch.px(PADDING));
     }

@@ -157,11 +157,6 @@ record Plan(
         step);
   }
 
-  /** The legend's remarks, to which painters add. */
-  Set<String> notes() {
-    return legend.notes();
-  }
-
   /** False on a page of steps, which shows the sides of a partition by their shades. */
   boolean hasWalls() {
     return !isReplay() || sketch.isDown();
@@ -344,7 +339,6 @@ record Plan(
 
   /** The number of a client's request, where the run is about one that is repeated; else "". */
   String number(Arrow arrow) {
-
     boolean repeats =
         timeline.trace().findings().stream()
                 .anyMatch(found -> found.kind() == Finding.Kind.REPEATED)

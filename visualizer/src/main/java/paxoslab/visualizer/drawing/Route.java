@@ -190,11 +190,10 @@ public record Route(Arrow arrow, List<Point> points) {
     return placed;
   }
 
-  /**
-   * The same with its end at the places along the time axis that it may have, the nearest first.
-   */
+  /** The same with its end at other places on the time axis: timely ones and near ones first. */
   private List<Route> shifted(double stride, Plan plan) {
-    double latest = Math.min(latest(plan), plan.view().area().right());
+    double timely = latest(plan);
+    double latest = Math.min(Math.max(timely, end().x()), plan.view().area().right());
     return IntStream.range(0, ASIDE)
         .mapToObj(k -> end().plus((k % 2 == 0 ? -k : k + 1) * stride / 2, 0))
         .filter(end -> end.x() > start().x() && end.x() <= latest)
@@ -203,6 +202,7 @@ public record Route(Arrow arrow, List<Point> points) {
                 plan.view().axis().pauses().stream()
                     .mapToDouble(plan.view()::x)
                     .noneMatch(sign -> end().x() <= sign && sign < end.x()))
+        .sorted(Comparator.comparing(end -> end.x() > timely))
         .map(end -> new Route(arrow, List.of(start(), end)))
         .toList();
   }

@@ -58,7 +58,7 @@ final class StepMarks extends DiagramPainter {
       boolean isAck = label.kind() == MessageLabel.Kind.ACK;
       // The bar at a request's beginning names it.
       boolean isNamedByBar =
-          belongsToOperationBar(arrow)
+          plan.isOfBar(arrow)
               && arrow.kind() == Arrow.Kind.REQUEST
               && arrow.start() >= step.firstEvent();
       if (!isNamedByBar && (current || !(isAck || plan.isInBar(arrow)))) {

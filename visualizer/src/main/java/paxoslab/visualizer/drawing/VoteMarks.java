@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareReply;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Labels;
@@ -102,10 +103,11 @@ final class VoteMarks extends DiagramPainter {
   void draw(List<Arrow> currentMessages) {
     List<Vote> inSight = inSight();
     List<Vote> visible = inSight.stream().filter(this::isVisible).toList();
-    (plan.isReplay() ? visible : inSight).forEach(vote -> labels.reserve(bounds(vote)));
+    (plan.isReplay() ? visible : inSight)
+        .forEach(vote -> labels.reserve(bounds(vote), plan.isReplay()));
     drawEarlierColumn();
     explainInstances();
-    visible.forEach(vote -> drawTail(vote, visible));
+    visible.forEach(vote -> drawTail(vote, visible, isCurrent(vote, currentMessages)));
     Map<String, List<Vote>> promisesByReport = new LinkedHashMap<>();
     for (Vote vote : visible) {
       boolean bright =
@@ -133,7 +135,10 @@ final class VoteMarks extends DiagramPainter {
             accept ->
                 plan.isInKeptStep(accept)
                     && view.shows(accept)
-                    && Proposers.of(timeline).adopts(accept))
+                    && Proposers.of(timeline).adopts(accept)
+                    && (!plan.isReplay()
+                        || areInSameStep(accept, plan.present())
+                        || currentMessages.stream().anyMatch(sent -> sent.start() == accept)))
         .forEach(accept -> curtain.drawIf(plan.isVisible(accept), () -> labelAdoption(accept)));
   }
 
@@ -156,12 +161,12 @@ final class VoteMarks extends DiagramPainter {
   private void explainBox(Vote vote) {
     String name = vote.isAcceptance() ? "accepted" : vote.granted() ? "promise" : "rejected";
     if (vote.isCopy()) {
-      legend.sign("copy", (page, at) -> VoteBox.drawCopy(page, at, page.px(1)));
+      legend.sign("repeated request", (page, at) -> VoteBox.drawCopy(page, at, page.px(1)));
     } else {
       legend.sign(name, sample(vote.phase(), vote.granted(), Vote.Kind.REPLIED));
     }
     if (vote.inferred()) {
-      legend.sign("inferred", sample(vote.phase(), vote.granted(), vote.kind()));
+      legend.sign("vote without reply", sample(vote.phase(), vote.granted(), vote.kind()));
     }
   }
 
@@ -246,7 +251,7 @@ final class VoteMarks extends DiagramPainter {
         text,
         plainFont(14),
         theme.second(),
-        Labels.PROOF);
+        plan.isReplay() ? Labels.CURRENT : Labels.PROOF);
     labels.requireFrom(labels.size() - 1);
   }
 
@@ -301,11 +306,12 @@ final class VoteMarks extends DiagramPainter {
   }
 
   /** A tail leads to the reply. It passes below the boxes of the votes in between. */
-  private void drawTail(Vote vote, List<Vote> visible) {
-    if (!hasTail(vote) || (isCarried(vote) && !view.shows(vote.index()))) {
+  private void drawTail(Vote vote, List<Vote> visible, boolean current) {
+    boolean hasReplied = plan.isVisible(vote.index());
+    boolean isOver = plan.isReplay() && hasReplied && !current;
+    if (!hasTail(vote) || isOver || (isCarried(vote) && !view.shows(vote.index()))) {
       return;
     }
-    boolean hasReplied = plan.isVisible(vote.index());
     Point start = anchor(vote);
     Point end =
         new Point(
@@ -340,7 +346,8 @@ final class VoteMarks extends DiagramPainter {
     Vote first = promises.get(0);
     List<String> names =
         promises.stream().map(vote -> view.name(vote.acceptor())).distinct().sorted().toList();
-    String subject = names.size() > MAX_NAMES ? names.size() + " peers" : String.join(", ", names);
+    String subject =
+        names.size() > MAX_NAMES ? names.size() + " peers" : Phrases.joinWithAnd(names);
     Box place = bounds(first);
     labels
         .at(

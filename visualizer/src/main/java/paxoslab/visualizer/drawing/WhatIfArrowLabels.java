@@ -149,8 +149,8 @@ final class WhatIfArrowLabels extends DiagramPainter {
   }
 
   private double rank(Arrow arrow) {
-    if (isPromiseWithValue(arrow)
-        || isNetworkDuplicate(arrow)
+    if (timeline.bringsValue(arrow.start())
+        || arrow.copy()
         || (plan.isOutcome() && accompaniesChosenMessage(arrow))) {
       return IMPORTANT_RANK;
     }
@@ -185,12 +185,14 @@ final class WhatIfArrowLabels extends DiagramPainter {
         areInSameStep(chosenSend, send)
             || (chosenSend >= 0 && (manual ? isInFlight : isEarlierRequest));
     return isNearby
-        && !isNetworkDuplicate(arrow)
+        && !arrow.copy()
         && Objects.equals(timeline.carries(chosenSend), timeline.carries(send));
   }
 
   private boolean isRoutine(Arrow arrow) {
-    return arrow.kind() == Kind.REPLY && arrow.phase() != Phase.OTHER && !isPromiseWithValue(arrow);
+    return arrow.kind() == Kind.REPLY
+        && arrow.phase() != Phase.OTHER
+        && !timeline.bringsValue(arrow.start());
   }
 
   /**
@@ -198,8 +200,8 @@ final class WhatIfArrowLabels extends DiagramPainter {
    * already names it.
    */
   void labelChosen(Arrow arrow, Polyline line) {
-    boolean isNamedOnBar = belongsToOperationBar(arrow) && arrow.kind() == Kind.REQUEST;
-    if (!isNetworkDuplicate(arrow) && !isNamedAtNumber(arrow) && !isNamedOnBar) {
+    boolean isNamedOnBar = plan.isOfBar(arrow) && arrow.kind() == Kind.REQUEST;
+    if (!arrow.copy() && !isNamedAtNumber(arrow) && !isNamedOnBar) {
       Point start = view.at(arrow.start(), arrow.from());
       LabelSide side = view.y(arrow.to()) < start.y() ? LabelSide.BELOW : LabelSide.ABOVE;
       List<Polyline> lines = List.of(line);
@@ -222,7 +224,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
   /** True if the numbered step that sends a message already has its label. */
   private boolean isNamedAtNumber(Arrow arrow) {
     StepLabel same = new StepLabel(StepLabel.Kind.MESSAGE, MessageLabel.of(arrow, timeline).text());
-    boolean hasDifferentText = isNetworkDuplicate(arrow) || arrow.kind() == Kind.REPLY;
+    boolean hasDifferentText = arrow.copy() || arrow.kind() == Kind.REPLY;
     return !hasDifferentText && plan.labelsAtNumber(arrow.start()).anyMatch(same::equals);
   }
 
@@ -241,15 +243,13 @@ final class WhatIfArrowLabels extends DiagramPainter {
   }
 
   String text(Arrow arrow) {
-    return isNetworkDuplicate(arrow)
-        ? protocol.duplicateLabel(originalText(arrow))
-        : originalText(arrow);
+    return arrow.copy() ? protocol.duplicateLabel(originalText(arrow)) : originalText(arrow);
   }
 
   private String originalText(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     // The label of a promise may be placed at another lane, so it names its sender.
-    String sender = instancePrefix(arrow) + timeline.laneName(arrow.from());
+    String sender = plan.instance(arrow) + timeline.laneName(arrow.from());
     if (ServerTable.of(timeline).isAck(arrow.start())) {
       return answersHeartbeat(arrow) ? "heartbeat ack" : "ack";
     }
@@ -259,7 +259,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
           label.value().isEmpty()
               ? plan.label(arrow)
               : sender + " reports " + label.value() + " at " + label.ballot();
-      case REJECTION -> instancePrefix(arrow) + protocol.rejectionLabel(label);
+      case REJECTION -> plan.instance(arrow) + protocol.rejectionLabel(label);
       case HEARTBEAT -> label.brief();
       default -> plan.label(arrow);
     };

@@ -209,7 +209,7 @@ final class WhatIfArrows extends DiagramPainter {
 
   /** Draws a message whose arrival or loss isn't among the drawn events, if it is worth showing. */
   private void drawInFlight(Arrow arrow) {
-    if (isChosen(arrow) && !isNetworkDuplicate(arrow)) {
+    if (isChosen(arrow) && !arrow.copy()) {
       switch (plan.whatIfSteps().fate()) {
         case ARRIVES_LAST -> drawArrivalAfterLastStep(arrow);
         case LOST, LATE -> drawStopped(arrow);
@@ -297,7 +297,7 @@ final class WhatIfArrows extends DiagramPainter {
         arrowLabels.labelFate(to, LabelSide.AFTER, "too late");
       }
     } else {
-      drawCross(arrow, to, lost ? "lost" : "receiver down");
+      drawCross(arrow, to, lost ? "lost" : "receiver crashed");
     }
     if (!delayed && !isDecidedByUser(arrow)) {
       ArrowMarks.explainFate(plan, arrow);
@@ -376,7 +376,7 @@ final class WhatIfArrows extends DiagramPainter {
         arrowLabels.labelFate(from, LabelSide.AFTER, "1 s late");
       }
     }
-    boolean isChosenDuplicate = isNetworkDuplicate(arrow) && isChosen(arrow);
+    boolean isChosenDuplicate = arrow.copy() && isChosen(arrow);
     if ((isChosenDuplicate || arrow.outcome() != Arrow.Outcome.DELIVERED)
         && !numbered
         && !timeline.isClient(arrow.to())) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import paxoslab.api.ChooseArgs;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.layout.Content;
@@ -57,6 +58,13 @@ final class ClaimAudit {
 
   List<String> problems() {
     step.claims().forEach(this::checkClaim);
+    if (diagram instanceof Content.Replay) {
+      layout.labels().stream()
+          .filter(
+              label ->
+                  label.text().matches("(adopts|prepare|accept|choose|start|done|.*ha(s|ve)) .*"))
+          .forEach(this::checkLabel);
+    }
     if (passes) {
       run.peerLanes().stream().filter(lane -> !isForgotten(lane)).forEach(this::checkLane);
     }
@@ -67,6 +75,19 @@ final class ClaimAudit {
     if (!holds) {
       problems.add(run.laneName(lane) + " " + problem);
     }
+  }
+
+  private void checkLabel(Labels.Written label) {
+    Point mark = label.meant();
+    Box span = new Box(label.box().x(), mark.y(), label.box().width(), 1);
+    layout
+        .boxes()
+        .forEach(
+            (vote, box) ->
+                require(
+                    box.isCutBy(mark, mark) || !box.overlaps(span),
+                    "has a box at " + label.text(),
+                    vote.acceptor()));
   }
 
   private boolean isForgotten(int lane) {

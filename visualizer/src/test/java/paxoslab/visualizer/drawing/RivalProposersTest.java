@@ -89,15 +89,13 @@ class RivalProposersTest {
   }
 
   @Test
-  void anAdoptedValueIsNamedInItsStepAndStaysOnTheLane() throws IOException {
+  void anAdoptedValueIsNamedOnlyWhileItIsProposed() throws IOException {
     open(TraceFile.open(ProjectRoot.ofProcess().resolve("docs/gallery/02-adoption.jsonl")).trace());
 
     assertThat(stepsOf(0).stream().dropWhile(step -> !step.text().sentence().contains("adopts")))
-        .hasSizeGreaterThan(1)
-        .allSatisfy(
-            step ->
-                assertThat(LabPictureTest.texts(slide(step).drawing()))
-                    .contains("adopts \"first\""));
+        .map(step -> LabPictureTest.texts(slide(step).drawing()).contains("adopts \"first\""))
+        .startsWith(true)
+        .endsWith(false);
   }
 
   @Test

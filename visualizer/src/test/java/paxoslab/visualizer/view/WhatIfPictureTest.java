@@ -90,7 +90,7 @@ class WhatIfPictureTest {
   @Test
   void legendExplainsTheSymbolsOfTheRunsProtocol() throws Exception {
     assertThat(drawn("labs/raft/gallery/figure-8b-early-commit", true, KeyCode.DIGIT2))
-        .contains("time passes", "filled: committed")
+        .contains("time passes", "filled cell: committed")
         .doesNotContain("prepare");
     assertThat(drawn("docs/gallery/02-adoption", true))
         .contains("promise", "start")

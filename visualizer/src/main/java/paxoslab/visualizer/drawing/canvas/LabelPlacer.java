@@ -83,6 +83,7 @@ final class LabelPlacer {
       List<Polyline> passing,
       List<Polyline> edges,
       List<Box> reserved,
+      List<Box> symbols,
       BitSet required) {}
 
   /**
@@ -234,7 +235,7 @@ final class LabelPlacer {
         // Shifted along a ribbon, a label would reach into another term.
         .filter(place -> label.anchor().mayWrap() || place.equals(place.movedInto(area.bounds())))
         .map(place -> place.movedInto(area.bounds()))
-        .filter(this::isAtItsMark);
+        .filter(place -> isAtItsMark(place) && !spansOtherSymbol(place));
   }
 
   private Stream<Placement> places(int index, Label label, List<String> rows) {
@@ -268,6 +269,14 @@ final class LabelPlacer {
         .sorted(Comparator.comparingDouble(lane -> Math.abs(lane - mark.y())))
         .skip(1)
         .allMatch(other -> Math.abs(other - middle) > toMark);
+  }
+
+  /** Only the most important labels may lie above or below another symbol of their mark's lane. */
+  private boolean spansOtherSymbol(Placement place) {
+    Point mark = place.spot().target();
+    Box span = new Box(place.box().x(), mark.y(), place.box().width(), 1);
+    return place.label().rank() < Labels.CURRENT
+        && input.symbols().stream().anyMatch(box -> box.overlaps(span) && !box.isCutBy(mark, mark));
   }
 
   /** True if a label hides no symbol, no end of an arrow and no other label. */

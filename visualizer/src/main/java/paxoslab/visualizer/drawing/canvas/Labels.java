@@ -72,6 +72,7 @@ public final class Labels {
   private final List<Polyline> passing = new ArrayList<>();
   private final List<Polyline> edges = new ArrayList<>();
   private final List<Box> taken = new ArrayList<>();
+  private final List<Box> symbols = new ArrayList<>();
   private final List<Box> bands = new ArrayList<>();
   private final Map<Box, Integer> backgrounds = new LinkedHashMap<>();
   private final List<LabelPlacer.Label> labels = new ArrayList<>();
@@ -89,6 +90,14 @@ public final class Labels {
   /** Keeps a place free of labels. */
   public void reserve(Box box) {
     taken.add(sketch.place(box));
+  }
+
+  /** The same for a symbol. Only its own labels lie above or below one that owns its column. */
+  public void reserve(Box symbol, boolean ownsColumn) {
+    reserve(symbol);
+    if (ownsColumn && !sketch.isDown()) {
+      symbols.add(symbol);
+    }
   }
 
   /** Registers a lane, which no label of another lane's mark may be near. */
@@ -127,7 +136,6 @@ public final class Labels {
 
   private void reserveEnds(List<Point> drawn) {
     for (Point end : List.of(drawn.get(0), drawn.get(drawn.size() - 1))) {
-
       reserve(Box.around(end, area.px(ARROW_END), area.px(ARROW_END)));
     }
   }
@@ -284,7 +292,7 @@ public final class Labels {
   /** Writes all labels that find a place. Nothing may be added afterwards. */
   public void write(Cache cache) {
     LabelPlacer.Input input =
-        new LabelPlacer.Input(area, labels, lanes, lines, passing, edges, taken, required);
+        new LabelPlacer.Input(area, labels, lanes, lines, passing, edges, taken, symbols, required);
     cache.memo.get(input, () -> LabelPlacer.place(input, sketch.measure())).forEach(this::write);
   }
 

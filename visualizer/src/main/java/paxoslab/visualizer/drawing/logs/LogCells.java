@@ -42,7 +42,6 @@ public final class LogCells {
   public enum Symbol {
     TENTATIVE,
     DECIDED,
-    /** A forgotten operation in a cell that is too low to say so. */
     FORGOTTEN,
     BARE_EPOCH
   }
@@ -151,6 +150,9 @@ public final class LogCells {
   /** Writes the epoch at the right of a cell, and the text in the remaining space. */
   private void drawText(Cell cell, Box place, int ink) {
     boolean forgotten = cell.status() == Cell.Status.FORGOTTEN;
+    if (forgotten) {
+      drawn.add(Symbol.FORGOTTEN);
+    }
     Font font = smallFont(place, /* bold= */ !forgotten);
     double left = place.x() + sketch.px(PADDING);
     double right =
@@ -164,9 +166,6 @@ public final class LogCells {
     } else if (place.height() < sketch.px(MIN_TWO_LINE_HEIGHT)) {
       boolean fits = sketch.width(cell.labelWithRequest(), font) <= room;
       write(fits ? cell.labelWithRequest() : cell.label(), centre, room, font, ink);
-      if (forgotten) {
-        drawn.add(Symbol.FORGOTTEN);
-      }
     } else {
       Font plain = smallFont(place, /* bold= */ false);
       String note = cell.request() + (forgotten ? ", " + FORGOTTEN : "");
