@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.drawing.layout.Pause;
@@ -47,10 +48,13 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
       return null;
     }
     List<Action> joined = new ArrayList<>(actions);
+    boolean isSame =
+        isAlike(run.event(index()), run.event(next.index()))
+            && run.time(next.index()) - run.time(last().firstEvent()) < Pause.MIN_MICROS
+            && !last().layer().lanes(run).contains(next.lane());
     if (next.kind() == last().kind()
         && actions.size() == 1
-        && isAlike(run.event(index()), run.event(next.index()))
-        && !last().layer().lanes(run).contains(next.lane())) {
+        && (isSame || (changesNetwork(last(), run) && changesNetwork(next, run)))) {
       // Another node does the same, so merge the two into one action: "p0 and p1 crash".
       joined.set(0, new Action(next.kind(), next.index(), -1, last().layer().and(next.layer())));
     } else if (actions.size() < MAX_ACTIONS && continues(next, run)) {
@@ -110,6 +114,11 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
               && (last().kind() == Action.Kind.REPLIES || last().kind() == Action.Kind.CHANGE);
       case PHASE, INSTANCE, REPLIES, ARRIVAL, EVENT -> false;
     };
+  }
+
+  /** In the steps of a Paxos instance, only the outcome of consecutive changes matters. */
+  private static boolean changesNetwork(Action action, Timeline run) {
+    return run.isPaxosAlone() && ActiveFaults.concernsWholeNetwork(run.event(action.index()));
   }
 
   private static boolean isOneWayCut(int index, Timeline run) {

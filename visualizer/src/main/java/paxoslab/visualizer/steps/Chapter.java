@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import paxoslab.topology.ActiveFaults;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Phase;
@@ -18,14 +17,12 @@ import paxoslab.visualizer.playback.selection.Round;
  *
  * @param instance the Paxos instance that it follows, or -1
  * @param arrows the messages that it draws
- * @param ownVotes the messages of peers to themselves for which a drawn broadcast stands
  * @param omitted the {@link Repetitions} that it only counts, by the index of their first event
  */
 record Chapter(
     int instance,
     List<ActionGroup> steps,
     List<Arrow> arrows,
-    List<Arrow> ownVotes,
     NavigableMap<Integer, Attempt> omitted) {
   /** The chapters of a whole run; at least one. */
   static List<Chapter> allOf(Timeline run) {
@@ -67,7 +64,6 @@ record Chapter(
               part.instance(),
               ActionGroup.join(messages.actions(), run),
               messages.drawn(),
-              messages.ownVotes(),
               omitted));
     }
     return chapters;
@@ -86,35 +82,15 @@ record Chapter(
             /* omitsFutileResends= */ true);
     phases.futileResends().forEach(resend -> omitted.put(resend.start(), resend));
     List<Arrow> messages = rounds.stream().flatMap(round -> round.messages().stream()).toList();
-    List<Action> actions = mergeNetworkChanges(phases.actions(), run);
-    return new Chapter(
-        part.instance(), ActionGroup.join(actions, run), messages, List.of(), omitted);
-  }
 
-  /** Consecutive changes of the network are one step. */
-  private static List<Action> mergeNetworkChanges(List<Action> actions, Timeline run) {
-    List<Action> merged = new ArrayList<>();
-    for (Action action : actions) {
-      Action last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
-      if (last != null
-          && ActiveFaults.concernsWholeNetwork(run.event(last.index()))
-          && ActiveFaults.concernsWholeNetwork(run.event(action.index()))) {
-        merged.set(
-            merged.size() - 1,
-            new Action(
-                action.kind(), action.index(), action.lane(), last.layer().and(action.layer())));
-      } else {
-        merged.add(action);
-      }
-    }
-    return merged;
+    return new Chapter(part.instance(), ActionGroup.join(phases.actions(), run), messages, omitted);
   }
 
   /** A chapter with only the messages of the given steps. */
   static Chapter ofSteps(List<ActionGroup> steps) {
     List<Arrow> arrows =
         steps.stream().flatMap(step -> step.layer().arrows().stream()).distinct().toList();
-    return new Chapter(/* instance= */ -1, steps, arrows, List.of(), new TreeMap<>());
+    return new Chapter(/* instance= */ -1, steps, arrows, new TreeMap<>());
   }
 
   /** The event of the step before the given one, which counts from 0; -1 if there is none. */

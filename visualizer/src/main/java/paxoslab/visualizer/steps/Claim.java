@@ -11,7 +11,7 @@ public record Claim(Kind kind, List<Vote> votes, List<Integer> events) {
   public enum Kind {
     /** Requests leave, and have had no effect yet. */
     SENT,
-    /** All requests to other peers are dropped. */
+    /** All requests to other peers are dropped or, after another claim, some by chance. */
     MISSED,
     GRANTED,
     REJECTED,

@@ -15,6 +15,7 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.wire.Brief;
 
@@ -48,17 +49,11 @@ record FaultCaptions(Timeline run) {
 
   /** Describes one change of the network, or the outcome of several. */
   String describeNetworkEvents(List<Integer> indexes) {
-    int last = indexes.get(indexes.size() - 1);
-    if (indexes.size() == 1) {
-      return describeNetworkEvent(last);
-    }
-    List<Cut> cuts = Cut.after(last, run);
-    return "The network changes %d times, and %s"
-        .formatted(indexes.size(), cuts.isEmpty() ? "heals" : "is now " + sides(cuts.get(0)));
-  }
-
-  String describeNetworkEvent(int index) {
-    if (run.event(index) instanceof TraceEvent.Note note) {
+    int index = indexes.get(indexes.size() - 1);
+    if (indexes.size() > 1) {
+      String now = Cut.after(index, run).stream().map(this::sides).findFirst().orElse("healed");
+      return "The network changes %d times, and is now %s".formatted(indexes.size(), now);
+    } else if (run.event(index) instanceof TraceEvent.Note note) {
       return FaultNote.shown(note, run::laneName);
     }
     List<Cut> before = Cut.after(index - 1, run);
@@ -93,10 +88,24 @@ record FaultCaptions(Timeline run) {
         .collect(Collectors.joining("; "));
   }
 
-  /**
-   * Counts the writes that a crash undoes, and names their files. It is empty for any other event.
-   */
-  String undoneWritesSuffix(int index) {
+  /** Says what an action's crashes erase. A file's name doesn't tell its instance. */
+  String crashSuffix(Action action, int instance) {
+    Acceptors acceptors = Acceptors.of(run);
+    List<Integer> erased =
+        without(
+            acceptors.learners(action.firstEvent() - 1, instance),
+            acceptors.learners(action.index(), instance));
+    String writes =
+        action.layer().points().stream()
+            .filter(index -> instance < 0 || !acceptors.manyInstances())
+            .map(this::undoneWritesSuffix)
+            .collect(Collectors.joining());
+    String loss = "; " + clause(erased, "loses", "lose") + " the learned value from memory";
+    return erased.isEmpty() ? writes : writes + loss;
+  }
+
+  /** Counts the writes that a crash undoes, and names their files; empty for any other event. */
+  private String undoneWritesSuffix(int index) {
     if (!(run.event(index) instanceof TraceEvent.Kill crash)) {
       return "";
     }
@@ -118,11 +127,7 @@ record FaultCaptions(Timeline run) {
             ? Phrases.joinWithAnd(List.copyOf(files))
             : files.size() + " files";
     int unsynced = ReconstructedDisks.of(run).unsyncedCount(index);
-    String writes =
-        run.laneName(crash.peer())
-            + "'s "
-            + unsynced
-            + (unsynced == 1 ? " unsynced write" : " unsynced writes");
+    String writes = run.laneName(crash.peer()) + "'s " + Phrases.count(unsynced, "unsynced write");
     return "; the crash undoes %s%s (%s)"
         .formatted(undone < unsynced ? undone + " of " : "", writes, names);
   }

@@ -62,7 +62,7 @@ final class GroupReplay {
     }
     addMoves(actions);
     return new Chapter(
-        /* instance= */ -1, ActionGroup.join(actions, run), messages.drawn(), List.of(), omitted);
+        /* instance= */ -1, ActionGroup.join(actions, run), messages.drawn(), omitted);
   }
 
   private NavigableMap<Integer, Attempt> repetitions(List<Round> rounds, List<Action> nodeActions) {

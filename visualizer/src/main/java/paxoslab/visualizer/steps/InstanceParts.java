@@ -1,6 +1,5 @@
 package paxoslab.visualizer.steps;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,12 +27,8 @@ final class InstanceParts {
   /** The highest instance that each kind of news about forgetting has covered so far. */
   private final Map<News, Integer> covered = new HashMap<>();
 
-  /** By lane and argument, the calls of done so far. */
-  private final Map<Integer, NavigableMap<Integer, Action>> doneCalls = new HashMap<>();
-
   private enum Stage {
     CALLED,
-    SENT,
     RECEIVED,
     FORGOTTEN
   }
@@ -98,15 +93,10 @@ final class InstanceParts {
   private void addDoneMessages(Collection<Round> rounds) {
     Map<Arrow, Round> deliveries = new TreeMap<>(Comparator.comparingInt(Arrow::end));
     for (Round round : rounds) {
-      int done = run.matter().instance(round.start());
-      nearest(done).add(round);
+      nearest(run.matter().instance(round.start())).add(round);
       for (Arrow message : round.messages()) {
-        if (message.kind() == Arrow.Kind.REQUEST) {
-          newlyCovered(new News(Stage.SENT, message.from(), message.to()), done)
-              .forEach(part -> part.add(round));
-          if (message.isHeard()) {
-            deliveries.put(message, round);
-          }
+        if (message.kind() == Arrow.Kind.REQUEST && message.isHeard()) {
+          deliveries.put(message, round);
         }
       }
     }
@@ -131,21 +121,9 @@ final class InstanceParts {
     } else {
       return false;
     }
-    List<Part> affected =
-        new ArrayList<>(newlyCovered(new News(stage, action.lane(), action.lane()), highest));
-    affected.add(nearest(highest));
-    affected.forEach(part -> part.add(action));
-    if (stage == Stage.CALLED) {
-      doneCalls.computeIfAbsent(action.lane(), any -> new TreeMap<>()).putIfAbsent(highest, action);
-    } else {
-      // Without the calls that allow it, min() would seem to rise too far.
-      for (NavigableMap<Integer, Action> calls : doneCalls.values()) {
-        Map.Entry<Integer, Action> call = calls.ceilingEntry(highest);
-        if (call != null) {
-          affected.forEach(part -> part.add(call.getValue()));
-        }
-      }
-    }
+    newlyCovered(new News(stage, action.lane(), action.lane()), highest)
+        .forEach(part -> part.add(action));
+    nearest(highest).add(action);
     return true;
   }
 

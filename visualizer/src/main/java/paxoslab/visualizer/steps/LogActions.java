@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import paxoslab.trace.TraceEvent;
-import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Timeline;
@@ -18,7 +17,6 @@ import paxoslab.visualizer.playback.Timeline;
  */
 final class LogActions {
   private static final long SLOW_MICROS = 200_000;
-  private static final int MAX_LISTED_PROPOSALS = 3;
 
   private final Timeline run;
 
@@ -93,30 +91,29 @@ final class LogActions {
             .filter(diagram.current().points()::contains)
             .toList();
     String server = run.laneName(action.lane());
-    String value = label(action.index());
+    String value = new StepCaptions(run).formatValue(run.matter().value(action.index()));
     if (spansInstances(action, run)) {
       return "%s catches up, from instance %d to %d"
           .formatted(server, run.matter().instance(points.get(0)), action.instance(run));
     } else if (starts.isEmpty()) {
       return server + " learns that " + value + " was chosen";
     }
-    List<Integer> lanes = starts.stream().map(run::lane).toList();
     Object chosen = run.matter().value(action.index());
-    if (starts.stream().allMatch(start -> Objects.equals(run.matter().value(start), chosen))) {
-      return "%s propose%s %s, and it is chosen"
-          .formatted(StepCaptions.listNames(lanes, run), starts.size() == 1 ? "s" : "", value);
+    List<Integer> winners = new ArrayList<>();
+    List<Integer> losers = new ArrayList<>();
+    for (int start : starts) {
+      (Objects.equals(run.matter().value(start), chosen) ? winners : losers).add(run.lane(start));
     }
-    String proposals =
-        starts.size() > MAX_LISTED_PROPOSALS
-            ? StepCaptions.listNames(lanes, run) + " propose"
-            : Phrases.joinWithAnd(
-                starts.stream()
-                    .map(start -> run.laneName(run.lane(start)) + " proposes " + label(start))
-                    .toList());
-    return proposals + "; " + value + " is chosen";
-  }
-
-  private String label(int index) {
-    return new StepCaptions(run).formatValue(run.matter().value(index));
+    String names = StepCaptions.listNames(winners, run);
+    if (losers.isEmpty()) {
+      return "%s propose%s %s, and it is chosen"
+          .formatted(names, winners.size() == 1 ? "s" : "", value);
+    }
+    return "%s, proposed %s, is chosen over the proposal%s of %s"
+        .formatted(
+            value,
+            winners.isEmpty() ? "earlier" : "by " + names,
+            losers.size() == 1 ? "" : "s",
+            StepCaptions.listNames(losers, run));
   }
 }

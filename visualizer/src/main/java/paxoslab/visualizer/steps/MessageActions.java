@@ -36,7 +36,6 @@ final class MessageActions {
   private final List<Action> actions = new ArrayList<>();
   private final List<Action> minorActions = new ArrayList<>();
   private final List<Arrow> drawn = new ArrayList<>();
-  private final List<Arrow> ownVotes = new ArrayList<>();
 
   /** By lane, the events at which a node sends a message or changes its state. */
   private final Map<Integer, NavigableSet<Integer>> activity = new HashMap<>();
@@ -78,11 +77,6 @@ final class MessageActions {
     return drawn;
   }
 
-  /** The messages of peers to themselves for which a drawn broadcast stands. */
-  List<Arrow> ownVotes() {
-    return ownVotes;
-  }
-
   static boolean isLate(Arrow arrow, Timeline run) {
     return arrow.end() >= 0 && run.time(arrow.end()) - run.time(arrow.start()) >= LATE_MICROS;
   }
@@ -96,12 +90,6 @@ final class MessageActions {
     List<Arrow> messages = new ArrayList<>(round.messages());
     if (isOwnVoteImplied(round)) {
       messages.removeIf(Arrow::loopback);
-      round.messages().stream()
-          .filter(
-              message ->
-                  message.loopback()
-                      && (message.phase() == Phase.PREPARE || message.phase() == Phase.ACCEPT))
-          .forEach(ownVotes::add);
     }
     drawn.addAll(messages);
     List<Arrow> requests = new ArrayList<>();
@@ -207,15 +195,10 @@ final class MessageActions {
         steps.add(minor.index());
       }
     }
-    // Without a later step, the state table would never show a final write or own vote.
+    // Without a later step, the state table would never show a final write.
     int lastChange = ServerTable.of(run).changes().length() - 1;
     if (lastChange >= 0 && steps.ceiling(lastChange) == null) {
       actions.add(Action.at(Action.Kind.EVENT, lastChange, run));
-    }
-    for (Arrow vote : ownVotes) {
-      if (vote.kind() == Arrow.Kind.REPLY && vote.start() > steps.last()) {
-        actions.add(action(Action.Kind.REPLY_SENT, vote.start(), vote.from(), List.of(vote)));
-      }
     }
   }
 

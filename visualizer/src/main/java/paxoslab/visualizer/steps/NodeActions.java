@@ -30,6 +30,10 @@ final class NodeActions {
     for (int i = 0; i < run.size(); i++) {
       if (i == 0 && run.event(i) instanceof TraceEvent.Partition) {
         continue; // The first caption describes an initial partition.
+      } else if (run.isPaxosAlone()
+          && run.event(i) instanceof TraceEvent.Heal
+          && !run.faultsAfter(i - 1).hasNetworkFault()) {
+        continue; // It changes nothing.
       } else if (isFault(run.event(i)) || run.event(i) instanceof TraceEvent.Note) {
         actions.add(Action.at(Action.Kind.FAULT, i, run));
       } else if (nodes.isChange(i)) {

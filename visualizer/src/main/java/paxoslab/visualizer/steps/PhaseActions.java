@@ -333,7 +333,8 @@ final class PhaseActions {
       }
     }
     if (!exchange.phase().isVoting()) {
-      return exchange.phase() == Phase.DECIDE && !due.subSet(first, later).isEmpty();
+      return !isPrompt(first, later)
+          || (exchange.phase() == Phase.DECIDE && !due.subSet(first, later).isEmpty());
     }
     int nextBallot = proposers.nextBallot(exchange.start());
     if ((first < nextBallot && nextBallot < later)
@@ -379,7 +380,9 @@ final class PhaseActions {
     if (vote != null) {
       boolean isLate = !isPrompt(bursts.get(bursts.size() - 1).last, event);
       return !vote.isCopy()
-          && (vote.granted() ? isOpen || isLate : isLate && vote.phase() == Phase.ACCEPT);
+          && (vote.granted()
+              ? isOpen || isLate
+              : (isLate && vote.phase() == Phase.ACCEPT) || votes.trailsItsAccept(vote));
     } else if (!Messages.isYes(run.carries(run.sent(event)))) {
       return false;
     } else if (run.event(event) instanceof TraceEvent.Drop drop) {

@@ -64,11 +64,12 @@ final class PhaseCaptions {
     return switch (claim.kind()) {
       case SENT -> sender + " sends " + ReplyCaptions.quotedLabel(action.firstArrow(), run);
       case MISSED ->
-          "%s's %s doesn't reach %s"
+          (isFirst ? "%s's %s doesn't reach %s" : "the network also loses %s's %s to %s")
               .formatted(sender, name, names(arrows(claim).stream().map(Arrow::to).toList()));
       case GRANTED -> grant(claim, voters) + delay(claim);
       case REJECTED ->
-          subject(voters, "reject") + (isFirst ? " " + owner(voters) + name + delay(claim) : " it");
+          subject(voters, "reject")
+              + (isFirst ? " " + owner(voters) + name + reason(claim) : " it");
       case REPEATED ->
           subject(voters, "get") + " " + owner(voters) + name + " again" + delay(claim);
       case COUNTED ->
@@ -100,6 +101,12 @@ final class PhaseCaptions {
     return action.layer().arrows().stream()
         .filter(message -> claim.events().contains(message.end()))
         .toList();
+  }
+
+  private String reason(Claim rejections) {
+    return rejections.votes().stream().allMatch(votes::trailsItsAccept)
+        ? ", which accept %d has overtaken".formatted(ballot)
+        : delay(rejections);
   }
 
   /** Says how long a single straggler's request took. */

@@ -14,6 +14,7 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Proposers;
@@ -157,6 +158,10 @@ final class PhaseClaims {
     boolean beginsWithCount = counts && since < 0 && exchange.phase() == Phase.PREPARE;
     if (beginsWithCount) {
       claims.add(count);
+      if (!Cut.after(end, run).isEmpty()) {
+        // A viewer would blame the partition for these too.
+        add(Kind.MISSED, List.of(), ends(requests().filter(this::isLostByChance)));
+      }
     } else {
       boolean fails = counts && since < 0 && grants.size() < proposers.needed(exchange.start());
       add(fails ? Kind.MINORITY : Kind.GRANTED, granted, List.of());
@@ -200,6 +205,11 @@ final class PhaseClaims {
           replies.stream().filter(reply -> whyDropped(reply.end(), run) == why).toList();
       add(Kind.DROPPED, grantsIn(alike.stream()), ends(alike.stream()));
     }
+  }
+
+  private boolean isLostByChance(Arrow request) {
+    return request.isLost()
+        && ((TraceEvent.Drop) run.event(request.end())).why() == TraceEvent.Why.LOSS;
   }
 
   /** A partition loses a message like any other loss. */

@@ -81,17 +81,18 @@ record StepCaptions(Timeline run) {
    */
   String caption(ActionGroup step, int previousIndex, Content.Stepwise diagram) {
     StringBuilder text = new StringBuilder(joinClauses(step, diagram));
+    int followed =
+        run.isPaxosAlone() && diagram instanceof Content.Replay ? diagram.instance() : -1;
     for (Action action : step.actions()) {
       if (action.kind() == Action.Kind.REQUESTS) {
         text.append(lossSuffix(action));
       }
       text.append(undecidedSuffix(action, diagram.instance()));
-      action
-          .layer()
-          .points()
-          .forEach(index -> text.append(new FaultCaptions(run).undoneWritesSuffix(index)));
+      if (run.event(action.index()) instanceof TraceEvent.Kill) {
+        text.append(new FaultCaptions(run).crashSuffix(action, followed));
+      }
     }
-    text.append(raceSuffix(step));
+    text.append(raceSuffix(step)).append(unansweredSuffix(step.index(), followed));
     List<String> prefixes = new ArrayList<>();
     int instance =
         diagram instanceof Content.Replay ? diagram.instance() : step.subjectInstance(run);
@@ -143,6 +144,21 @@ record StepCaptions(Timeline run) {
       }
     }
     return "";
+  }
+
+  /** Says why nothing is chosen yet, although the lanes show a majority of acceptances. */
+  private String unansweredSuffix(int index, int instance) {
+    Votes votes = Votes.of(run);
+    boolean hasMajority =
+        votes.inInstance(instance).stream()
+            .filter(vote -> vote.isAcceptance() && vote.kind() == Vote.Kind.REPLIED)
+            .filter(vote -> votes.castAt(vote) <= index)
+            .collect(Collectors.groupingBy(Vote::ballot))
+            .values()
+            .stream()
+            .anyMatch(ballot -> ballot.size() >= votes.quorum());
+    boolean isOpen = votes.choices(instance).floorKey(index) == null;
+    return hasMajority && isOpen ? "; some acceptances aren't confirmed yet" : "";
   }
 
   private static String requestName(Vote vote) {
@@ -450,7 +466,7 @@ record StepCaptions(Timeline run) {
               + (instance < ForgettingTracker.of(run).min(first, run.lane(first))
                   ? " in a forgotten instance"
                   : "");
-      case REPEATED -> (singular ? "gets" : "get") + " a repeated start";
+      case REPEATED -> (singular ? "is" : "are") + " asked again, which starts no second proposer";
       case ALREADY_LEARNED ->
           singular
               ? "is asked to propose, but has already learned the value"

@@ -31,8 +31,8 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * Divides the steps of a {@link Chapter} into pages that each fit a screen. A page covers the
  * events from the previous page's last step to its own, and draws every message that leaves or ends
  * there. Earlier messages come from the left edge, including those that an action on the page
- * waited for. A page is laid out as a whole, so each of its steps only adds to the diagram and
- * nothing moves.
+ * waited for, except a store's requests. A page is laid out as a whole, so each of its steps only
+ * adds to the diagram and nothing moves.
  */
 final class StepPages implements Pages {
   /** Enough for both phases of a ballot and its decision. */
@@ -57,7 +57,7 @@ final class StepPages implements Pages {
   /** The chapter's messages, by the indexes of both their ends. */
   private final NavigableMap<Integer, List<Arrow>> arrowsByEvent = new TreeMap<>();
 
-  /** Own votes and omitted retries, by the event at which they may raise a promise. */
+  /** Omitted retries, by the event at which they may raise a promise. */
   private final NavigableMap<Integer, Implied> impliedByEvent = new TreeMap<>();
 
   /** The numbers of the steps that begin a page. */
@@ -66,7 +66,7 @@ final class StepPages implements Pages {
   private final Memo<Integer, Layer> pages = new Memo<>();
   private final Memo<List<Object>, Axis> axes = new Memo<>();
 
-  /** A message that is drawn only if the broadcast or gap for it lies on an earlier page. */
+  /** A message that is drawn only if the gap for it lies on an earlier page. */
   private record Implied(int markedAt, Arrow message) {}
 
   StepPages(Timeline run, Chapter chapter) {
@@ -93,11 +93,9 @@ final class StepPages implements Pages {
         }
       }
     }
-    for (Arrow vote : chapter.ownVotes()) {
-      if (vote.kind() == Arrow.Kind.REQUEST && vote.isHeard()) {
-        impliedByEvent.put(vote.end(), new Implied(run.firstOfStep(vote.start()), vote));
-      }
-    }
+
+    // A store's old requests would stretch a page over a time whose other events it lacks.
+    awaitable.removeIf(message -> run.isPaxos() && message.kind() == Arrow.Kind.REQUEST);
     this.awaited = new AwaitedMessages(run, awaitable);
     pageStarts.set(0);
   }
@@ -168,6 +166,7 @@ final class StepPages implements Pages {
         arrows.add(implied.message);
       }
     }
+
     points.forEach(point -> arrows.addAll(awaited.at(point)));
     for (Arrow arrow : List.copyOf(arrows)) {
       if (arrow.start() > before) {

@@ -16,6 +16,7 @@ import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
@@ -64,6 +65,14 @@ final class ClaimAudit {
               label ->
                   label.text().matches("(adopts|prepare|accept|choose|start|done|.*ha(s|ve)) .*"))
           .forEach(this::checkLabel);
+    }
+    for (int index : diagram.current().points()) {
+      require(
+          !passes
+              || !(run.event(index) instanceof TraceEvent.Call)
+              || run.time(now) - run.time(index) < Pause.MIN_MICROS,
+          "was called at another moment",
+          run.lane(now));
     }
     if (passes) {
       run.peerLanes().stream().filter(lane -> !isForgotten(lane)).forEach(this::checkLane);

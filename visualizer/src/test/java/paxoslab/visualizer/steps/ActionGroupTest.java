@@ -40,6 +40,15 @@ class ActionGroupTest {
   }
 
   @Test
+  void callsAtDifferentMomentsHaveTheirOwnStepsAndAHealThatChangesNothingHasNone() {
+    int start = run.start(0, 0, "x");
+    run.heal();
+    int first = run.done(0, 0);
+    int second = run.after(220_000).done(1, 0);
+    assertThat(steps()).containsExactly(List.of(start), List.of(first), List.of(second));
+  }
+
+  @Test
   void pollsGetNoStepButEveryProposalDoes() {
     run.pending(0, 0, NONE);
     run.number(0, "min", 0);

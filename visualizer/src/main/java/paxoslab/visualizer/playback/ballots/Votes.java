@@ -142,6 +142,13 @@ public final class Votes {
         .reduce((earlier, later) -> later);
   }
 
+  /** True for a prepare whose acceptor has already accepted in the same ballot. */
+  public boolean trailsItsAccept(Vote vote) {
+    return vote.phase() == Phase.PREPARE
+        && grantsInForce(vote.instance(), vote.acceptor(), vote.place()).stream()
+            .anyMatch(grant -> grant.isAcceptance() && grant.ballot() == vote.ballot());
+  }
+
   /** An acceptor's latest acceptance up to an event, and its latest promise since, if any. */
   public List<Vote> grantsInForce(int instance, int lane, int last) {
     Map.Entry<Integer, List<Vote>> state =
