@@ -62,12 +62,14 @@ public final class TraceWriter implements TraceSink {
    */
   public static boolean writeWithin(Path file, Trace trace, long mostBytes) throws IOException {
     long limit = Math.min(mostBytes, MOST_BYTES);
-    if (!isCompressed(file)
-        && mayFit(trace, UNMEASURED_BYTES)
-        && writeIfShort(file, trace, Math.min(limit, UNMEASURED_BYTES))) {
+    boolean isTried = !isCompressed(file) && mayFit(trace, UNMEASURED_BYTES);
+    if (isTried && writeIfShort(file, trace, Math.min(limit, UNMEASURED_BYTES))) {
       return true;
     }
-    Optional<Trace> stored = TruncatedTrace.shortenToFit(trace, limit, it -> fits(file, it, limit));
+    boolean isTooLong = isTried && limit <= UNMEASURED_BYTES;
+    Optional<Trace> stored =
+        TruncatedTrace.shortenToFit(
+            trace, limit, it -> !(isTooLong && it == trace) && fits(file, it, limit));
     if (stored.isPresent()) {
       write(file, sink -> sink.accept(stored.get()));
     }

@@ -262,8 +262,8 @@ final class BallotArrows extends DiagramPainter {
     int ink = theme.words(palette.arrowInk(request));
     if (request.copy()) {
       labels.at(
-          route(request).along(0.6),
-          sketch.px(4),
+          route(request).end(),
+          sketch.px(VoteBox.HEIGHT / 2),
           LabelSide.AFTER,
           "duplicate",
           plainFont(14),

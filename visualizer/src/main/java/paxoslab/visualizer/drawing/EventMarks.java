@@ -115,7 +115,7 @@ final class EventMarks extends DiagramPainter {
     if (!barred && (e instanceof TraceEvent.Call || completes)) {
       Box box = Box.around(at, sketch.px(12), sketch.px(12));
       sketch.box(box, 2, text);
-      if (e instanceof TraceEvent.Call call && !call.isStores()) {
+      if (e instanceof TraceEvent.Call call && !call.isStores() && !plan.hasDisc(i)) {
         legend.sign(
             call.op(),
             (page, centre) ->

@@ -365,9 +365,10 @@ final class WhatIfArrows extends DiagramPainter {
             lane,
             numbered || protocol.drawsVoteBoxes() ? DiagramSizes.DISC_RADIUS : HEAD_GAP);
     Polyline line = lineToLabel(arrow, drawArrow(arrow, from, tip, lineWidth(arrow), SOLID));
+    boolean isChosenDuplicate = arrow.copy() && isDecidedByUser(arrow);
     if (isDelayedByUser(arrow) && !isChosen(arrow)) {
       arrowLabels.labelDelayed(arrow, line);
-    } else {
+    } else if (!isChosenDuplicate) {
       arrowLabels.labelArrow(arrow, line);
     }
     if (waits.containsKey(arrow) && isChosen(arrow) && arrow.isDelayed(timeline)) {
@@ -376,7 +377,6 @@ final class WhatIfArrows extends DiagramPainter {
         arrowLabels.labelFate(from, LabelSide.AFTER, "1 s late");
       }
     }
-    boolean isChosenDuplicate = arrow.copy() && isChosen(arrow);
     if ((isChosenDuplicate || arrow.outcome() != Arrow.Outcome.DELIVERED)
         && !numbered
         && !timeline.isClient(arrow.to())) {

@@ -98,12 +98,7 @@ public final class Timeline {
     if (failure != null && index == indexOf(failure)) {
       return trace.scenarioOf(failure);
     }
-    if (index < 0 || index >= size()) {
-      return Optional.empty();
-    }
-    // A straggler has nothing to do with the scenario during which it arrives.
-    int request = isPaxosAlone() ? matter().requestIndex(index) : -1;
-    return trace.scenarioAt(event(request < 0 ? index : request).id());
+    return index >= 0 && index < size() ? trace.scenarioAt(event(index).id()) : Optional.empty();
   }
 
   public @Nullable Notes notes() {

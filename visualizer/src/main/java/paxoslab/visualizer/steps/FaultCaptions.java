@@ -30,7 +30,7 @@ record FaultCaptions(Timeline run) {
     for (InjectedFault fault : run.faultsAfter(index).all()) {
       long since = fault.start().t();
       String time = since == 0 ? "the start" : VirtualTime.formatPrecise(since);
-      faults.add(describe(fault) + (since < run.time(index) ? " (since " + time + ")" : ""));
+      faults.add(describe(fault) + (since < run.time(index) ? " since " + time : ""));
     }
     return faults;
   }

@@ -31,8 +31,8 @@ final class NodeActions {
       if (i == 0 && run.event(i) instanceof TraceEvent.Partition) {
         continue; // The first caption describes an initial partition.
       } else if (run.isPaxosAlone()
-          && run.event(i) instanceof TraceEvent.Heal
-          && !run.faultsAfter(i - 1).hasNetworkFault()) {
+          && ActiveFaults.concernsWholeNetwork(run.event(i))
+          && run.faultsAfter(i - 1).all().equals(run.faultsAfter(i).all())) {
         continue; // It changes nothing.
       } else if (isFault(run.event(i)) || run.event(i) instanceof TraceEvent.Note) {
         actions.add(Action.at(Action.Kind.FAULT, i, run));

@@ -15,6 +15,8 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.ReplyCounts;
 import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 
@@ -58,11 +60,34 @@ record ReplyCaptions(Timeline run) {
   private String describeDropped(Arrow reply, TraceEvent.Drop drop) {
     String fate =
         switch (drop.why()) {
-          case LOSS, PARTITION -> "%s's reply to %s is lost";
-          case LATE -> "%s's reply arrives after %s has stopped waiting";
-          case DEAD -> "%s's reply arrives after %s has crashed";
+          case LOSS, PARTITION -> "is lost";
+          case LATE -> "arrives after the request's timeout";
+          case DEAD -> "arrives after " + receiverName(reply, run) + " has crashed";
         };
-    return fate.formatted(senderName(reply, run), receiverName(reply, run));
+    // A server may answer several retries of one operation at once.
+    Arrow request = request(reply);
+    String asked =
+        Operations.of(run)
+            .at(request.start())
+            .filter(operation -> operation.client() == request.from())
+            .map(
+                operation ->
+                    "'s %s (request %d)"
+                        .formatted(operation.op(), requestNumber(request, operation)))
+            .orElse("");
+    return "%s's reply to %s%s %s"
+        .formatted(senderName(reply, run), receiverName(reply, run), asked, fate);
+  }
+
+  /** Counts a client's requests for an operation, up to this one. A broadcast counts once. */
+  long requestNumber(Arrow request, TimelineOperation operation) {
+    return Operations.of(run).messages(operation).stream()
+        .filter(
+            sent ->
+                sent.from() == request.from() && !sent.copy() && sent.start() <= request.start())
+        .map(sent -> run.time(sent.start()))
+        .distinct()
+        .count();
   }
 
   private Clause clause(Arrow arrow) {

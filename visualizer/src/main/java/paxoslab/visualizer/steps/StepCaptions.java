@@ -296,9 +296,9 @@ record StepCaptions(Timeline run) {
     TimelineOperation operation = Operations.of(run).at(first.start()).orElse(null);
     if (operation != null && operation.client() == first.from()) {
       String text = operation.text(Wording.LABEL_VALUE);
-      long earlierRequests = countRequestsBefore(first, operation);
-      if (earlierRequests > 0) {
-        return "retries %s at %s (request %d)".formatted(text, receivers, earlierRequests + 1);
+      long number = new ReplyCaptions(run).requestNumber(first, operation);
+      if (number > 1) {
+        return "retries %s at %s (request %d)".formatted(text, receivers, number);
       }
       boolean stepBeginsWithCall = operation.call() == step.actions().get(0).index();
       return "sends %s to %s".formatted(stepBeginsWithCall ? "it" : text, receivers);
@@ -312,20 +312,13 @@ record StepCaptions(Timeline run) {
             receivers);
   }
 
-  private long countRequestsBefore(Arrow request, TimelineOperation operation) {
-    return Operations.of(run).messages(operation).stream()
-        .filter(
-            sent -> sent.from() == request.from() && !sent.copy() && sent.start() < request.start())
-        .count();
-  }
-
   private String describeReceivers(List<Arrow> requests) {
     Arrow first = requests.get(0);
     List<Integer> receivers = requests.stream().map(Arrow::to).distinct().toList();
     if (receivers.size() > 1
         && run.peerLanes().stream()
             .allMatch(lane -> lane == first.from() || receivers.contains(lane))) {
-      return "all";
+      return run.isClient(first.from()) ? "all servers" : "all";
     }
     return (receivers.equals(List.of(first.from()))
             ? "itself"
@@ -457,16 +450,16 @@ record StepCaptions(Timeline run) {
         starts.stream().map(start -> formatValue(run.matter().value(start))).distinct().toList();
     return switch (kind) {
       case FIRST ->
-          (!singular
-                  ? "are asked to propose "
-                  : run.isPaxosAlone() ? "is asked to propose " : "proposes ")
+          (run.isPaxosAlone()
+                  ? (singular ? "is" : "are") + " asked to propose "
+                  : singular ? "proposes " : "propose ")
               + (values.size() <= MAX_LISTED_VALUES
                   ? Phrases.joinWithAnd(values)
                   : values.size() + " values")
               + (instance < ForgettingTracker.of(run).min(first, run.lane(first))
                   ? " in a forgotten instance"
                   : "");
-      case REPEATED -> (singular ? "is" : "are") + " asked again, which starts no second proposer";
+      case REPEATED -> (singular ? "is" : "are") + " asked again, before learning a value";
       case ALREADY_LEARNED ->
           singular
               ? "is asked to propose, but has already learned the value"

@@ -47,6 +47,7 @@ class DeskTest {
           Toolkit.layout(pane);
           pane.player.setDetail(Detail.EVENTS);
           pane.player.goTo(1_000);
+          pane.screens.desk.diagram.zoom(1);
           double before = layout(pane).x(1_000);
           Toolkit.mouse(pane.screens.desk.diagram, MouseEvent.MOUSE_PRESSED, 700, 100);
           Toolkit.mouse(pane.screens.desk.diagram, MouseEvent.MOUSE_DRAGGED, 500, 100);

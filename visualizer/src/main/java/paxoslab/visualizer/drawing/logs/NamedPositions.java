@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -36,7 +37,11 @@ public final class NamedPositions {
       positions.addAll(ofEvents(run, index, step.current().events().stream().boxed().toList()));
     }
     if (violation != null) {
-      List<Integer> proof = List.copyOf(Evidence.of(violation, run).numbers().keySet());
+      List<Integer> proof = new ArrayList<>(Evidence.of(violation, run).numbers().keySet());
+      violation.evidence().stream()
+          .map(run::indexOf)
+          .filter(event -> event >= 0 && run.event(event) instanceof TraceEvent.Result)
+          .forEach(proof::add);
       List<Integer> ofProof = new ArrayList<>(ofEvents(run, run.indexOf(violation), proof));
       ofViolation(run, index, violation).ifPresent(position -> ofProof.add(0, position));
       positions.addAll(Math.min(positions.size(), MAX_BEFORE_PROOF), ofProof);

@@ -9,8 +9,8 @@ import paxoslab.wire.Value;
 
 /**
  * Labels a Paxos value. A value that encodes a client's operation is shown as that operation, such
- * as {@code c0's put(k, "a")}, or {@code c0 k = a} if room is short. A batch of three adds {@code
- * +2}.
+ * as {@code c0's put(k, "a")}, or {@code c0 k = a} if room is short. A batch is named by its first
+ * operation and its size.
  */
 public final class ValueLabel {
   /**
@@ -37,13 +37,14 @@ public final class ValueLabel {
     }
     TimelineOperation first = operations.get(0).asProposedIn(value);
     String client = timeline.laneName(first.client());
-    String batchSuffix = operations.size() == 1 ? "" : " +" + (operations.size() - 1);
+    int others = operations.size() - 1;
     if (!first.label().isEmpty() || limit < LONG_FORM_OVERHEAD) {
-      return client + " " + brief(first) + batchSuffix;
+      return client + " " + brief(first) + (others == 0 ? "" : " +" + others);
     }
     String text = first.text(Math.max(MIN_ARGUMENT_LENGTH, limit - LONG_FORM_OVERHEAD));
     boolean isAsRequested = first.equals(operations.get(0).operation());
-    return (isAsRequested ? client + "'s " + text : text + " for " + client) + batchSuffix;
+    return (isAsRequested ? client + "'s " + text : text + " for " + client)
+        + (others == 0 ? "" : " in a batch of " + operations.size());
   }
 
   /** An operation as in a log's cell: {@code get k}, {@code k = a} or {@code k += a}. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -60,18 +61,12 @@ class StepPlaybackTest {
               .filter(text -> text.matches("\\d+ in #\\d+"))
               .toList();
       DiagramLayout layout = diagram.layOut(FRAME, step.shown(), step.diagram());
-      List<String> inTable =
-          layout.drawing().marks(Mark.Words.class).stream()
-              .filter(words -> words.left().x() < layout.left() && words.text().matches("\\d+"))
-              .map(words -> words.text() + suffix)
-              .toList();
-      if (inTable.isEmpty()) {
-        // A first page has boxes instead of a table.
+      for (String promise : onRing) {
         assertThat(layout.drawing().marks(Mark.Words.class))
-            .map(words -> words.text() + suffix)
-            .containsAll(onRing);
-      } else {
-        assertThat(inTable).as(step.text().sentence()).containsExactlyInAnyOrderElementsOf(onRing);
+            .filteredOn(box -> box.left().x() > layout.left())
+            .filteredOn(box -> promise.equals(box.text() + suffix))
+            .as(step.text().sentence())
+            .hasSizeGreaterThanOrEqualTo(Collections.frequency(onRing, promise));
       }
       compared.addAll(onRing);
     }

@@ -87,7 +87,7 @@ class OperationsTest {
     Timeline timeline = new Timeline(b.build());
 
     assertThat(ValueLabel.format(value, 40, timeline)).contains("put(k, \"ab\")");
-    assertThat(ValueLabel.format(value, 12, timeline)).contains("\"ab\"");
+    assertThat(ValueLabel.format(value, 12, timeline)).isEqualTo("c0 k = ab");
     assertThat(Cell.textOf(value, timeline)).isEqualTo("k = ab");
   }
 
