@@ -59,6 +59,7 @@ final class LogActions {
         List<Integer> points = List.of(index);
         if (catchUp != null
             && catchUp.lane() == action.lane()
+            && catchUp.instance(run) == instance - 1
             && catchUp.equals(actions.get(actions.size() - 1))) {
           actions.remove(actions.size() - 1);
           points = List.of(catchUp.layer().points().get(0), index);
@@ -77,7 +78,7 @@ final class LogActions {
     return run.time(later) - run.time(earlier) >= SLOW_MICROS;
   }
 
-  /** True for an action in which a server catches up on several instances. */
+  /** True for an action in which a server catches up on consecutive instances. */
   static boolean spansInstances(Action action, Timeline run) {
     return action.kind() == Action.Kind.INSTANCE
         && run.matter().instance(action.layer().points().get(0)) != action.instance(run);

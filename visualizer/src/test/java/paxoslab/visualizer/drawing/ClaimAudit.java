@@ -286,6 +286,14 @@ final class ClaimAudit {
               && !Protocol.of(run).logCell(run.firstOfStep(now) - 1, lane, instance).decided(),
           "doesn't learn at this moment in the log",
           lane);
+      int first = run.matter().instance(points.get(0));
+      require(
+          first <= instance
+              && IntStream.rangeClosed(first, instance)
+                  .mapToObj(named -> Protocol.of(run).logCell(now, lane, named))
+                  .allMatch(cell -> cell.decided() || cell.equals(NodeState.Cell.FORGOTTEN)),
+          "hasn't caught up from instance " + first,
+          lane);
       List<Integer> proposers =
           points.stream()
               .filter(index -> run.event(index) instanceof TraceEvent.Call)

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,20 @@ class CorrectPeersReplayTest {
   @ParameterizedTest
   @ValueSource(strings = {"abovemax", "askall", "batching", "eachhandler", "patient"})
   void soDoesEverySlideOfACorrectStore(String style, @TempDir Path sources) throws IOException {
+    Solution solution = store(style, sources);
+    randomRuns(style, solution, List.of("M08", "N06", "N12"))
+        .flatMap(run -> Stream.of(run, run.unfolded()))
+        .forEach(CorrectPeersReplayTest::check);
+  }
+
+  @Test
+  void aServerThatLearnsOutOfOrderCatchesUpOnlyOnWhatItHasLearned(@TempDir Path sources)
+      throws IOException {
+    Timeline run = new Timeline(Runs.of("N12", store("abovemax", sources), 30977));
+    check(run, IntStream.range(55, 75));
+  }
+
+  private static Solution store(String style, Path sources) throws IOException {
     // A style may have only a server or only a client.
     for (String folder : List.of("peers/callbacks", "stores/batching", "stores/" + style)) {
       try (Stream<Path> files = Files.list(STYLES.resolve(folder))) {
@@ -88,10 +103,7 @@ class CorrectPeersReplayTest {
         }
       }
     }
-    Solution solution = SolutionFinder.find(sources.toString(), ROOT);
-    randomRuns(style, solution, List.of("M08", "N06", "N12"))
-        .flatMap(run -> Stream.of(run, run.unfolded()))
-        .forEach(CorrectPeersReplayTest::check);
+    return SolutionFinder.find(sources.toString(), ROOT);
   }
 
   private static Stream<Timeline> randomRuns(String style, Solution solution, List<String> tests) {
@@ -105,11 +117,17 @@ class CorrectPeersReplayTest {
 
   /** Reads the slides at even distances. */
   private static void check(Timeline run) {
+    int size = Steps.all(run, RunSources.NONE).size();
+    check(
+        run, IntStream.iterate(1, number -> number < size, number -> number + 1 + size / SCREENS));
+  }
+
+  private static void check(Timeline run, IntStream numbers) {
     Steps steps = Steps.all(run, RunSources.NONE);
     Diagram diagram = new Diagram(run, ImagePainter.measure());
     assertThat(run.trace().failure()).isEmpty();
     assertThat(steps.size()).isGreaterThan(1);
-    for (int number = 1; number < steps.size(); number += 1 + steps.size() / SCREENS) {
+    for (int number : numbers.toArray()) {
       Step step = steps.get(number);
       if (step.text().violation() != null) {
         break; // A correct solution may get a warning, which follows the replay.
