@@ -131,7 +131,7 @@ final class LaneLogs extends DiagramPainter {
             switch (symbol) {
               case TENTATIVE -> "outlined cell: " + terms.tentativeLabel();
               case DECIDED -> "filled cell: " + terms.finalLabel();
-              case FORGOTTEN -> "grey entry: forgotten, below min()";
+              case FORGOTTEN -> "grey entry: forgotten after done()";
               case BARE_EPOCH -> "number: " + terms.epochName();
             });
       }

@@ -121,7 +121,9 @@ final class StateColumns extends DiagramPainter {
       showsUnknown |= logs.showsUnknown(lane);
     }
     if (showsUnknown) {
-      addToLegend(StateTable.UNKNOWN + (columnCount == 0 ? ": maybe on disk" : ": unknown"));
+      addToLegend(
+          StateTable.UNKNOWN
+              + (columnCount == 0 ? ": vote not sent since the crash" : ": unknown"));
     }
   }
 

@@ -118,15 +118,17 @@ final class StepMarks extends DiagramPainter {
             .toList();
     long later =
         departures.stream().filter(column -> column > timeline.column(arrow.start())).count();
-    return MIN_EDGE_DISTANCE + EDGE_SPREAD * later / Math.max(1, departures.size());
+    // A crashed node's lane begins with a word.
+    double nearest = Math.max(MIN_EDGE_DISTANCE, sketch.px(8) / view.laneHeight());
+    return nearest + EDGE_SPREAD * later / Math.max(1, departures.size());
   }
 
   /** Draws a message as far as it has come, and returns its line. */
   private List<Point> draw(Route route, boolean current) {
     Arrow arrow = route.arrow();
-    // The route of a message that never arrives already ends before its receiver.
+    // A message that never arrives already ends early. Just before a client's lane is its label.
     Route drawn =
-        arrow.isUnderWay(plan.present()) && arrow.isHeard()
+        arrow.isUnderWay(plan.present()) && arrow.isHeard() && !timeline.isClient(arrow.to())
             ? new Route(arrow, route.until(inFlightFraction(route)))
             : route;
     paint(drawn, current);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -30,6 +31,28 @@ public record Cut(int start, int end, CutLinks fault) {
   /** Those that hold right after an event. */
   public static List<Cut> after(int index, Timeline run) {
     return run.cuts().stream().filter(cut -> cut.start <= index && index < cut.end).toList();
+  }
+
+  /** The cuts of a run. A partition that a test states again, in any order, continues. */
+  static List<Cut> allOf(Timeline run) {
+    List<Cut> cuts = new ArrayList<>();
+    for (CutLinks fault : run.faults().all(CutLinks.class)) {
+      Cut cut = of(fault, run);
+      Cut last = cuts.isEmpty() ? null : cuts.get(cuts.size() - 1);
+      if (last != null
+          && last.end == cut.start
+          && !cut.groups().isEmpty()
+          && last.groupSets().equals(cut.groupSets())) {
+        cuts.set(cuts.size() - 1, new Cut(last.start, cut.end, last.fault));
+      } else {
+        cuts.add(cut);
+      }
+    }
+    return List.copyOf(cuts);
+  }
+
+  private Set<Set<Integer>> groupSets() {
+    return groups().stream().map(Set::copyOf).collect(Collectors.toSet());
   }
 
   /** True if it lets nothing pass from one peer to the other. */

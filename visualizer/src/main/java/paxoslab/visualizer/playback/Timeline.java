@@ -76,8 +76,7 @@ public final class Timeline {
       columns[i] = i == 0 ? 0 : columns[i - 1] + (beginsStep.get(i) ? 1 : 0);
     }
     this.arrows = new Arrows(this);
-    this.cuts =
-        faults().all(InjectedFault.CutLinks.class).stream().map(cut -> Cut.of(cut, this)).toList();
+    this.cuts = Cut.allOf(this);
   }
 
   public Trace trace() {
@@ -98,7 +97,12 @@ public final class Timeline {
     if (failure != null && index == indexOf(failure)) {
       return trace.scenarioOf(failure);
     }
-    return index >= 0 && index < size() ? trace.scenarioAt(event(index).id()) : Optional.empty();
+    if (index < 0 || index >= size()) {
+      return Optional.empty();
+    }
+    // A straggler has nothing to do with the scenario during which it arrives.
+    int request = isPaxosAlone() ? matter().requestIndex(index) : -1;
+    return trace.scenarioAt(event(request < 0 ? index : request).id());
   }
 
   public @Nullable Notes notes() {

@@ -100,14 +100,15 @@ final class BallotPages implements Pages {
             grant -> !vote.granted() || (grant.isAcceptance() && vote.phase() == Phase.PREPARE));
   }
 
-  /** The votes of earlier pages that still bind their acceptors, or that a caption is about. */
+  /** The acceptors' last votes on earlier pages, and those that a caption is about. */
   private List<Vote> carried(Page page) {
     int before = page.firstEvent - 1;
     List<Vote> votes = new ArrayList<>();
-    for (int lane : run.peerLanes()) {
-      if (chapter.instance() >= ForgettingTracker.of(run).min(before, lane)) {
-        votes.addAll(Votes.of(run).grantsInForce(chapter.instance(), lane, before));
-      }
+    if (run.peerLanes().stream()
+        .anyMatch(lane -> chapter.instance() >= ForgettingTracker.of(run).min(before, lane))) {
+      run.peerLanes()
+          .forEach(
+              lane -> votes.addAll(Votes.of(run).grantsInForce(chapter.instance(), lane, before)));
     }
     claimedVotes(page)
         .filter(vote -> vote.place() <= before)

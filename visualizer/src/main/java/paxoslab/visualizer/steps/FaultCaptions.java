@@ -73,9 +73,7 @@ record FaultCaptions(Timeline run) {
     List<Integer> areCutOff = outsideMajority(cut);
     if (wereCutOff.isEmpty() || areCutOff.isEmpty() || wereCutOff.equals(areCutOff)) {
       String oldSides = before.stream().map(this::sides).collect(Collectors.joining(" and "));
-      return before.size() == 1 && before.get(0).links().equals(cut.links())
-          ? "The partition stays " + oldSides
-          : "The partition changes from %s to %s".formatted(oldSides, sides(cut));
+      return "The partition changes from %s to %s".formatted(oldSides, sides(cut));
     }
     return Stream.of(
             clause(without(wereCutOff, areCutOff), "rejoins", "rejoin"),

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
@@ -94,27 +95,31 @@ final class LogActions {
     String server = run.laneName(action.lane());
     String value = new StepCaptions(run).formatValue(run.matter().value(action.index()));
     if (spansInstances(action, run)) {
-      return "%s catches up, from instance %d to %d"
+      return "%s learns instances %d to %d"
           .formatted(server, run.matter().instance(points.get(0)), action.instance(run));
-    } else if (starts.isEmpty()) {
-      return server + " learns that " + value + " was chosen";
     }
     Object chosen = run.matter().value(action.index());
-    List<Integer> winners = new ArrayList<>();
-    List<Integer> losers = new ArrayList<>();
-    for (int start : starts) {
-      (Objects.equals(run.matter().value(start), chosen) ? winners : losers).add(run.lane(start));
-    }
-    String names = StepCaptions.listNames(winners, run);
-    if (losers.isEmpty()) {
-      return "%s propose%s %s, and it is chosen"
-          .formatted(names, winners.size() == 1 ? "s" : "", value);
-    }
-    return "%s, proposed %s, is chosen over the proposal%s of %s"
-        .formatted(
-            value,
-            winners.isEmpty() ? "earlier" : "by " + names,
-            losers.size() == 1 ? "" : "s",
-            StepCaptions.listNames(losers, run));
+    Map<Boolean, List<Integer>> proposers =
+        starts.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    start -> Objects.equals(run.matter().value(start), chosen),
+                    Collectors.mapping(run::lane, Collectors.toList())));
+    List<Integer> winners = proposers.getOrDefault(true, List.of());
+    List<Integer> losers = proposers.getOrDefault(false, List.of());
+    // The value may have been chosen long before anybody learns that.
+    String text =
+        winners.equals(List.of(action.lane()))
+            ? "%s proposes %s, and learns that it was chosen".formatted(server, value)
+            : "%s learns that %s%s was chosen"
+                .formatted(
+                    server,
+                    value,
+                    winners.isEmpty()
+                        ? ""
+                        : ", proposed by " + StepCaptions.listNames(winners, run) + ",");
+    return losers.isEmpty()
+        ? text
+        : text + "; " + StepCaptions.listNames(losers, run) + " proposed another";
   }
 }

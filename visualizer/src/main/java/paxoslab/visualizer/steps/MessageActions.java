@@ -181,7 +181,10 @@ final class MessageActions {
   }
 
   private boolean isNotable(Arrow outcome) {
-    return outcome.rejected() || isLate(outcome, run) || CountedVotes.of(run).isCounted(outcome);
+    return outcome.rejected()
+        || isLate(outcome, run)
+        || (!outcome.isHeard() && run.isClient(outcome.to()))
+        || CountedVotes.of(run).isCounted(outcome);
   }
 
   private void addMinorActions() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Proposers;
@@ -30,10 +31,8 @@ final class NodeActions {
     for (int i = 0; i < run.size(); i++) {
       if (i == 0 && run.event(i) instanceof TraceEvent.Partition) {
         continue; // The first caption describes an initial partition.
-      } else if (run.isPaxosAlone()
-          && ActiveFaults.concernsWholeNetwork(run.event(i))
-          && run.faultsAfter(i - 1).all().equals(run.faultsAfter(i).all())) {
-        continue; // It changes nothing.
+      } else if (nodes.leavesNetworkAsItIs(i)) {
+        continue;
       } else if (isFault(run.event(i)) || run.event(i) instanceof TraceEvent.Note) {
         actions.add(Action.at(Action.Kind.FAULT, i, run));
       } else if (nodes.isChange(i)) {
@@ -41,6 +40,14 @@ final class NodeActions {
       }
     }
     return actions;
+  }
+
+  private boolean leavesNetworkAsItIs(int index) {
+    return run.event(index) instanceof TraceEvent.Partition
+        ? Cut.after(index - 1, run).equals(Cut.after(index, run))
+        : run.isPaxosAlone()
+            && ActiveFaults.concernsWholeNetwork(run.event(index))
+            && !run.faultsAfter(index - 1).hasNetworkFault();
   }
 
   static boolean isFault(TraceEvent event) {

@@ -386,9 +386,9 @@ final class PhaseActions {
     } else if (!Messages.isYes(run.carries(run.sent(event)))) {
       return false;
     } else if (run.event(event) instanceof TraceEvent.Drop drop) {
-      // A reply that merely comes too late is no news once its proposer has moved on.
+      // A promise that merely comes too late is no news once its proposer has moved on.
       boolean hasMovedOn =
-          event > proposers.nextBallot(exchange.start())
+          (exchange.phase() == Phase.PREPARE && event > proposers.nextBallot(exchange.start()))
               || Acceptors.of(run)
                   .learners(event, run.matter().instance(event))
                   .contains(exchange.sender());

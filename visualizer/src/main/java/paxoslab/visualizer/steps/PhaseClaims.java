@@ -20,6 +20,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.steps.Claim.Kind;
 import paxoslab.wire.Messages;
 
@@ -248,10 +249,18 @@ final class PhaseClaims {
         List.of());
   }
 
+  private boolean isBareAcknowledgement(Arrow message) {
+    return message.kind() == Arrow.Kind.REPLY
+        && !exchange.phase().isVoting()
+        && !(message.isHeard() && ForgettingTracker.of(run).bringsNewDone(message));
+  }
+
   /** A step for stragglers has only their messages. */
   private List<Arrow> messages(boolean succeeds, List<Vote> named) {
     List<Arrow> sent =
-        exchange.messages().stream().filter(message -> message.start() <= end).toList();
+        exchange.messages().stream()
+            .filter(message -> message.start() <= end && !isBareAcknowledgement(message))
+            .toList();
     List<Arrow> own =
         sent.stream()
             .filter(

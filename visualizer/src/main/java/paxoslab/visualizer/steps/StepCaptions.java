@@ -297,11 +297,20 @@ record StepCaptions(Timeline run) {
     if (operation != null && operation.client() == first.from()) {
       String text = operation.text(Wording.LABEL_VALUE);
       long number = new ReplyCaptions(run).requestNumber(first, operation);
+      // The log's cells have this number.
+      Optional<String> id =
+          Operations.of(run)
+              .sentAt(first.start())
+              .filter(any -> run.isPaxos())
+              .map(sent -> "op " + sent.id().opId());
       if (number > 1) {
-        return "retries %s at %s (request %d)".formatted(text, receivers, number);
+        return "retries %s at %s (%srequest %d)"
+            .formatted(text, receivers, id.map(op -> op + ", ").orElse(""), number);
       }
       boolean stepBeginsWithCall = operation.call() == step.actions().get(0).index();
-      return "sends %s to %s".formatted(stepBeginsWithCall ? "it" : text, receivers);
+      return "sends %s to %s%s"
+          .formatted(
+              stepBeginsWithCall ? "it" : text, receivers, id.map(op -> " as " + op).orElse(""));
     }
     int trigger = Origins.trigger(run, first.start());
     boolean beginsElection = trigger >= 0 && ServerTable.ofReplication(run).beginsElection(trigger);

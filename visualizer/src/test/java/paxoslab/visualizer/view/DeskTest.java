@@ -61,7 +61,7 @@ class DeskTest {
   @Test
   void titleNamesTheScenarioAtThePlayhead() throws Exception {
     Trace plain = Samples.healthy();
-    Header header = plain.header().withScenarios(List.of(new ScenarioSpan("A later part", 5, 9)));
+    Header header = plain.header().withScenarios(List.of(new ScenarioSpan("A later part", 1, 9)));
     Trace named = new Trace(header, plain.choices(), plain.events(), plain.findings());
     Toolkit.inWindow(
         directory,
@@ -71,7 +71,7 @@ class DeskTest {
           Label title = (Label) pane.lookup(".top-bar .strong");
           pane.player.goTo(6);
           assertThat(title.getText()).contains("A01", "A later part");
-          pane.player.goTo(2);
+          pane.player.goTo(0);
           assertThat(title.getText()).contains("One proposer").doesNotContain("A later part");
         });
   }

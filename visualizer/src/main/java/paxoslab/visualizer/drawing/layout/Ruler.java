@@ -47,14 +47,14 @@ public record Ruler(Sketch sketch, Timeline run, Box row, IntToDoubleFunction ev
     }
   }
 
-  /** True if an event's tick would also seem to be that of a much earlier or later event. */
+  /** True if an event's tick would also seem to be that of an event at another time. */
   private boolean misdates(int index, int[] events) {
     double tick = eventX.applyAsDouble(index);
     return IntStream.of(events)
         .anyMatch(
             other ->
-                Math.abs(run.time(other) - run.time(index)) >= Pause.MIN_MICROS
-                    && Math.abs(eventX.applyAsDouble(other) - tick) < sketch.px(10));
+                Math.abs(eventX.applyAsDouble(other) - tick) < sketch.px(10)
+                    && !text(other).equals(text(index)));
   }
 
   private double left(int index, Font font) {

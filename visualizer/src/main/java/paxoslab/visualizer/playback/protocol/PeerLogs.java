@@ -18,6 +18,7 @@ import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.RequestedOperation;
 import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
@@ -109,7 +110,8 @@ final class PeerLogs {
           : Cell.FORGOTTEN;
     } else if (state.chosen() != null) {
       int ballot = state.chosen().equals(state.va()) ? state.na() : Cell.NO_EPOCH;
-      return cellOf(state.chosen(), ballot, Cell.Status.DECIDED);
+      return markRepeat(
+          cellOf(state.chosen(), ballot, Cell.Status.DECIDED), state.chosen(), index, instance);
     } else if (state.va() != null) {
       return cellOf(state.va(), state.na(), Cell.Status.TENTATIVE);
     }
@@ -117,6 +119,21 @@ final class PeerLogs {
       return new Cell("no value", state.na(), Cell.Status.TENTATIVE, /* request= */ "");
     }
     return state.isVoteUnknown() ? Cell.UNKNOWN : Cell.EMPTY;
+  }
+
+  /** A correct store may choose an operation twice, which would look like two executions. */
+  private Cell markRepeat(Cell cell, Object value, int index, int instance) {
+    List<RequestedOperation> operations = Operations.of(run).encodedIn(value);
+    if (operations.size() != 1 || run.trace().failure().isPresent()) {
+      return cell;
+    }
+    return decisionsByOperation.getOrDefault(operations.get(0).operation(), List.of()).stream()
+        .filter(earlier -> earlier.index <= index && earlier.instance < instance)
+        .findFirst()
+        .map(
+            earlier ->
+                new Cell(cell.text(), cell.epoch(), cell.status(), "repeats #" + earlier.instance))
+        .orElse(cell);
   }
 
   /** An operation's number takes the place of the ballot, so that the two aren't confused. */
