@@ -40,7 +40,6 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.LineNote;
 
 /** Reports agree with the faults of their runs, and blame nothing on a guess. */
 @Tag("slow")
@@ -172,12 +171,10 @@ class ReportedRunTest {
   }
 
   @Test
-  void aWaitForAFutureAlsoQuotesTheServersLongestWait() throws IOException {
+  void aWaitForAFutureListsTheServersOtherTasks() throws IOException {
     Finding failure = failure(run("B", "K04", "b-applier-waits-for-taker", "KvServer"));
 
-    assertThat(failure.origin().notes())
-        .extracting(LineNote::line)
-        .anyMatch(line -> line.endsWith("KvServer.java:58"));
+    assertThat(failure.facts().tasks()).anyMatch(task -> task.contains("KvServer.java:58"));
   }
 
   @Test

@@ -135,7 +135,7 @@ final class CutMarks extends DiagramPainter {
         wall(left, right, y, begun, over, /* opacity= */ 1);
       }
       beside.add(new Point(left - wide / 2 - sketch.px(6), y));
-      beside.add(new Point((left + last) / 2, y - font.size()));
+      beside.add(new Point((left + last) / 2, y - 1.4 * font.size()));
     }
     Labels.Added label =
         labels.onWall(walls, beside, words, font, plan.inkAt(cut.start(), theme.second()), CUT);

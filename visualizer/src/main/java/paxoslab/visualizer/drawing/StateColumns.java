@@ -122,8 +122,7 @@ final class StateColumns extends DiagramPainter {
     }
     if (showsUnknown) {
       addToLegend(
-          StateTable.UNKNOWN
-              + (columnCount == 0 ? ": vote not sent since the crash" : ": unknown"));
+          StateTable.UNKNOWN + (columnCount == 0 ? ": no message shows its vote" : ": unknown"));
     }
   }
 

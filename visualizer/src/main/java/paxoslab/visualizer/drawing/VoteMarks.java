@@ -166,7 +166,8 @@ final class VoteMarks extends DiagramPainter {
       legend.sign(name, sample(vote.phase(), vote.granted(), Vote.Kind.REPLIED));
     }
     if (vote.inferred()) {
-      legend.sign("vote without reply", sample(vote.phase(), vote.granted(), vote.kind()));
+      legend.sign(
+          "vote that other events imply", sample(vote.phase(), vote.granted(), vote.kind()));
     }
   }
 

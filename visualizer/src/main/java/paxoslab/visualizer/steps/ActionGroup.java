@@ -111,6 +111,7 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
               || (isOneWayCut(index(), run) && isOneWayCut(next.index(), run));
       case REPLY_SENT ->
           run.time(index()) == run.time(next.index())
+              && subjectInstance(run) < 0
               && (last().kind() == Action.Kind.REPLIES || last().kind() == Action.Kind.CHANGE);
       case PHASE, INSTANCE, REPLIES, ARRIVAL, EVENT -> false;
     };

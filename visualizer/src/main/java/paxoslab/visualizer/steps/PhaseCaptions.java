@@ -66,7 +66,12 @@ final class PhaseCaptions {
       case MISSED ->
           (isFirst ? "%s's %s doesn't reach %s" : "the network also loses %s's %s to %s")
               .formatted(sender, name, names(arrows(claim).stream().map(Arrow::to).toList()));
-      case GRANTED -> grant(claim, voters) + delay(claim);
+      case GRANTED ->
+          grant(claim, voters)
+              + delay(claim)
+              + (!isPrepare && hidesOwnVote() && !voters.contains(action.lane())
+                  ? "; no message shows " + sender + "'s own vote"
+                  : "");
       case REJECTED ->
           subject(voters, "reject")
               + (isFirst ? " " + owner(voters) + name + reason(claim) : " it");
@@ -162,7 +167,7 @@ final class PhaseCaptions {
     if (promises < proposers.needed(send)) {
       return ", and " + need();
     }
-    return promises >= votes.quorum() ? ", a majority" : ", enough with its own";
+    return promises >= votes.quorum() ? ", a majority" : "";
   }
 
   private String promiseCount(int promises) {
@@ -182,7 +187,7 @@ final class PhaseCaptions {
       return "%s proposes %s, although a promise reports %s from ballot %d"
           .formatted(sender, label(value), label(ignored.va()), ignored.na());
     } else if (ownValues.isEmpty() || ownValues.contains(value)) {
-      return promiseCount(promises);
+      return promiseCount(promises) + (promises < votes.quorum() ? ", enough with its own" : "");
     }
     String change =
         "%s instead of %s for ballot %d".formatted(label(value), label(ownValues.get(0)), ballot);
@@ -210,11 +215,7 @@ final class PhaseCaptions {
     }
     String text = label(accept.v()) + " is chosen" + inBallot() + " by " + names(members);
     AcceptArgs first = choices.firstEntry().getValue();
-    if (!first.equals(accept)) {
-      return text + ", although " + label(first.v()) + " already was";
-    }
-    boolean mayLackOwnVote = hidesOwnVote() && !members.contains(action.lane());
-    return mayLackOwnVote ? text + ", or earlier with " + sender + "'s own vote" : text;
+    return first.equals(accept) ? text : text + ", although " + label(first.v()) + " already was";
   }
 
   private String drop(Claim claim, List<Integer> voters, boolean isFirst) {
@@ -226,8 +227,7 @@ final class PhaseCaptions {
     return switch (PhaseClaims.whyDropped(claim.events().get(0), run)) {
       case LOSS, PARTITION -> replies + (isSingle ? " is lost" : " are lost");
       case LATE ->
-          "%s %s after %s has stopped waiting"
-              .formatted(replies, isSingle ? "arrives" : "arrive", sender);
+          "%s %s too late, after %s's timeout".formatted(replies, isSingle ? "is" : "are", sender);
       case DEAD -> "%s crashed before %s reached it".formatted(sender, replies);
     };
   }

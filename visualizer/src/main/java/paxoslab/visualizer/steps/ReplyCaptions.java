@@ -44,7 +44,8 @@ record ReplyCaptions(Timeline run) {
       }
       if (arrow.kind() == Arrow.Kind.REPLY
           && run.event(arrow.end()) instanceof TraceEvent.Drop drop) {
-        parts.add(describeDropped(arrow, drop));
+        String dropped = describeDropped(arrow, drop);
+        parts.add(parts.contains(dropped) ? "so is a duplicate" : dropped);
       } else if (!isVote) {
         clauses
             .computeIfAbsent(clause(arrow), any -> new ArrayList<>())
@@ -61,8 +62,8 @@ record ReplyCaptions(Timeline run) {
     String fate =
         switch (drop.why()) {
           case LOSS, PARTITION -> "is lost";
-          case LATE -> "arrives after the request's timeout";
-          case DEAD -> "arrives after " + receiverName(reply, run) + " has crashed";
+          case LATE -> "is too late, after the timeout";
+          case DEAD -> "is lost, because " + receiverName(reply, run) + " has crashed";
         };
     // A server may answer several retries of one operation at once.
     Arrow request = request(reply);
@@ -72,8 +73,13 @@ record ReplyCaptions(Timeline run) {
             .filter(operation -> operation.client() == request.from())
             .map(
                 operation ->
-                    "'s %s (request %d)"
-                        .formatted(operation.op(), requestNumber(request, operation)))
+                    "'s %s%s (request %d)"
+                        .formatted(
+                            !operation.isPending() && operation.result() < reply.end()
+                                ? "completed "
+                                : "",
+                            operation.op(),
+                            requestNumber(request, operation)))
             .orElse("");
     return "%s's reply to %s%s %s"
         .formatted(senderName(reply, run), receiverName(reply, run), asked, fate);

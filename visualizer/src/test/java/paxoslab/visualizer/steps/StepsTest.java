@@ -65,7 +65,7 @@ class StepsTest {
             List.of(),
             List.of(MessageLabel.Kind.PREPARE, MessageLabel.Kind.PROMISE),
             List.of(MessageLabel.Kind.ACCEPT, MessageLabel.Kind.ACCEPTED),
-            List.of(MessageLabel.Kind.DECISION, MessageLabel.Kind.ACK));
+            List.of(MessageLabel.Kind.DECISION));
   }
 
   @Test

@@ -423,7 +423,14 @@ public final class BallotAxis {
   /** The axis of a replay's page, with the rest of the run out of sight. */
   public Axis page() {
     return axis(
-        -2, length() + 2, pauses.stream().filter(pause -> pause.after() < run.size()).toList());
+        -2,
+        length() + 2,
+        pauses.stream()
+            .filter(
+                pause ->
+                    pause.after() < run.size()
+                        && run.time(pause.after()) - run.time(pause.before()) >= LONG_WAIT_MICROS)
+            .toList());
   }
 
   /** A viewport adds one column. */

@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing.layout;
 
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -47,14 +48,22 @@ public record Ruler(Sketch sketch, Timeline run, Box row, IntToDoubleFunction ev
     }
   }
 
-  /** True if an event's tick would also seem to be that of an event at another time. */
+  /**
+   * True if an event's tick would also seem to be that of a much earlier or later event, or a send.
+   */
   private boolean misdates(int index, int[] events) {
     double tick = eventX.applyAsDouble(index);
     return IntStream.of(events)
         .anyMatch(
-            other ->
-                Math.abs(eventX.applyAsDouble(other) - tick) < sketch.px(10)
-                    && !text(other).equals(text(index)));
+            other -> {
+              double distance = Math.abs(eventX.applyAsDouble(other) - tick);
+              boolean hasDot =
+                  run.event(other) instanceof TraceEvent.Send && distance < sketch.px(4);
+              return hasDot
+                  ? !text(other).equals(text(index))
+                  : distance < sketch.px(10)
+                      && Math.abs(run.time(other) - run.time(index)) >= Pause.MIN_MICROS;
+            });
   }
 
   private double left(int index, Font font) {
