@@ -115,9 +115,20 @@ final class BallotArrows extends DiagramPainter {
         Route.apart(messages.stream().map(this::route).toList(), sketch.px(CROSS_ROOM), plan)) {
       boolean bright =
           plan.lit() == null ? current.contains(route.arrow()) : plan.isLit(route.arrow().start());
-      drawArrow(route, bright ? 1 : OTHER_OPACITY);
+      drawArrow(
+          plan.isReplay() ? route.around(boxesOfOthers(route.arrow()), plan) : route,
+          bright ? 1 : OTHER_OPACITY);
     }
     labelRequests(current);
+  }
+
+  private List<Box> boxesOfOthers(Arrow message) {
+    VoteMarks boxes = new VoteMarks(plan);
+    return boxes.inSight().stream()
+        .filter(vote -> vote.acceptor() != message.from() && vote.acceptor() != message.to())
+        .filter(boxes::isVisible)
+        .map(vote -> boxes.bounds(vote).grown(sketch.px(2)))
+        .toList();
   }
 
   /** Equal requests share a label, but each numbered send and each done has its own. */
@@ -234,7 +245,7 @@ final class BallotArrows extends DiagramPainter {
     if (route.dropped() && !isInFlight(message)) {
       ArrowMarks.end(plan, route, ink);
     } else {
-      double angle = route.start().angleTo(route.end());
+      double angle = route.along(0.9).angleTo(route.end());
       sketch.head(
           Sketch.back(route.end(), angle, sketch.px(2)), angle, sketch.px(9), message.kind(), ink);
     }

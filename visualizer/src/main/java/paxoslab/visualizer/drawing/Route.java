@@ -209,10 +209,8 @@ public record Route(Arrow arrow, List<Point> points) {
 
   /** True if a loose end, or the end of a message from the same step, lies on this one's way. */
   private boolean isCrossedOut(Route other, double size) {
-    Box cross = Box.around(other.end(), size, size);
     return (other.isLoose() || other.start().equals(start()))
-        && IntStream.range(1, points.size())
-            .anyMatch(i -> cross.isCutBy(points.get(i - 1), points.get(i)));
+        && cuts(Box.around(other.end(), size, size));
   }
 
   /** How far a message comes that never arrives: to a place between two lanes. */
@@ -283,6 +281,20 @@ public record Route(Arrow arrow, List<Point> points) {
     Route right = bow(far, 0);
     Route left = bow(-far, 0);
     return right.meetsOthers(plan, CLEAR) && !left.meetsOthers(plan, CLEAR) ? left : right;
+  }
+
+  /** The same for the boxes of votes: in the least bow that passes them all, if any does. */
+  Route around(List<Box> boxes, Plan plan) {
+    return IntStream.of(0, 1, -1, 2, -2, 3, -3)
+        .mapToObj(size -> size == 0 ? this : bow(size * plan.sketch().px(BOW) * 0.75, 0))
+        .filter(route -> boxes.stream().noneMatch(route::cuts))
+        .findFirst()
+        .orElse(this);
+  }
+
+  private boolean cuts(Box box) {
+    return IntStream.range(1, points.size())
+        .anyMatch(i -> box.isCutBy(points.get(i - 1), points.get(i)));
   }
 
   /** The same way, with its middle so far to the right and down. */

@@ -122,7 +122,8 @@ final class StateColumns extends DiagramPainter {
     }
     if (showsUnknown) {
       addToLegend(
-          StateTable.UNKNOWN + (columnCount == 0 ? ": no message shows its vote" : ": unknown"));
+          StateTable.UNKNOWN
+              + (columnCount == 0 ? ": may be on disk; no message shows it" : ": unknown"));
     }
   }
 

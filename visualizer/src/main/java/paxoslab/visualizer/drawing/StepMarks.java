@@ -49,10 +49,12 @@ final class StepMarks extends DiagramPainter {
     Map<SharedLabel, List<Polyline>> linesByLabel = new LinkedHashMap<>();
     for (Route route : Route.apart(routes, sketch.px(CLOCK_WIDTH), plan)) {
       Arrow arrow = route.arrow();
-      if (plan.isHidden(arrow.start())) {
+      boolean current = step.current().arrows().contains(arrow);
+      // Until its own step, a message from an earlier page would seem to have just been sent.
+      boolean isAwaited = arrow.start() < step.firstEvent() && arrow.isUnderWay(plan.present());
+      if (plan.isHidden(arrow.start()) || (isAwaited && !current)) {
         continue;
       }
-      boolean current = step.current().arrows().contains(arrow);
       Polyline line = labels.arrow(draw(route, current));
       MessageLabel label = MessageLabel.of(arrow, timeline);
       boolean isAck = label.kind() == MessageLabel.Kind.ACK;

@@ -359,7 +359,10 @@ final class VoteMarks extends DiagramPainter {
             plainFont(14),
             theme.text(),
             BallotArrows.LABEL_RANK + 1)
-        .orElse(hasRivals ? report : "has " + valueAt(first.index()));
+        .orElse(
+            hasRivals
+                ? report
+                : (names.size() == 1 ? "has " : subject + ": ") + valueAt(first.index()));
     labels.requireFrom(labels.size() - 1);
   }
 

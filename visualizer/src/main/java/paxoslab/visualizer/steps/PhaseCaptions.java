@@ -190,7 +190,11 @@ final class PhaseCaptions {
       return promiseCount(promises) + (promises < votes.quorum() ? ", enough with its own" : "");
     }
     String change =
-        "%s instead of %s for ballot %d".formatted(label(value), label(ownValues.get(0)), ballot);
+        "%s instead of %s for ballot %d"
+            .formatted(
+                label(value),
+                ownValues.size() > 1 ? "its own values" : label(ownValues.get(0)),
+                ballot);
     return proposers
         .source(accept)
         .map(

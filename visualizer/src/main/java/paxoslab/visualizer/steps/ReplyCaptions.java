@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
@@ -65,24 +66,21 @@ record ReplyCaptions(Timeline run) {
           case LATE -> "is too late, after the timeout";
           case DEAD -> "is lost, because " + receiverName(reply, run) + " has crashed";
         };
-    // A server may answer several retries of one operation at once.
-    Arrow request = request(reply);
-    String asked =
-        Operations.of(run)
-            .at(request.start())
-            .filter(operation -> operation.client() == request.from())
-            .map(
-                operation ->
-                    "'s %s%s (request %d)"
-                        .formatted(
-                            !operation.isPending() && operation.result() < reply.end()
-                                ? "completed "
-                                : "",
-                            operation.op(),
-                            requestNumber(request, operation)))
-            .orElse("");
+    String asked = numbered(request(reply), reply.end()).map(name -> "'s " + name).orElse("");
     return "%s's reply to %s%s %s"
         .formatted(senderName(reply, run), receiverName(reply, run), asked, fate);
+  }
+
+  /** Names a client's request at an event, because several retries may be in flight at once. */
+  Optional<String> numbered(Arrow request, int now) {
+    return Operations.of(run)
+        .at(request.start())
+        .filter(operation -> operation.client() == request.from())
+        .map(
+            operation ->
+                (!operation.isPending() && operation.result() < now ? "completed " : "")
+                    + "%s (request %d)"
+                        .formatted(operation.op(), requestNumber(request, operation)));
   }
 
   /** Counts a client's requests for an operation, up to this one. A broadcast counts once. */
@@ -117,6 +115,9 @@ record ReplyCaptions(Timeline run) {
   /** Names a reply's request if another has followed it, which the reply would seem to answer. */
   private String requestSuffix(Arrow reply) {
     Arrow request = request(reply);
+    if (run.isPaxos()) {
+      return numbered(request, reply.end()).map(name -> " for its " + name).orElse("");
+    }
     for (int index = request.start() + 1; index < reply.end(); index++) {
       if (run.event(index) instanceof TraceEvent.Send later
           && later.from() == request.from()
@@ -130,10 +131,9 @@ record ReplyCaptions(Timeline run) {
   /** Returns a suffix that says how long a late message took. It is empty for other messages. */
   String delaySuffix(Arrow arrow) {
     long micros = run.time(arrow.end()) - run.time(arrow.start());
-    String message = arrow.kind() == Arrow.Kind.REPLY ? "reply" : "request";
     return micros < MessageActions.LATE_MICROS
         ? ""
-        : " (the %s took %s)".formatted(message, VirtualTime.formatPrecise(micros));
+        : ", after " + VirtualTime.formatPrecise(micros) + " in flight";
   }
 
   /** Describes the sending of a reply, as a predicate that follows the sender's name. */

@@ -252,13 +252,18 @@ record StepCaptions(Timeline run) {
   }
 
   private String describeArrival(Arrow request) {
+    String sender = ReplyCaptions.senderName(request, run);
+    ReplyCaptions replies = new ReplyCaptions(run);
     String message =
-        (request.copy() ? "a duplicate of " : "") + ReplyCaptions.quotedLabel(request, run);
-    return "gets %s from %s%s"
-        .formatted(
-            message,
-            ReplyCaptions.senderName(request, run),
-            new ReplyCaptions(run).delaySuffix(request));
+        replies
+            .numbered(request, request.end())
+            .filter(any -> run.isPaxos())
+            .map(name -> sender + "'s " + name)
+            .orElse(ReplyCaptions.quotedLabel(request, run) + " from " + sender);
+    return "gets "
+        + (request.copy() ? "a duplicate of " : "")
+        + message
+        + replies.delaySuffix(request);
   }
 
   /** Describes a single event. An event of a message is worded like the steps about messages. */
