@@ -232,10 +232,10 @@ final class CutMarks extends DiagramPainter {
         .reduce(x, Math::max);
   }
 
-  /** A change of the network during a pause stands at its break, not at the event before it. */
+  /** A change of the network during a pause stands at its break, unless it has its own place. */
   private double afterBreak(int change, double x) {
     return view.axis().pauses().stream()
-        .filter(pause -> pause.before() < change && change < pause.after())
+        .filter(pause -> !plan.isReplay() && pause.before() < change && change < pause.after())
         .filter(pause -> timeline.time(change) - timeline.time(pause.before()) >= Pause.MIN_MICROS)
         .mapToDouble(view::x)
         .reduce(x, Math::max);

@@ -348,7 +348,7 @@ public record Route(Arrow arrow, List<Point> points) {
 
   /** True for a reply that arrives when its caller no longer waits. */
   static boolean isTooLate(Arrow arrow, Timeline timeline) {
-    return arrow.end() >= 0
+    return arrow.outcome() == Arrow.Outcome.UNHEARD
         && timeline.event(arrow.end()) instanceof TraceEvent.Drop drop
         && drop.why() == TraceEvent.Why.LATE;
   }

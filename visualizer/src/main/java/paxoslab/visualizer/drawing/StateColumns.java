@@ -122,8 +122,7 @@ final class StateColumns extends DiagramPainter {
     }
     if (showsUnknown) {
       addToLegend(
-          StateTable.UNKNOWN
-              + (columnCount == 0 ? ": may be on disk; no message shows it" : ": unknown"));
+          StateTable.UNKNOWN + (columnCount == 0 ? ": only its disk knows the vote" : ": unknown"));
     }
   }
 

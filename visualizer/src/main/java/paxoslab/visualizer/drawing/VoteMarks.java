@@ -348,7 +348,7 @@ final class VoteMarks extends DiagramPainter {
     List<String> names =
         promises.stream().map(vote -> view.name(vote.acceptor())).distinct().sorted().toList();
     String subject =
-        names.size() > MAX_NAMES ? names.size() + " peers" : Phrases.joinWithAnd(names);
+        names.size() > MAX_NAMES ? names.size() + " promises" : Phrases.joinWithAnd(names);
     Box place = bounds(first);
     labels
         .at(

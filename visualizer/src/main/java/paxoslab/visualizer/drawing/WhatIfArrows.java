@@ -297,7 +297,7 @@ final class WhatIfArrows extends DiagramPainter {
         arrowLabels.labelFate(to, LabelSide.AFTER, "too late");
       }
     } else {
-      drawCross(arrow, to, lost ? "lost" : "receiver crashed");
+      drawCross(arrow, to, lost ? "lost" : "lost to a crash");
     }
     if (!delayed && !isDecidedByUser(arrow)) {
       ArrowMarks.explainFate(plan, arrow);

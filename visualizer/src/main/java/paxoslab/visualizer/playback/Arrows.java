@@ -49,7 +49,7 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
       } else if (copies != null && event instanceof TraceEvent.Duplicate) {
         copies.add(true);
       } else if (copies != null && !copies.isEmpty() && !(event instanceof TraceEvent.Timeout)) {
-        all.add(arrow(timeline.sent(i), i, outcome(event), copies.remove()));
+        all.add(arrow(timeline.sent(i), i, outcome(i), copies.remove()));
       }
     }
     inFlight.forEach(
@@ -74,14 +74,21 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
     return new Arrow(kind, Phase.of(message), rejected, from, to, start, end, outcome, copy);
   }
 
-  private static Outcome outcome(TraceEvent event) {
-    if (event instanceof TraceEvent.Drop drop) {
+  private Outcome outcome(int end) {
+    if (timeline.event(end) instanceof TraceEvent.Drop drop) {
       return switch (drop.why()) {
         case LOSS, PARTITION -> Outcome.LOST;
-        case DEAD, LATE -> Outcome.UNHEARD;
+        case DEAD -> Outcome.UNHEARD;
+        // The trace names the timeout first, but the reply would seem to have crossed a cut.
+        case LATE -> isCutAt(end) ? Outcome.LOST : Outcome.UNHEARD;
       };
     }
     return Outcome.DELIVERED;
+  }
+
+  private boolean isCutAt(int end) {
+    return timeline.event(timeline.sent(end)) instanceof TraceEvent.Reply reply
+        && timeline.faultsAfter(end).drops(reply.from(), reply.to(), /* isRequest= */ false);
   }
 
   /** A message that never ends counts as ending where it leaves. */

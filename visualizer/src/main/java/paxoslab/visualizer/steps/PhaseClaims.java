@@ -216,7 +216,7 @@ final class PhaseClaims {
   /** A partition loses a message like any other loss. */
   static TraceEvent.Why whyDropped(int drop, Timeline run) {
     TraceEvent.Why why = ((TraceEvent.Drop) run.event(drop)).why();
-    return why == TraceEvent.Why.PARTITION ? TraceEvent.Why.LOSS : why;
+    return run.arrows().ending(drop).anyMatch(Arrow::isLost) ? TraceEvent.Why.LOSS : why;
   }
 
   /** True if no further vote of this exchange can reach the proposer. */

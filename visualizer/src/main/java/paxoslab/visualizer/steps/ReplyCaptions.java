@@ -43,9 +43,8 @@ record ReplyCaptions(Timeline run) {
         parts.add(0, describeVotes(arrow, action.index()));
         hasVotes = true;
       }
-      if (arrow.kind() == Arrow.Kind.REPLY
-          && run.event(arrow.end()) instanceof TraceEvent.Drop drop) {
-        String dropped = describeDropped(arrow, drop);
+      if (arrow.kind() == Arrow.Kind.REPLY && run.event(arrow.end()) instanceof TraceEvent.Drop) {
+        String dropped = describeDropped(arrow);
         parts.add(parts.contains(dropped) ? "so is a duplicate" : dropped);
       } else if (!isVote) {
         clauses
@@ -59,9 +58,9 @@ record ReplyCaptions(Timeline run) {
     return String.join("; ", parts);
   }
 
-  private String describeDropped(Arrow reply, TraceEvent.Drop drop) {
+  private String describeDropped(Arrow reply) {
     String fate =
-        switch (drop.why()) {
+        switch (PhaseClaims.whyDropped(reply.end(), run)) {
           case LOSS, PARTITION -> "is lost";
           case LATE -> "is too late, after the timeout";
           case DEAD -> "is lost, because " + receiverName(reply, run) + " has crashed";
@@ -133,7 +132,7 @@ record ReplyCaptions(Timeline run) {
     long micros = run.time(arrow.end()) - run.time(arrow.start());
     return micros < MessageActions.LATE_MICROS
         ? ""
-        : ", after " + VirtualTime.formatPrecise(micros) + " in flight";
+        : "; it took " + VirtualTime.formatPrecise(micros) + " to arrive";
   }
 
   /** Describes the sending of a reply, as a predicate that follows the sender's name. */

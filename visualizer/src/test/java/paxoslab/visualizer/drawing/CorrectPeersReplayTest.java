@@ -24,6 +24,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.playback.Phase;
@@ -146,6 +147,23 @@ class CorrectPeersReplayTest {
         assertThat(claims.storeProblems()).as(where).isEmpty();
       }
     }
+  }
+
+  @Test
+  void eachPartitionDuringAPauseHasItsOwnBand() {
+    Timeline run = new Timeline(Runs.of("D11", solution("reference"), 58846));
+    Steps steps = Steps.all(run, RunSources.NONE);
+    Step step = steps.get(17);
+    DiagramLayout layout =
+        new Diagram(run, ImagePainter.measure())
+            .layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
+
+    assertThat(
+            layout.drawing().marks(Mark.Box.class).stream()
+                .filter(band -> band.height() == layout.view().laneHeight() + 1)
+                .map(Mark.Box::x)
+                .distinct())
+        .hasSize(5);
   }
 
   @Test
