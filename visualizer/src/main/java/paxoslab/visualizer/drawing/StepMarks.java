@@ -50,9 +50,7 @@ final class StepMarks extends DiagramPainter {
     for (Route route : Route.apart(routes, sketch.px(CLOCK_WIDTH), plan)) {
       Arrow arrow = route.arrow();
       boolean current = step.current().arrows().contains(arrow);
-      // Until its own step, a message from an earlier page would seem to have just been sent.
-      boolean isAwaited = arrow.start() < step.firstEvent() && arrow.isUnderWay(plan.present());
-      if (plan.isHidden(arrow.start()) || (isAwaited && !current)) {
+      if (plan.isHidden(arrow.start())) {
         continue;
       }
       Polyline line = labels.arrow(draw(route, current));

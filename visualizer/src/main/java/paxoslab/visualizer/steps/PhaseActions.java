@@ -165,7 +165,9 @@ final class PhaseActions {
     }
     int next = Objects.requireNonNullElse(due.higher(burst.last), run.size());
     NavigableSet<Integer> events = new TreeSet<>();
-    exchange.messages().forEach(message -> events.addAll(List.of(message.start(), message.end())));
+    exchange.messages().stream() // The reply to an announcement isn't drawn.
+        .filter(message -> exchange.phase().isVoting() || message.kind() == Arrow.Kind.REQUEST)
+        .forEach(message -> events.addAll(List.of(message.start(), message.end())));
     int end = burst.last;
     for (int index : events.subSet(burst.last, false, next, false)) {
       if (isPrompt(burst.last, index) && selected.test(index)) {

@@ -238,7 +238,7 @@ final class PhaseCaptions {
 
   private String overtaking(Claim claim, List<Integer> voters) {
     Set<Integer> ballots = claim.votes().stream().map(Vote::ballot).collect(Collectors.toSet());
-    return "%s %s since promised %s"
+    return "by now %s %s promised %s"
         .formatted(
             names(voters),
             voters.size() == 1 ? "has" : "have",

@@ -148,7 +148,8 @@ final class ReplaySteps implements Steps {
     ActionGroup group = groups.get(position);
     if (story == null) {
       Content.Replay page = page(number, group.index(), group.layer(), group.subjectInstance(run));
-      int previous = chapters.containsKey(number) ? -1 : index(number - 1);
+      int previous = index(Math.max(0, number - 1));
+      previous = chapters.containsKey(number) && previous <= group.index() ? -1 : previous;
       String caption = new StepCaptions(run).caption(group, previous, page);
       String ending = number == size() - 1 ? ". The run has no violation." : "";
       return step(group.index(), Slide.of(caption + ending), page, group.claims());

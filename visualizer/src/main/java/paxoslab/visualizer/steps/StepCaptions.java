@@ -76,8 +76,8 @@ record StepCaptions(Timeline run) {
   /**
    * Returns the caption of a step.
    *
-   * @param previousIndex the event at which the previous step ended; -1 if this one begins a
-   *     chapter
+   * @param previousIndex the event at which the previous step ended; for the first step of a
+   *     chapter -1, unless that goes back in time
    */
   String caption(ActionGroup step, int previousIndex, Content.Stepwise diagram) {
     StringBuilder text = new StringBuilder(joinClauses(step, diagram));
@@ -102,7 +102,10 @@ record StepCaptions(Timeline run) {
       prefixes.add("Instance " + instance);
     }
     long waitedMicros = run.time(step.index()) - run.time(Math.max(0, previousIndex));
-    if (previousIndex < 0) {
+    if (waitedMicros < 0) {
+      prefixes.add("back at " + VirtualTime.format(run.time(step.index())));
+    }
+    if (previousIndex < 0 || previousIndex > step.index()) {
       List<String> faults = new FaultCaptions(run).inForce(step.actions().get(0).firstEvent() - 1);
       // A crashed Paxos peer's lane says so.
       boolean areOnLanes =

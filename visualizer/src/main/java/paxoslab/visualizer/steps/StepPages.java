@@ -30,9 +30,9 @@ import paxoslab.visualizer.playback.state.ServerTable;
 /**
  * Divides the steps of a {@link Chapter} into pages that each fit a screen. A page covers the
  * events from the previous page's last step to its own, and draws every message that leaves or ends
- * there. Earlier messages come from the left edge, including those that an action on the page
- * waited for, except a store's requests. A page is laid out as a whole, so each of its steps only
- * adds to the diagram and nothing moves.
+ * there. Messages that are still in flight come from the left edge, as do those that an action on
+ * the page waited for, except a store's requests. A page is laid out as a whole, so each of its
+ * steps only adds to the diagram and nothing moves.
  */
 final class StepPages implements Pages {
   /** Enough for both phases of a ballot and its decision. */
@@ -60,6 +60,9 @@ final class StepPages implements Pages {
   /** Omitted retries, by the event at which they may raise a promise. */
   private final NavigableMap<Integer, Implied> impliedByEvent = new TreeMap<>();
 
+  /** The events at which a store's servers propose, each as key and value. */
+  private final NavigableMap<Integer, Integer> proposals = new TreeMap<>();
+
   /** The numbers of the steps that begin a page. */
   private final BitSet pageStarts = new BitSet();
 
@@ -80,6 +83,10 @@ final class StepPages implements Pages {
         arrowsByEvent.computeIfAbsent(index, any -> new ArrayList<>(1)).add(arrow);
       }
     }
+    steps.stream()
+        .filter(step -> step.last().kind() == Action.Kind.INSTANCE)
+        .flatMap(step -> step.layer().points().stream())
+        .forEach(point -> proposals.put(point, point));
     for (Attempt attempt : chapter.omitted().values()) {
       for (Arrow message : attempt.messages()) {
         if (attempt.kind() == Attempt.Kind.HEARTBEAT) {
@@ -159,8 +166,13 @@ final class StepPages implements Pages {
       points.addAll(step.layer().points());
     }
     int before = chapter.indexBefore(first);
-    // An instance's proposals may precede the page.
+    // An instance's step comes when it is learned, which may be pages after its proposals.
     points.removeIf(point -> point < before);
+    during(proposals, first, end).forEach(points::add);
+    run.arrows().crossing(before, before + 1).stream()
+        .filter(arrow -> arrow.start() <= before && before < arrow.end())
+        .filter(arrow -> arrowsByEvent.getOrDefault(arrow.start(), List.of()).contains(arrow))
+        .forEach(arrows::add);
     for (Implied implied : during(impliedByEvent, first, end)) {
       if (implied.markedAt <= before) {
         arrows.add(implied.message);

@@ -22,11 +22,14 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.junit.TestLevel;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.image.ImagePainter;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Vote;
@@ -92,6 +95,32 @@ class CorrectPeersReplayTest {
       throws IOException {
     Timeline run = new Timeline(Runs.of("N12", store("abovemax", sources), 30977));
     check(run, IntStream.range(55, 75));
+  }
+
+  @Test
+  void aMessageInFlightStaysWhenThePageTurns(@TempDir Path sources) throws IOException {
+    Timeline run = new Timeline(Runs.of("N12", store("eachhandler", sources), 66711));
+    Steps steps = Steps.all(run, RunSources.NONE);
+    Diagram diagram = new Diagram(run, ImagePainter.measure());
+    List<Arrow> drawn = List.of();
+    for (int number = 1; number < 30; number++) {
+      Step step = steps.get(number);
+      List<Arrow> inFlight = drawn.stream().filter(arrow -> arrow.end() > step.shown()).toList();
+      DiagramLayout layout = diagram.layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
+      drawn = layout.routes().stream().map(Route::arrow).toList();
+      assertThat(drawn).as(step.text().sentence()).containsAll(inFlight);
+    }
+  }
+
+  @Test
+  void aProposalIsMarkedAlthoughItsInstanceIsLearnedOnALaterPage(@TempDir Path sources)
+      throws IOException {
+    Timeline run = new Timeline(Runs.of("M08", store("patient", sources), 48207));
+    Content.Replay page = (Content.Replay) Steps.all(run, RunSources.NONE).get(18).diagram();
+
+    assertThat(page.earlier().points())
+        .map(run::event)
+        .anyMatch(event -> event instanceof TraceEvent.Call call && call.seq() == 1);
   }
 
   private static Solution store(String style, Path sources) throws IOException {

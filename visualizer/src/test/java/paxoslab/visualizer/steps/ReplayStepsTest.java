@@ -33,7 +33,7 @@ class ReplayStepsTest {
           """
    docs:02-adoption | 23 | p0,2 promises,ballot 3,majority | lost
    docs:02-adoption | 33 | "first",chosen,ballot 3,p0,p1 | p2
-   docs:02-adoption | 42 | p0,learns,"first" | p1
+   docs:02-adoption | 40 | p0,learns,"first" | p1
    docs:02-adoption | 44 | p0,crash | later
    docs:02-adoption | 45 | p2,"second" | forgotten
    docs:02-adoption | 56 | p2,adopts,"first","second",p1,ballot 3 | violation

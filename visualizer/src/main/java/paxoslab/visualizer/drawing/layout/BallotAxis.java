@@ -423,14 +423,7 @@ public final class BallotAxis {
   /** The axis of a replay's page, with the rest of the run out of sight. */
   public Axis page() {
     return axis(
-        -2,
-        length() + 2,
-        pauses.stream()
-            .filter(
-                pause ->
-                    pause.after() < run.size()
-                        && run.time(pause.after()) - run.time(pause.before()) >= LONG_WAIT_MICROS)
-            .toList());
+        -2, length() + 2, pauses.stream().filter(pause -> pause.after() < run.size()).toList());
   }
 
   /** A viewport adds one column. */

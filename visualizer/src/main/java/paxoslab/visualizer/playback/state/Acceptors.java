@@ -137,13 +137,7 @@ public final class Acceptors {
     AcceptorState next = saved ? AcceptorState.ON_DISK : AcceptorState.UNKNOWN;
     states.keys().stream()
         .filter(acceptor -> acceptor.peer() == timeline.lane(crash))
-        .forEach(
-            acceptor -> {
-              // A correct peer has synced every vote that it has shown.
-              AcceptorState before = states.at(crash, acceptor);
-              boolean keepsVotes = saved && timeline.trace().findings().isEmpty();
-              states.set(crash, acceptor, keepsVotes ? before.answered(null, null) : next);
-            });
+        .forEach(acceptor -> states.set(crash, acceptor, next));
   }
 
   /** The indexes of the events that changed the state of a peer's acceptor. */
