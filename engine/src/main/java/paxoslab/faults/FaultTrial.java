@@ -31,7 +31,7 @@ import paxoslab.util.TextDecoder;
  *
  * <pre>{@code
  * FaultTrial trial = FaultTrial.of(directory, GradedSuite.lessons());
- * boolean noticed = trial.run(fault, false).asDemanded();
+ * boolean noticed = trial.run(fault, trial.broken(fault), false).asDemanded();
  * }</pre>
  */
 public final class FaultTrial {
@@ -113,11 +113,6 @@ public final class FaultTrial {
    *     goes first, then cheap runs, and it stops as soon as the fault's rule has spoken, once the
    *     other seeds of that lesson are played too
    */
-  public FaultVerdict run(FaultFile fault, boolean all) {
-    return run(fault, broken(fault), all);
-  }
-
-  /** As {@link #run(FaultFile, boolean)}, with what {@link #broken} made of the fault. */
   FaultVerdict run(FaultFile fault, Solution broken, boolean all) {
     return run(fault, broken, all ? Extent.ALL_RUNS : Extent.DETECTING_TEST);
   }

@@ -1,5 +1,6 @@
 package paxoslab.solution;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -52,6 +53,11 @@ public record LabKit(
     Map<String, byte[]> combinedApi = new LinkedHashMap<>(api);
     combinedApi.putAll(consensusLab.api);
     return new LabKit(lab, servers, clients, combinedApi, consensusLab.roles());
+  }
+
+  public static boolean takesAndReturnsString(Method method) {
+    return method.getReturnType() == String.class
+        && List.of(method.getParameterTypes()).equals(List.of(String.class));
   }
 
   public boolean isPaxos() {

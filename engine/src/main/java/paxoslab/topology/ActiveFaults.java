@@ -113,10 +113,6 @@ public record ActiveFaults(int peers, List<InjectedFault> all) {
     return crashOf(node).isPresent();
   }
 
-  public boolean isPaused(int node) {
-    return find(Pause.class, node).isPresent();
-  }
-
   public boolean isDeaf(int node) {
     return find(Deafness.class, node).isPresent();
   }

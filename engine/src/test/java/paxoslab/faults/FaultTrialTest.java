@@ -31,7 +31,7 @@ class FaultTrialTest {
 
   @Test
   void aFaultIsNoticedByItsRule() {
-    FaultVerdict verdict = trial.run(fault("max-law", "Math.max(max, seq)", "seq + 1"), false);
+    FaultVerdict verdict = run(fault("max-law", "Math.max(max, seq)", "seq + 1"), false);
 
     assertThat(verdict.asDemanded()).isTrue();
     assertThat(verdict.lesson()).isEqualTo("T02");
@@ -42,7 +42,7 @@ class FaultTrialTest {
 
   @Test
   void allRunsAreMadeWhereAsked() {
-    FaultVerdict verdict = trial.run(fault("max-law", "Math.max(max, seq)", "seq + 1"), true);
+    FaultVerdict verdict = run(fault("max-law", "Math.max(max, seq)", "seq + 1"), true);
 
     assertThat(verdict.noticedRuns()).isEqualTo(2);
     assertThat(verdict.runs()).isEqualTo(4);
@@ -50,15 +50,15 @@ class FaultTrialTest {
 
   @Test
   void theLessonThatAFaultNamesIsPlayedFirst() {
-    assertThat(trial.run(fault(null, "max-law", "max = -1;", "max = 7;"), false).lesson())
+    assertThat(run(fault(null, "max-law", "max = -1;", "max = 7;"), false).lesson())
         .isEqualTo("T01");
-    assertThat(trial.run(fault("T02", "max-law", "max = -1;", "max = 7;"), false).lesson())
+    assertThat(run(fault("T02", "max-law", "max = -1;", "max = 7;"), false).lesson())
         .isEqualTo("T02");
   }
 
   @Test
   void aFaultThatNobodySeesIsNotNoticed() {
-    FaultVerdict verdict = trial.run(fault("min-bound", "max = -1;", "max = 0 - 1;"), false);
+    FaultVerdict verdict = run(fault("min-bound", "max = -1;", "max = 0 - 1;"), false);
 
     assertThat(verdict.noticed()).isEqualTo(Noticed.NO);
     assertThat(verdict.asDemanded()).isFalse();
@@ -83,7 +83,7 @@ class FaultTrialTest {
 
   @Test
   void anotherRuleIsNotEnough() {
-    FaultVerdict verdict = trial.run(fault("agreement", "Math.max(max, seq)", "seq + 1"), false);
+    FaultVerdict verdict = run(fault("agreement", "Math.max(max, seq)", "seq + 1"), false);
 
     assertThat(verdict.noticed()).isEqualTo(Noticed.BY_ANOTHER_RULE);
     assertThat(verdict.finding().rule()).isEqualTo("max-law");
@@ -91,11 +91,15 @@ class FaultTrialTest {
 
   @Test
   void aFaultThatDoesNotFitIsSaidSo() {
-    assertThatThrownBy(() -> trial.run(fault("max-law", "no such text", ""), false))
+    assertThatThrownBy(() -> run(fault("max-law", "no such text", ""), false))
         .isInstanceOf(FaultFileException.class)
         .hasMessageContaining("occurs 0 times in PaxosPeer.java");
-    assertThatThrownBy(() -> trial.run(fault("max-law", "max = -1;", "max = ;"), false))
+    assertThatThrownBy(() -> run(fault("max-law", "max = -1;", "max = ;"), false))
         .isInstanceOf(SolutionException.class)
         .hasMessageContaining("PaxosPeer.java:7");
+  }
+
+  private FaultVerdict run(FaultFile fault, boolean all) {
+    return trial.run(fault, trial.broken(fault), all);
   }
 }

@@ -157,7 +157,11 @@ class FaultModelTest {
     private void compareNode(int node, TraceEvent event) {
       compare("down", node, model.isDown(node), world.isDead(node), event);
       if (!resumeTimes.containsValue(world.now())) {
-        compare("paused", node, model.isPaused(node), world.isPaused(node), event);
+        boolean isPaused =
+            model.all().stream()
+                .anyMatch(
+                    fault -> fault instanceof InjectedFault.Pause && fault.start().peer() == node);
+        compare("paused", node, isPaused, world.isPaused(node), event);
         compare("majority", node, model.reachesMajority(node), world.reachesMajority(node), event);
       }
       for (int to = 0; to < NODES; to++) {

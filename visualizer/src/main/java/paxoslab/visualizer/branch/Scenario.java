@@ -40,20 +40,17 @@ public interface Scenario {
   /** The scenario that a header names. */
   static Scenario of(Header header, Solution solution, Placement placement)
       throws NoWhatIfException {
-    if (header.scenario().equals(Scope.SCENARIO)) {
+    boolean isLive = header.scenario().equals(LiveRun.SCENARIO);
+    if (isLive || header.scenario().equals(Scope.SCENARIO)) {
       return recorded ->
           run(
               solution,
               placement,
               (pool, hosts) ->
-                  ScheduleRunner.replay(solution, pool, hosts, recorded, (stimulus, next) -> {}));
-    } else if (header.scenario().equals(LiveRun.SCENARIO)) {
-      return recorded ->
-          run(
-              solution,
-              placement,
-              (pool, hosts) ->
-                  LiveRun.replay(solution, pool, hosts, recorded, (stimulus, next) -> {}));
+                  isLive
+                      ? LiveRun.replay(solution, pool, hosts, recorded, (stimulus, next) -> {})
+                      : ScheduleRunner.replay(
+                          solution, pool, hosts, recorded, (stimulus, next) -> {}));
     }
     Path root = ProjectRoot.ofProcess();
     Optional<LessonMethod> test = Assignment.of(header, root).lesson(header.scenario(), root);

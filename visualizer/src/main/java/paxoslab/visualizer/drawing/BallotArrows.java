@@ -276,7 +276,7 @@ final class BallotArrows extends DiagramPainter {
           route(request).end(),
           sketch.px(VoteBox.HEIGHT / 2),
           LabelSide.AFTER,
-          "duplicate",
+          "duplicated",
           plainFont(14),
           ink,
           LABEL_RANK);

@@ -35,8 +35,7 @@ final class StepMarks extends DiagramPainter {
   private final Content.Replay step;
 
   /** The requests of one broadcast, or their replies, share a label if they have the same text. */
-  private record SharedLabel(
-      String text, List<String> shorter, int requestColumn, boolean current, int ink) {}
+  private record SharedLabel(List<String> texts, int requestColumn, boolean current, int ink) {}
 
   StepMarks(Plan plan, Content.Replay step) {
     super(plan);
@@ -54,11 +53,11 @@ final class StepMarks extends DiagramPainter {
         continue;
       }
       Polyline line = labels.arrow(draw(route, current));
-      MessageLabel label = MessageLabel.of(arrow, timeline);
-      boolean isAck = label.kind() == MessageLabel.Kind.ACK;
+      boolean isAck = MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK;
       // The bar at a request's beginning names it.
       boolean isNamedByBar =
           plan.isOfBar(arrow)
+              && !arrow.copy()
               && arrow.kind() == Arrow.Kind.REQUEST
               && arrow.start() >= step.firstEvent();
       if (!isNamedByBar && (current || !(isAck || plan.isInBar(arrow)))) {
@@ -67,31 +66,34 @@ final class StepMarks extends DiagramPainter {
         int ink = current ? theme.text() : theme.muted();
         linesByLabel
             .computeIfAbsent(
-                new SharedLabel(
-                    plan.label(arrow),
-                    List.of(
-                        label.brief(),
-                        label.name(),
-                        Brief.fit(label.name().split("[ :,(]", 2)[0], MIN_LABEL_CHARS)),
-                    requestColumn,
-                    current,
-                    ink),
+                new SharedLabel(texts(arrow, current), requestColumn, current, ink),
                 any -> new ArrayList<>())
             .add(line);
       }
     }
     linesByLabel.forEach(
         (label, lines) ->
-            label.shorter.forEach(
-                labels.on(
-                        lines,
-                        label.text,
-                        sketch.font(label.current ? 15 : 14, label.current),
-                        label.ink,
-                        label.current
-                            ? Labels.CURRENT
-                            : (double) label.requestColumn / timeline.columnCount())
-                    ::orElse));
+            label.texts.stream()
+                .skip(1)
+                .forEach(
+                    labels.on(
+                            lines,
+                            label.texts.get(0),
+                            sketch.font(label.current ? 15 : 14, label.current),
+                            label.ink,
+                            label.current
+                                ? Labels.CURRENT
+                                : (double) label.requestColumn / timeline.columnCount())
+                        ::orElse));
+  }
+
+  /** A label and its shorter forms. A duplicate says so until a caption does. */
+  private List<String> texts(Arrow arrow, boolean current) {
+    MessageLabel label = MessageLabel.of(arrow, timeline);
+    String firstWord = Brief.fit(label.name().split("[ :,(]", 2)[0], MIN_LABEL_CHARS);
+    return arrow.copy() && !current
+        ? List.of("duplicate")
+        : List.of(plan.label(arrow), label.brief(), label.name(), firstWord);
   }
 
   private Route route(Arrow arrow) {

@@ -182,16 +182,9 @@ final class VoteMarks extends DiagramPainter {
   }
 
   /** Beside a later acceptance without a frame, "chosen" would deny that the value still is. */
-  private void explainFrame(Vote chosen) {
-    boolean isAcceptedAgain =
-        boxes.keySet().stream()
-            .anyMatch(
-                vote ->
-                    vote.isAcceptance()
-                        && vote.instance() == chosen.instance()
-                        && vote.ballot() > chosen.ballot());
+  private void explainFrame() {
     legend.sign(
-        isAcceptedAgain ? "first chosen" : "chosen",
+        "ballot that chose the value",
         (page, at) -> {
           page.box(Box.around(at, page.px(20), page.px(17)), 2, theme.decided());
           sample(Phase.ACCEPT, /* granted= */ true, Vote.Kind.REPLIED).accept(page, at);
@@ -227,7 +220,7 @@ final class VoteMarks extends DiagramPainter {
         && (vote.inferred() || vote.index() <= plan.atStep().present())
         && votes.hasChosen(vote, plan.atStep().present())) {
       sketch.box(place.grown(4 * view.boxScale()), 3, theme.decided());
-      explainFrame(vote);
+      explainFrame();
     }
     box(vote).draw(sketch.upright(), sketch.place(place), current, bright ? 1 : DIMMED_OPACITY);
     if (!vote.isCopy()) {

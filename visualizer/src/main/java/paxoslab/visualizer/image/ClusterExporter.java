@@ -40,7 +40,7 @@ public record ClusterExporter(
    */
   public void write(ExportKind kind, Path file, IntConsumer percent) throws IOException {
     PlaybackMoment still =
-        RunAnimation.of(run).atEvent(indexOrDefault(options.at(), violationOrLastIndex()));
+        RunAnimation.of(run).atEvent(indexOrDefault(options.at(), run.violationOrLastIndex()));
     switch (kind) {
       case PNG -> WholeFile.write(file, out -> ImageIO.write(frame(still, 0).paint(), "png", out));
       case SVG ->
@@ -50,17 +50,13 @@ public record ClusterExporter(
     }
   }
 
-  private int violationOrLastIndex() {
-    return run.trace().failure().map(run::indexOf).orElse(run.size() - 1);
-  }
-
   private int indexOrDefault(int eventId, int defaultIndex) {
     return eventId == TraceEvent.NONE ? defaultIndex : run.indexAtOrBefore(eventId);
   }
 
   private List<GifWriter.Frame> frames() {
     RunAnimation motion = RunAnimation.of(run);
-    int last = indexOrDefault(options.range().until(), violationOrLastIndex());
+    int last = indexOrDefault(options.range().until(), run.violationOrLastIndex());
     double startSecond = motion.secondsAt(indexOrDefault(options.range().from(), 0));
     double secondsAtNormalSpeed = motion.secondsAt(last) - startSecond;
     double seconds = secondsAtNormalSpeed * options.frameMillis() / SnapshotOptions.FRAME_MILLIS;

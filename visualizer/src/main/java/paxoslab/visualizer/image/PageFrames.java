@@ -164,8 +164,7 @@ final class PageFrames {
         index,
         List.of(index),
         Slide.at(timeline, index, /* note= */ null, /* awaitsAnswer= */ false),
-        Content.Lecture.withoutNote(notes, timeline),
-        /* code= */ null);
+        Content.Lecture.withoutNote(notes, timeline));
   }
 
   private void addFrame(Step step, int stepNumber, FrameType type) {

@@ -130,8 +130,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       Step last = steps.get(steps.size() - 1);
       Slide notice = Slide.of(Wording.asHeadline(shown.omission().get()));
       steps = new ArrayList<>(steps);
-      steps.add(
-          new Step(last.index(), last.shown(), last.events(), notice, last.diagram(), last.code()));
+      steps.add(last.saying(notice, last.code()));
     }
     Diagram diagram = new Diagram(timeline, ImagePainter.measure());
     List<Slide> texts = shown.steps().tallestTexts();

@@ -83,6 +83,10 @@ public final class Timeline {
     return trace;
   }
 
+  public int violationOrLastIndex() {
+    return trace.failure().map(this::indexOf).orElse(size() - 1);
+  }
+
   /** The run's scenario with its title. */
   public String title() {
     return (trace.header().scenario() + " " + trace.header().title()).strip();

@@ -33,7 +33,7 @@ public record Claim(Kind kind, List<Vote> votes, List<Integer> events) {
     DROPPED,
     /** The proposer of these votes is down. */
     STRANDED,
-    /** Acceptors that the other claims name have since cast these votes, in higher ballots. */
+    /** The peers' votes in higher ballots, if an acceptor that another claim names has one. */
     OVERTAKEN,
     LEARNED,
     /** Peers receive a higher done number. */

@@ -52,9 +52,7 @@ final class CodeSteps {
       String position = pages == 1 ? "" : " (part " + (steps.size() + 1) + " of " + pages + ")";
       // The headline isn't that of a violation, because red in a diff means a removed line.
       Slide text = Slide.of("The bug: " + bug.description() + position);
-      steps.add(
-          new Step(
-              verdict.index(), verdict.index(), verdict.events(), text, verdict.diagram(), page));
+      steps.add(verdict.saying(text, page));
     }
     return steps;
   }
@@ -82,7 +80,6 @@ final class CodeSteps {
             verdict.text().violation(),
             proof,
             /* correctChoice= */ 0);
-    return new Step(
-        verdict.index(), verdict.index(), verdict.events(), text, verdict.diagram(), lines);
+    return verdict.saying(text, lines);
   }
 }

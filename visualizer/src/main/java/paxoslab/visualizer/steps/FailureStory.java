@@ -304,10 +304,8 @@ final class FailureStory {
   /**
    * Returns the diagram revealed up to the event {@code last}, with {@code current} highlighted.
    * Its state table shows the latest Paxos instance so far, or else the first one to come.
-   *
-   * @param previous the last event that the step before has revealed
    */
-  Content.Reveal diagram(int previous, int last, Layer current) {
+  Content.Reveal diagram(int last, Layer current) {
     Layer earlier = Layer.EMPTY;
     int instance = -1;
     for (ActionGroup step : steps) {
@@ -320,7 +318,6 @@ final class FailureStory {
       }
     }
     List<Gap> gapsSoFar = gaps.stream().filter(gap -> gap.after() <= last).toList();
-    return new Content.Reveal(
-        violationIndex, previous, last, gapsSoFar, earlier, current, instance);
+    return new Content.Reveal(violationIndex, last, gapsSoFar, earlier, current, instance);
   }
 }

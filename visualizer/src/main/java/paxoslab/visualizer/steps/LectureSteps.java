@@ -54,8 +54,7 @@ final class LectureSteps implements Steps {
         LectureStops.lastShownIndex(stop.note, stop.index, stop.asks, run),
         marks.isEmpty() ? List.of(stop.index) : marks,
         Slide.at(run, stop.index, stop.note, stop.asks),
-        Content.Lecture.at(stop.note, stop.asks, stops, run),
-        /* code= */ null);
+        Content.Lecture.at(stop.note, stop.asks, stops, run));
   }
 
   @Override

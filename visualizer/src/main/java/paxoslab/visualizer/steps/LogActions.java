@@ -120,6 +120,6 @@ final class LogActions {
                         : ", proposed by " + StepCaptions.listNames(winners, run) + ",");
     return losers.isEmpty()
         ? text
-        : text + "; " + StepCaptions.listNames(losers, run) + " proposed another";
+        : text + ", and not what " + StepCaptions.listNames(losers, run) + " proposed";
   }
 }

@@ -18,16 +18,9 @@ public final class OverviewStep {
 
   static Step of(Timeline run) {
     if (run.size() == 0) {
-      return new Step(
-          0, 0, List.of(), Slide.of(new Captions(run).at(0)), Content.Run.WHOLE, /* code= */ null);
+      return new Step(0, 0, List.of(), Slide.of(new Captions(run).at(0)), Content.Run.WHOLE);
     }
-    return new Step(
-        0,
-        0,
-        List.of(),
-        Slide.of(RunOverview.of(run).summary()),
-        Content.Run.OVERVIEW,
-        /* code= */ null);
+    return new Step(0, 0, List.of(), Slide.of(RunOverview.of(run).summary()), Content.Run.OVERVIEW);
   }
 
   /** Moves a cursor to a part of the overview. */

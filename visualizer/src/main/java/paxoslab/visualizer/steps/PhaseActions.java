@@ -349,7 +349,8 @@ final class PhaseActions {
             || exchange.votes().stream()
                 .anyMatch(
                     vote ->
-                        votes.castAt(vote) < later && votes.overtaking(vote, later).isPresent()));
+                        votes.castAt(vote) < later
+                            && votes.overtaking(vote, vote.acceptor(), later).isPresent()));
   }
 
   /** True if a change happens on a lane, or cuts it off from an exchange's sender. */

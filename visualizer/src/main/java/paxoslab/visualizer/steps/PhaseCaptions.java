@@ -20,8 +20,8 @@ import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.wire.Brief;
 
 /**
- * Words the {@link Claim}s of a Paxos phase, such as "p3 gets 2 promises for ballot 8, and needs
- * 3". The first clause names the ballot, and the others refer to it.
+ * Words the {@link Claim}s of a Paxos phase, such as "p3 has 2 promises for ballot 8, and needs 3".
+ * The first clause names the ballot, and the others refer to it.
  */
 final class PhaseCaptions {
   private final Timeline run;
@@ -171,7 +171,7 @@ final class PhaseCaptions {
   }
 
   private String promiseCount(int promises) {
-    return "%s gets %s for ballot %d%s"
+    return "%s has %s for ballot %d%s"
         .formatted(sender, count(promises), ballot, verdict(promises));
   }
 
@@ -230,8 +230,7 @@ final class PhaseCaptions {
     String replies = "the %s from %s%s".formatted(noun, names(voters), isFirst ? request : "");
     return switch (PhaseClaims.whyDropped(claim.events().get(0), run)) {
       case LOSS, PARTITION -> replies + (isSingle ? " is lost" : " are lost");
-      case LATE ->
-          "%s %s too late, after %s's timeout".formatted(replies, isSingle ? "is" : "are", sender);
+      case LATE -> "%s %s too late for %s".formatted(replies, isSingle ? "is" : "are", sender);
       case DEAD -> "%s crashed before %s reached it".formatted(sender, replies);
     };
   }

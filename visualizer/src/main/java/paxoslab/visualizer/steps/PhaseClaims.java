@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -243,8 +244,11 @@ final class PhaseClaims {
             .filter(claim -> claim.kind() != Kind.ADOPTED)
             .flatMap(claim -> claim.votes().stream())
             .filter(vote -> vote.granted() && !vote.isCopy())
-            .flatMap(vote -> votes.overtaking(vote, end).stream())
-            .distinct()
+            .filter(vote -> votes.overtaking(vote, vote.acceptor(), end).isPresent())
+            .limit(1)
+            .flatMap(
+                vote -> run.peerLanes().stream().map(lane -> votes.overtaking(vote, lane, end)))
+            .flatMap(Optional::stream)
             .toList(),
         List.of());
   }

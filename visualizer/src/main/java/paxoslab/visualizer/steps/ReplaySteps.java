@@ -109,7 +109,7 @@ final class ReplaySteps implements Steps {
     int index = run.indexOf(violation);
     List<Integer> evidence = List.copyOf(Evidence.of(violation, run).steps().values());
     Slide verdict = Slide.of(run, index, Optional.of(violation));
-    return new Step(index, index, evidence, verdict, Content.Run.PROOF, /* code= */ null);
+    return new Step(index, index, evidence, verdict, Content.Run.PROOF);
   }
 
   private void addClosingSteps(Finding violation, RunSources code) {
@@ -154,8 +154,7 @@ final class ReplaySteps implements Steps {
       String ending = number == size() - 1 ? ". The run has no violation." : "";
       return step(group.index(), Slide.of(caption + ending), page, group.claims());
     }
-    int revealed = position == 0 ? startIndex : story.lastRevealed(position - 1);
-    Content.Reveal diagram = story.diagram(revealed, story.lastRevealed(position), group.layer());
+    Content.Reveal diagram = story.diagram(story.lastRevealed(position), group.layer());
     String caption = new StepCaptions(run).caption(group, index(number - 1), diagram);
     List<ProofPoint> evidence =
         groups.subList(0, position + 1).stream()
@@ -185,7 +184,7 @@ final class ReplaySteps implements Steps {
       return OverviewStep.of(run);
     }
     Slide text = Slide.of(new OpeningCaption(run).after(startIndex).orElseThrow());
-    return step(index(0), text, story.diagram(startIndex, startIndex, Layer.EMPTY), List.of());
+    return step(index(0), text, story.diagram(startIndex, Layer.EMPTY), List.of());
   }
 
   private static Step step(int index, Slide text, Content.Stepwise diagram, List<Claim> claims) {
@@ -222,7 +221,7 @@ final class ReplaySteps implements Steps {
 
     Content.Stepwise diagram =
         story != null && story.shows(event)
-            ? story.diagram(index, index, event.layer())
+            ? story.diagram(index, event.layer())
             : page(stepWithPageOf(index), index, event.layer(), event.instance(run));
     return step(index, Slide.of(new Captions(run).at(index)), diagram, List.of());
   }

@@ -14,6 +14,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.ReplyCounts;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.Operations;
@@ -62,7 +63,7 @@ record ReplyCaptions(Timeline run) {
     String fate =
         switch (PhaseClaims.whyDropped(reply.end(), run)) {
           case LOSS, PARTITION -> "is lost";
-          case LATE -> "is too late, after the timeout";
+          case LATE -> "is too late: that call has ended";
           case DEAD -> "is lost, because " + receiverName(reply, run) + " has crashed";
         };
     String asked = numbered(request(reply), reply.end()).map(name -> "'s " + name).orElse("");
@@ -77,9 +78,10 @@ record ReplyCaptions(Timeline run) {
         .filter(operation -> operation.client() == request.from())
         .map(
             operation ->
-                (!operation.isPending() && operation.result() < now ? "completed " : "")
-                    + "%s (request %d)"
-                        .formatted(operation.op(), requestNumber(request, operation)));
+                (!operation.isPending() && operation.result() < now
+                        ? "earlier, completed " + operation.text(Wording.LABEL_VALUE)
+                        : operation.op())
+                    + " (request %d)".formatted(requestNumber(request, operation)));
   }
 
   /** Counts a client's requests for an operation, up to this one. A broadcast counts once. */

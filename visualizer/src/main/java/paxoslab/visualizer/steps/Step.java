@@ -24,14 +24,13 @@ public record Step(
     Content diagram,
     @Nullable Snippet code,
     List<Claim> claims) {
-  public Step(
-      int index,
-      int shown,
-      List<Integer> events,
-      Slide text,
-      Content diagram,
-      @Nullable Snippet code) {
-    this(index, shown, events, text, diagram, code, List.of());
+  public Step(int index, int shown, List<Integer> events, Slide text, Content diagram) {
+    this(index, shown, events, text, diagram, /* code= */ null, List.of());
+  }
+
+  /** The same moment with another text. */
+  public Step saying(Slide otherText, @Nullable Snippet otherCode) {
+    return new Step(index, shown, events, otherText, diagram, otherCode, List.of());
   }
 
   /** True for the first step of a whole run. */

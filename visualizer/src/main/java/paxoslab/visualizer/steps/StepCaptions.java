@@ -102,8 +102,9 @@ record StepCaptions(Timeline run) {
       prefixes.add("Instance " + instance);
     }
     long waitedMicros = run.time(step.index()) - run.time(Math.max(0, previousIndex));
+    String now = VirtualTime.formatPrecise(run.time(step.index()));
     if (waitedMicros < 0) {
-      prefixes.add("back at " + VirtualTime.format(run.time(step.index())));
+      prefixes.add("back at " + now);
     }
     if (previousIndex < 0 || previousIndex > step.index()) {
       List<String> faults = new FaultCaptions(run).inForce(step.actions().get(0).firstEvent() - 1);
@@ -119,10 +120,14 @@ record StepCaptions(Timeline run) {
         text.append(" (").append(String.join("; ", faults)).append(')');
       }
     } else if (waitedMicros >= LONG_WAIT_MICROS) {
-      prefixes.add(VirtualTime.format(waitedMicros) + " later");
+      // The votes of a phase, or changes of the network, may be spread over the whole wait.
+      boolean isInstant = step.claims().isEmpty() && step.layer().points().size() < 2;
+      prefixes.add(isInstant ? VirtualTime.format(waitedMicros) + " later" : "by " + now);
     }
     String sentence = Wording.asHeadline(text.toString());
-    return prefixes.isEmpty() ? sentence : String.join(", ", prefixes) + ": " + sentence;
+    return prefixes.isEmpty()
+        ? sentence
+        : Wording.asHeadline(String.join(", ", prefixes)) + ": " + sentence;
   }
 
   /** Says so if one vote of a violation's proof is cast while another waits for the disk. */

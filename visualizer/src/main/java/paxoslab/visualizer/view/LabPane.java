@@ -463,7 +463,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
 
   @Override
   public Theme theme() {
-    return settings.flag("light", false) ? Theme.LIGHT : Theme.DARK;
+    return settings.flag("light") ? Theme.LIGHT : Theme.DARK;
   }
 
   void otherTheme() {

@@ -36,8 +36,8 @@ final class Settings {
     return folder.resolve(name);
   }
 
-  boolean flag(String key, boolean defaultValue) {
-    return Boolean.parseBoolean(values.getProperty(key, String.valueOf(defaultValue)));
+  boolean flag(String key) {
+    return Boolean.parseBoolean(values.getProperty(key));
   }
 
   void set(String key, Object value) {

@@ -79,7 +79,9 @@ record SeededBug(String lab, FaultFile fault) {
         }
       }
     }
-    return Objects.requireNonNull(trial.run(fault, false).run(), "no test finds it").trace();
+    return Objects.requireNonNull(
+            trial.runUntilDetected(fault, trial.broken(fault)).run(), "no test finds it")
+        .trace();
   }
 
   @Override

@@ -217,10 +217,12 @@ public final class BallotAxis {
         position = Math.max(position + REQUEST_FLIGHT, edge);
       } else if (previous >= 0 && run.time(index) > run.time(previous)) {
         // Each place on the ruler has one time, and so has the width of a crash's symbol.
-        position +=
-            IntStream.of(previous, index).mapToObj(run::event).anyMatch(Origins::isCrashOrRestart)
-                ? FAULT_WIDTH
-                : 1;
+        boolean isApart =
+            run.time(index) - run.time(previous) >= Pause.MIN_MICROS
+                || IntStream.of(previous, index)
+                    .mapToObj(run::event)
+                    .anyMatch(Origins::isCrashOrRestart);
+        position += isApart ? FAULT_WIDTH : 1;
       }
       place(index);
       previous = index;
@@ -292,10 +294,17 @@ public final class BallotAxis {
       flight *= density == Density.TIGHT ? 0.5 : 1;
       position = Math.max(position, positionOf(sent) + flight);
     } else if (event instanceof TraceEvent.Call call) {
-      double label = VoteBox.textWidth(callLabel(call, namesInstances, run)) + CALL_LABEL_MARGIN;
-      label = (label > MAX_CALL_LABEL ? MAX_CALL_LABEL / 2 : label) / stretch;
-      position = Math.max(position, freeFromByLane.getOrDefault(run.lane(first), 0.0) + label);
-      endRepeatedValue(run.lane(first), position - label);
+      // The calls of one instant line up.
+      for (int index = first;
+          index >= 0 && run.time(index) == call.t();
+          index = events.nextSetBit(index + 1)) {
+        if (run.event(index) instanceof TraceEvent.Call other) {
+          position =
+              Math.max(
+                  position, freeFromByLane.getOrDefault(other.peer(), 0.0) + labelWidth(other));
+        }
+      }
+      endRepeatedValue(run.lane(first), position - labelWidth(call));
     }
     double radius = 0;
     for (int index = first; index <= run.lastOfStep(first); index++) {
@@ -322,6 +331,11 @@ public final class BallotAxis {
     positionByColumn.put(run.column(first), position);
     // A message in flight needs room for its arrow.
     edge = Math.max(edge, position + Math.max(after, COLUMN / 2));
+  }
+
+  private double labelWidth(TraceEvent.Call call) {
+    double width = VoteBox.textWidth(callLabel(call, namesInstances, run)) + CALL_LABEL_MARGIN;
+    return (width > MAX_CALL_LABEL ? MAX_CALL_LABEL / 2 : width) / stretch;
   }
 
   private void leaveRoomForTail(@Nullable Vote vote) {

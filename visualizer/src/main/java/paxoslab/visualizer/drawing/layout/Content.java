@@ -132,17 +132,9 @@ public sealed interface Content {
    * A step of a failing run. It shows the diagram of the violation with the later events hidden.
    *
    * @param verdict the event at which that diagram is complete
-   * @param previous the last event that the step before has revealed
    * @param last the last event that is revealed; -1 for none
    */
-  record Reveal(
-      int verdict,
-      int previous,
-      int last,
-      List<Gap> gaps,
-      Layer earlier,
-      Layer current,
-      int instance)
+  record Reveal(int verdict, int last, List<Gap> gaps, Layer earlier, Layer current, int instance)
       implements Stepwise {}
 
   /**

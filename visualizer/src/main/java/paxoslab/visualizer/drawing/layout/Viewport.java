@@ -94,9 +94,13 @@ public record Viewport(
     double last = Math.max(1, axis.length()) + 1 - area.width() / columnWidth;
     double first = Math.max(0, Math.min(firstColumn + pixels / columnWidth, last));
     double moved = (first - firstColumn) * columnWidth;
+    return placed(area, first, moved, headroom);
+  }
+
+  private Viewport placed(Box lanes, double first, double moved, double room) {
     return new Viewport(
         axis,
-        area,
+        lanes,
         scale,
         readable,
         columnWidth,
@@ -106,7 +110,7 @@ public record Viewport(
         folded,
         order,
         rows,
-        headroom);
+        room);
   }
 
   public Viewport without(List<Integer> lanes) {
@@ -143,19 +147,7 @@ public record Viewport(
             * new HeadingRoom(margin / scale, laneHeight() / scale, lanes().size())
                 .shortfall(content);
     Box lanes = new Box(area.x(), area.y() + pixels, area.width(), area.height() - pixels);
-    return new Viewport(
-        axis,
-        lanes,
-        scale,
-        readable,
-        columnWidth,
-        leastZoom,
-        firstColumn,
-        pan,
-        folded,
-        order,
-        rows,
-        margin + pixels);
+    return placed(lanes, firstColumn, pan, margin + pixels);
   }
 
   public Viewport inPlainOrder() {

@@ -135,9 +135,9 @@ public final class Votes {
         .toList();
   }
 
-  /** The latest grant of a vote's acceptor up to an event, if that has a higher ballot. */
-  public Optional<Vote> overtaking(Vote vote, int last) {
-    return grantsInForce(vote.instance(), vote.acceptor(), last).stream()
+  /** An acceptor's latest grant up to an event, if that has a higher ballot than a vote. */
+  public Optional<Vote> overtaking(Vote vote, int lane, int last) {
+    return grantsInForce(vote.instance(), lane, last).stream()
         .filter(grant -> grant.ballot() > vote.ballot() && castAt(grant) <= last)
         .reduce((earlier, later) -> later);
   }
