@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.LabelSide;
+import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
@@ -29,9 +30,7 @@ import paxoslab.visualizer.playback.state.Acceptors;
  * except in the view of all events. The labels that outlast a step don't avoid these arrows.
  */
 final class BallotArrows extends DiagramPainter {
-  /** The labels of the current step yield to those that stay. */
-  static final double LABEL_RANK = 2;
-
+  private static final double LABEL_RANK = Labels.PASSING - 1;
   private static final double OTHER_OPACITY = 0.35;
   private static final double CROSS_ROOM = 16;
 
@@ -101,7 +100,7 @@ final class BallotArrows extends DiagramPainter {
   }
 
   void draw(List<Arrow> current) {
-    reserveCrosses();
+    reserveEnds();
     List<Arrow> messages = new ArrayList<>();
     if (content instanceof Content.Run || plan.lit() != null) {
       candidates().stream()
@@ -214,18 +213,17 @@ final class BallotArrows extends DiagramPainter {
         .beforeLater(plan);
   }
 
-  /** Keeps labels off the crosses, including those of other steps, so that no label moves. */
-  private void reserveCrosses() {
+  /** Keeps labels off the ends of messages, including those of other steps, so that none moves. */
+  private void reserveEnds() {
     for (Arrow message : view.arrows()) {
-      if (isInDiagram(message.start())
-          && message.end() >= 0
-          && !message.isHeard()
-          && !message.loopback()) {
-        labels.reserve(
-            Box.around(
-                route(message, /* inFlight= */ false).end(),
-                sketch.px(2 * CROSS_ROOM),
-                sketch.px(8)));
+      if (isInDiagram(message.start()) && message.end() >= 0 && !message.loopback()) {
+        Route route = route(message, /* inFlight= */ false);
+        if (!message.isHeard()) {
+          labels.reserve(Box.around(route.end(), sketch.px(2 * CROSS_ROOM), sketch.px(CROSS_ROOM)));
+        }
+        if (!plan.isReplay()) {
+          labels.reserveEnds(route.points());
+        }
       }
     }
   }
@@ -241,7 +239,11 @@ final class BallotArrows extends DiagramPainter {
             isPending ? sketch.px(4) : SOLID,
             ink));
     ArrowMarks.begin(plan, route, ink, isPending);
-    labels.passingArrow(route.points());
+    if (plan.isReplay()) {
+      labels.arrow(route.points());
+    } else {
+      labels.passingArrow(route.points());
+    }
     if (route.dropped() && !isInFlight(message)) {
       ArrowMarks.end(plan, route, ink);
     } else {

@@ -341,7 +341,7 @@ final class VoteMarks extends DiagramPainter {
     List<String> names =
         promises.stream().map(vote -> view.name(vote.acceptor())).distinct().sorted().toList();
     String subject =
-        names.size() > MAX_NAMES ? names.size() + " promises" : Phrases.joinWithAnd(names);
+        names.size() > MAX_NAMES ? names.size() + " acceptors" : Phrases.joinWithAnd(names);
     Box place = bounds(first);
     labels
         .at(
@@ -351,7 +351,7 @@ final class VoteMarks extends DiagramPainter {
             subject + (names.size() == 1 ? " has " : " have ") + report,
             plainFont(14),
             theme.text(),
-            BallotArrows.LABEL_RANK + 1)
+            Labels.PASSING)
         .orElse(
             hasRivals
                 ? report

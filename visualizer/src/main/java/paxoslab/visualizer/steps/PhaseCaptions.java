@@ -237,7 +237,7 @@ final class PhaseCaptions {
 
   private String overtaking(Claim claim, List<Integer> voters) {
     Set<Integer> ballots = claim.votes().stream().map(Vote::ballot).collect(Collectors.toSet());
-    return "by now %s %s promised %s"
+    return "by now %s %s reached %s"
         .formatted(
             names(voters),
             voters.size() == 1 ? "has" : "have",

@@ -159,7 +159,7 @@ record StepCaptions(Timeline run) {
     Votes votes = Votes.of(run);
     boolean hasMajority =
         votes.inInstance(instance).stream()
-            .filter(vote -> vote.isAcceptance() && vote.kind() == Vote.Kind.REPLIED)
+            .filter(vote -> vote.isAcceptance() && !vote.isCopy())
             .filter(vote -> votes.castAt(vote) <= index)
             .collect(Collectors.groupingBy(Vote::ballot))
             .values()

@@ -24,6 +24,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.selection.Attempt;
 import paxoslab.visualizer.playback.state.ServerTable;
 
@@ -238,7 +239,9 @@ final class StepPages implements Pages {
           .forEach(point -> numbers.put(point.index(), point.number()));
     }
     return new Content.Replay(
-        axes.get(List.of(placed, gaps), () -> PageAxis.layOut(placed, gaps, run)),
+        axes.get(
+            List.of(placed, gaps),
+            () -> PageAxis.layOut(placed, Evidence.of(run).numbers().keySet(), gaps, run)),
         GroupReplay.lanes(lanes(page.and(current)), page.and(current), run),
         firstEvent,
         gaps.stream().filter(gap -> gap.after() <= index).toList(),

@@ -52,7 +52,7 @@ final class ClaimAudit {
     this.step = step;
     this.layout = layout;
     this.diagram = (Content.Stepwise) step.diagram();
-    this.passes = run.trace().failure().isEmpty();
+    this.passes = run.trace().findings().isEmpty();
     this.instance = diagram.instance();
     this.now = step.shown();
   }
@@ -63,7 +63,9 @@ final class ClaimAudit {
       layout.labels().stream()
           .filter(
               label ->
-                  label.text().matches("(adopts|prepare|accept|choose|start|done|.*ha(s|ve)) .*"))
+                  label
+                      .text()
+                      .matches("(adopts|prepare|accept|choose|start|done|.*ha(s|ve)(?! a )) .*"))
           .forEach(this::checkLabel);
     }
     for (int index : diagram.current().points()) {

@@ -75,7 +75,7 @@ final class StepPictureAudit {
                                     || !label
                                         .text()
                                         .matches(
-                                            "(#\\d+ )?(prepare|accept|choose|done|.* (has|have)|duplicate)\\b.*"))
+                                            "(#\\d+ )?(prepare|accept|choose|done|(.* )?(has|have)|duplicated)\\b.*"))
                         .filter(label -> !label.text().endsWith("omitted"))
                         .filter(label -> !isReplaced(label, layout))
                         .toList()),

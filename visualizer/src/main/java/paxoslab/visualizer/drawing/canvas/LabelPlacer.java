@@ -317,7 +317,7 @@ final class LabelPlacer {
   /** Weighs the lines under a label, other than the one on which it is meant to lie. */
   private int cost(Placement place) {
     Box box = place.box().grown(area.px(1));
-    boolean staysInPlace = place.label().rank() >= MIN_IMPORTANT_RANK;
+    boolean staysInPlace = place.label().rank() > Labels.PASSING;
     // At the end of its arrow, a label could also name the event there.
     boolean isAtEnd =
         place.label().anchor() instanceof LabelAnchor.OnLines && place.spot().line() == null;

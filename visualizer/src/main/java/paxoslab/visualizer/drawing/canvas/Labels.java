@@ -15,6 +15,9 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
  * drawn. A label with a higher rank chooses its place first.
  */
 public final class Labels {
+  /** Up to this rank a label belongs to one step, and avoids that step's arrows. */
+  public static final double PASSING = 3;
+
   /** From this rank on a label is part of a proof, and may cover lines. */
   public static final double PROOF = 100;
 
@@ -127,14 +130,11 @@ public final class Labels {
   }
 
   /** The same for a line of only some steps. Labels that stay from step to step don't avoid it. */
-  public Polyline passingArrow(List<Point> drawn) {
-    reserveEnds(drawn);
-    Polyline line = Polyline.of(place(drawn));
-    passing.add(line);
-    return line;
+  public void passingArrow(List<Point> drawn) {
+    passing.add(Polyline.of(place(drawn)));
   }
 
-  private void reserveEnds(List<Point> drawn) {
+  public void reserveEnds(List<Point> drawn) {
     for (Point end : List.of(drawn.get(0), drawn.get(drawn.size() - 1))) {
       reserve(Box.around(end, area.px(ARROW_END), area.px(ARROW_END)));
     }

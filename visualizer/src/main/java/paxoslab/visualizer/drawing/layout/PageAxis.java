@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
@@ -34,7 +35,7 @@ public final class PageAxis {
 
   private PageAxis() {}
 
-  public static Axis layOut(BitSet events, List<Gap> gaps, Timeline run) {
+  public static Axis layOut(BitSet events, Set<Integer> numbered, List<Gap> gaps, Timeline run) {
     double[] positions = new double[run.columnCount()];
     Map<Integer, Double> nextFreeByLane = new HashMap<>();
     Map<Integer, Double> callPositionByLane = new HashMap<>();
@@ -65,7 +66,8 @@ public final class PageAxis {
           position += STEP_GAP;
         }
         position =
-            Math.max(position, nextFreeByLane.getOrDefault(lane, 0.0) + overhang(index, run));
+            Math.max(
+                position, nextFreeByLane.getOrDefault(lane, 0.0) + overhang(index, numbered, run));
         if (run.sent(index) >= 0 && events.get(run.sent(index))) {
           position = Math.max(position, positions[run.column(run.sent(index))] + MESSAGE_WIDTH);
         }
@@ -85,7 +87,7 @@ public final class PageAxis {
               || event instanceof TraceEvent.Call;
       nextFreeByLane.merge(
           lane,
-          position + (hasWideSymbol ? MESSAGE_WIDTH : STEP_GAP + overhang(index, run)),
+          position + (hasWideSymbol ? MESSAGE_WIDTH : STEP_GAP + overhang(index, numbered, run)),
           Math::max);
       positions[column] = position;
       previous = index;
@@ -96,9 +98,11 @@ public final class PageAxis {
     return new Axis(run, positions, length, pauses);
   }
 
-  /** How much wider than a dot the diamond of a learned value is, on either side. */
-  private static double overhang(int index, Timeline run) {
-    return Acceptors.of(run).learns(index) ? STEP_GAP : 0;
+  /** How much wider than a dot a number or the diamond of a learned value is, on either side. */
+  private static double overhang(int index, Set<Integer> numbered, Timeline run) {
+    return numbered.contains(index)
+        ? MESSAGE_WIDTH
+        : Acceptors.of(run).learns(index) ? STEP_GAP : 0;
   }
 
   /** A shorter wait gets a break if it is far longer than the page's median. */
