@@ -99,7 +99,7 @@ final class BallotArrows extends DiagramPainter {
         .forEach(current::add);
   }
 
-  void draw(List<Arrow> current) {
+  void draw(List<Arrow> current, Runnable boxes) {
     reserveEnds();
     List<Arrow> messages = new ArrayList<>();
     if (content instanceof Content.Run || plan.lit() != null) {
@@ -110,15 +110,25 @@ final class BallotArrows extends DiagramPainter {
     messages.addAll(current);
     // For a peer's message to itself, the box is enough.
     messages.removeIf(message -> message.loopback() || plan.hasWhatIfArrow(message));
-    for (Route route :
-        Route.apart(messages.stream().map(this::route).toList(), sketch.px(CROSS_ROOM), plan)) {
-      boolean bright =
-          plan.lit() == null ? current.contains(route.arrow()) : plan.isLit(route.arrow().start());
-      drawArrow(
-          plan.isReplay() ? route.around(boxesOfOthers(route.arrow()), plan) : route,
-          bright ? 1 : OTHER_OPACITY);
-    }
+    List<Route> routes =
+        Route.apart(messages.stream().map(this::route).toList(), sketch.px(CROSS_ROOM), plan);
+    // On low lanes, a box would hide where a message in flight ends.
+    routes.stream()
+        .filter(route -> !isInFlight(route.arrow()))
+        .forEach(route -> draw(route, current));
+    boxes.run();
+    routes.stream()
+        .filter(route -> isInFlight(route.arrow()))
+        .forEach(route -> draw(route, current));
     labelRequests(current);
+  }
+
+  private void draw(Route route, List<Arrow> current) {
+    boolean bright =
+        plan.lit() == null ? current.contains(route.arrow()) : plan.isLit(route.arrow().start());
+    drawArrow(
+        plan.isReplay() ? route.around(boxesOfOthers(route.arrow()), plan) : route,
+        bright ? 1 : OTHER_OPACITY);
   }
 
   private List<Box> boxesOfOthers(Arrow message) {
@@ -219,7 +229,11 @@ final class BallotArrows extends DiagramPainter {
       if (isInDiagram(message.start()) && message.end() >= 0 && !message.loopback()) {
         Route route = route(message, /* inFlight= */ false);
         if (!message.isHeard()) {
-          labels.reserve(Box.around(route.end(), sketch.px(2 * CROSS_ROOM), sketch.px(CROSS_ROOM)));
+          labels.reserve(
+              Box.around(
+                  route.end(),
+                  sketch.px((plan.isReplay() ? 2 : 5) * CROSS_ROOM),
+                  sketch.px(CROSS_ROOM)));
         }
         if (!plan.isReplay()) {
           labels.reserveEnds(route.points());

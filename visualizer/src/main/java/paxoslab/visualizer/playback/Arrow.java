@@ -82,6 +82,10 @@ public record Arrow(
     return start <= index && (end < 0 || end > index);
   }
 
+  public boolean endsBefore(int index) {
+    return 0 <= end && end < index;
+  }
+
   public boolean isHeard() {
     return outcome == Outcome.DELIVERED;
   }

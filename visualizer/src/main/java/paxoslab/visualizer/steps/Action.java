@@ -1,6 +1,7 @@
 package paxoslab.visualizer.steps;
 
 import java.util.List;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
@@ -77,6 +78,7 @@ record Action(Kind kind, int index, int lane, Layer layer, List<Claim> claims) {
 
   /** Its Paxos instance, or -1. */
   int instance(Timeline run) {
-    return Acceptors.of(run).instance(index);
+    boolean isTimeout = kind == Kind.EVENT && run.event(index) instanceof TraceEvent.Timeout;
+    return Acceptors.of(run).instance(isTimeout ? run.sent(index) : index);
   }
 }

@@ -139,7 +139,7 @@ final class BallotPages implements Pages {
   private Page pageOf(int number) {
     Page last = pagesByFirstStep.lastEntry().getValue();
     while (last.endStep <= number && last.endStep < steps.size()) {
-      last = fill(last.endStep, firstEventFor(last.endStep));
+      last = fill(last.endStep, firstEventAfter(last));
       pagesByFirstStep.put(last.firstStep, last);
     }
     return pagesByFirstStep.floorEntry(number).getValue();
@@ -155,7 +155,8 @@ final class BallotPages implements Pages {
     return new Page(firstStep, end, firstEvent);
   }
 
-  private int firstEventFor(int firstStep) {
+  private int firstEventAfter(Page previous) {
+    int firstStep = previous.endStep;
     int turn = Math.min(chapter.indexBefore(firstStep) + 1, firstClaimedEvent(firstStep));
     NavigableSet<Integer> candidates = new TreeSet<>();
     for (ActionGroup step :
@@ -166,10 +167,12 @@ final class BallotPages implements Pages {
         candidates.add(firstSendByBallot.getOrDefault(run.matter().ballot(send), send));
       }
     }
+    // With the same beginning, the next page would look like the previous one with moved boxes.
     for (int send : candidates.headSet(turn)) {
       double share = send == steps.get(firstStep).last().firstEvent() ? 1 : MAX_OVERLAP;
-      if (fits(new Page(firstStep, firstStep + 1, run.firstOfStep(send)), share)) {
-        return run.firstOfStep(send);
+      int first = run.firstOfStep(send);
+      if (first != previous.firstEvent && fits(new Page(firstStep, firstStep + 1, first), share)) {
+        return first;
       }
     }
     return run.firstOfStep(turn);
@@ -209,7 +212,7 @@ final class BallotPages implements Pages {
     Layer onPage =
         new Layer(
             current.arrows().stream()
-                .filter(message -> message.end() < 0 || message.end() >= firstEvent)
+                .filter(message -> !message.endsBefore(firstEvent) && !message.isOfClient(run))
                 .toList(),
             current.points().stream().filter(point -> point >= firstEvent).toList(),
             current.votes());

@@ -222,13 +222,16 @@ final class ReplaySteps implements Steps {
     Content.Stepwise diagram =
         story != null && story.shows(event)
             ? story.diagram(index, event.layer())
-            : page(stepWithPageOf(index), index, event.layer(), event.instance(run));
+            : page(
+                stepWithPageOf(index, event.instance(run)),
+                index,
+                event.layer(),
+                event.instance(run));
     return step(index, Slide.of(new Captions(run).at(index)), diagram, List.of());
   }
 
   /** The step on whose page an event lies, within the chapter of its instance if there is one. */
-  private int stepWithPageOf(int index) {
-    int instance = Acceptors.of(run).instance(index);
+  private int stepWithPageOf(int index, int instance) {
     int number = firstStepFrom(index);
     Integer first = firstStepByInstance.get(instance);
     if (first != null && instance(number) != instance) {

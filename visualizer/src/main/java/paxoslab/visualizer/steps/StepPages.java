@@ -31,9 +31,9 @@ import paxoslab.visualizer.playback.state.ServerTable;
 /**
  * Divides the steps of a {@link Chapter} into pages that each fit a screen. A page covers the
  * events from the previous page's last step to its own, and draws every message that leaves or ends
- * there. Messages that are still in flight come from the left edge, as do those that an action on
- * the page waited for, except a store's requests. A page is laid out as a whole, so each of its
- * steps only adds to the diagram and nothing moves.
+ * there. Clients' messages that are still in flight come from the left edge, as do those that an
+ * action on the page waited for, except a store's requests. A page is laid out as a whole, so each
+ * of its steps only adds to the diagram and nothing moves.
  */
 final class StepPages implements Pages {
   /** Enough for both phases of a ballot and its decision. */
@@ -171,7 +171,7 @@ final class StepPages implements Pages {
     points.removeIf(point -> point < before);
     during(proposals, first, end).forEach(points::add);
     run.arrows().crossing(before, before + 1).stream()
-        .filter(arrow -> arrow.start() <= before && before < arrow.end())
+        .filter(arrow -> arrow.isOfClient(run) && arrow.start() <= before && before < arrow.end())
         .filter(arrow -> arrowsByEvent.getOrDefault(arrow.start(), List.of()).contains(arrow))
         .forEach(arrows::add);
     for (Implied implied : during(impliedByEvent, first, end)) {
@@ -221,7 +221,7 @@ final class StepPages implements Pages {
     int firstEvent = Math.min(index, chapter.indexBefore(first) + 1);
     Layer current =
         new Layer(
-            wholeStep.arrows(),
+            wholeStep.arrows().stream().filter(arrow -> !arrow.endsBefore(firstEvent)).toList(),
             wholeStep.points().stream().filter(point -> point >= firstEvent - 1).toList());
     BitSet placed = page.and(current).eventsFrom(firstEvent);
     if (run.size() > 0) {

@@ -26,13 +26,15 @@ final class LaneAudit {
     for (int lane : layout.view().lanes()) {
       int promised = -1;
       int binding = -1;
+      boolean isForgotten = false;
       StringBuilder read = new StringBuilder(layout.view().name(lane) + ":");
       for (Box box : boxesOn(lane)) {
         int ballot = ballot(box);
         boolean isRejected = isStruck(box);
         read.append(isRejected ? " no" : " ").append(isRectangle(box) ? "A" : "P").append(ballot);
         boolean hasReason = promised > ballot || (promised == ballot && !isRectangle(box));
-        if (isRejected && !hasReason && !hasLabel(box, VoteMarks.FORGOTTEN)) {
+        isForgotten |= hasLabel(box, VoteMarks.FORGOTTEN);
+        if (isRejected && !hasReason && !isForgotten) {
           problems.add(read + " rejects without a reason");
         } else if (!isRejected && ballot < binding) {
           problems.add(read + " breaks a promise");

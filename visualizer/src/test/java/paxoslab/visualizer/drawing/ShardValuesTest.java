@@ -185,7 +185,7 @@ class ShardValuesTest {
     List<Mark.Words> quoted =
         draw(run).marks(Mark.Words.class).stream().filter(w -> w.text().startsWith("\"")).toList();
     return quoted.stream()
-        .filter(words -> words.font().equals(quoted.get(0).font()))
+        .filter(words -> words.font().equals(quoted.get(quoted.size() - 1).font()))
         .map(Mark.Words::text)
         .toList();
   }

@@ -27,6 +27,9 @@ final class StepPictureAudit {
   /** In pixels, how far a bar may lie from its call and its result. */
   private static final double BAR_TOLERANCE = 12;
 
+  /** In pixels, the space that two labels need between them. */
+  private static final double LABEL_GAP = 8;
+
   private final Timeline run;
   private final Diagram diagram;
   private final List<String> problems = new ArrayList<>();
@@ -90,7 +93,11 @@ final class StepPictureAudit {
   /** A label that must be written may take the place of an optional one, for its own step. */
   private static boolean isReplaced(Labels.Written label, DiagramLayout layout) {
     return layout.labels().stream()
-        .anyMatch(other -> !other.text().equals(label.text()) && other.box().overlaps(label.box()));
+        .anyMatch(
+            other ->
+                (!other.text().equals(label.text())
+                        || other.meant().distance(label.meant()) > 3 * LABEL_GAP)
+                    && other.box().grown(LABEL_GAP).overlaps(label.box()));
   }
 
   /** Checks one step by itself, and returns its diagram. */

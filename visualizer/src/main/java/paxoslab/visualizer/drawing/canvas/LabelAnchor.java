@@ -98,14 +98,6 @@ sealed interface LabelAnchor {
     }
   }
 
-  /** The one place of a label, which it takes whatever lies there. */
-  record Fixed(Point centre) implements LabelAnchor {
-    @Override
-    public Stream<Spot> spots(Box size, Area area) {
-      return Stream.of(Spot.at(centre, /* covers= */ false));
-    }
-  }
-
   /** Places a label on one of the lines, or else centres it on one of the points. */
   record AtPlaces(List<Polyline> lines, List<Point> centres, boolean covers)
       implements LabelAnchor {

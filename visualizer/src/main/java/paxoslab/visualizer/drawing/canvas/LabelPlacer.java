@@ -36,7 +36,7 @@ final class LabelPlacer {
   /** The size to which a required label may shrink. */
   private static final double SMALL_SCALE = 0.8;
 
-  private static final double LINE_SPACING = 1.15;
+  static final double LINE_SPACING = 1.15;
 
   /** A label wraps after a comma, or before a quoted value. */
   private static final Pattern LINE_BREAK = Pattern.compile("(?<=,) | (?=\")");
@@ -125,9 +125,7 @@ final class LabelPlacer {
     List<Integer> crowded = new ArrayList<>();
     for (int index : all) {
       double rank = label(index).rank();
-      if (label(index).anchor() instanceof LabelAnchor.Fixed) {
-        places(index, label(index), List.of(label(index).text())).forEach(placements::add);
-      } else if (rank >= MIN_IMPORTANT_RANK && !takeClear(index, label(index))) {
+      if (rank >= MIN_IMPORTANT_RANK && !takeClear(index, label(index))) {
         if (rank == Labels.CURRENT) {
           force(index);
         } else {
@@ -203,7 +201,7 @@ final class LabelPlacer {
     if (takeOverAnyLines(index)) {
       return;
     }
-    List<Box> fixed = new ArrayList<>(input.reserved());
+    List<Box> fixed = new ArrayList<>(reserved(label(index)).toList());
     placements.stream().filter(this::isEssential).forEach(placed -> fixed.add(placed.box()));
     Stream.concat(label(index).texts(), label(index).texts().map(Label::smaller))
         .flatMap(
@@ -281,8 +279,14 @@ final class LabelPlacer {
 
   /** True if a label hides no symbol, no end of an arrow and no other label. */
   private boolean isFree(Placement place) {
-    return input.reserved().stream().noneMatch(place.box()::overlaps)
+    return reserved(place.label()).noneMatch(place.box()::overlaps)
         && placements.stream().noneMatch(other -> touch(place, other));
+  }
+
+  private Stream<Box> reserved(Label label) {
+    Stream<Box> heads = input.passing().stream().map(line -> Box.around(line.end(), 2, 2));
+    return Stream.concat(
+        input.reserved().stream(), heads.filter(any -> label.rank() <= Labels.PASSING));
   }
 
   /** Two labels in a row need more than a space between them. */

@@ -71,7 +71,6 @@ public final class Labels {
   private final LabelAnchor.Area area;
   private final List<Polyline> lines = new ArrayList<>();
   private final List<Double> lanes = new ArrayList<>();
-  private final List<Polyline> arrows = new ArrayList<>();
   private final List<Polyline> passing = new ArrayList<>();
   private final List<Polyline> edges = new ArrayList<>();
   private final List<Box> taken = new ArrayList<>();
@@ -124,9 +123,7 @@ public final class Labels {
   /** Registers an arrow, whose ends stay free. */
   public Polyline arrow(List<Point> drawn) {
     reserveEnds(drawn);
-    Polyline line = line(drawn);
-    arrows.add(line);
-    return line;
+    return line(drawn);
   }
 
   /** The same for a line of only some steps. Labels that stay from step to step don't avoid it. */
@@ -196,10 +193,18 @@ public final class Labels {
     return new Added();
   }
 
-  /** A label for which its painter has left room. Others avoid it, and an empty one is left out. */
+  /** Writes a text for which its painter has left room. Later arrows lie on top of it. */
   public void fixed(Point centre, String text, Font font, int ink) {
     if (!text.isEmpty()) {
-      add(new LabelAnchor.Fixed(centre), text, font, ink, Double.POSITIVE_INFINITY);
+      double width = sketch.width(text, font) + 2 * area.px(LabelAnchor.MARGIN);
+      Box box =
+          Box.around(centre, width, LabelPlacer.LINE_SPACING * font.size())
+              .movedInto(area.bounds());
+      if (isOnLine(box)) {
+        sketch.box(box, 0, backgroundAt(box));
+      }
+      sketch.centred(new Point(box.x() + width / 2, box.y() + box.height() / 2), text, font, ink);
+      reserve(box);
     }
   }
 
@@ -326,18 +331,11 @@ public final class Labels {
     Sketch page = sketch.upright();
     Box box = placed.box();
     Point target = placed.spot().target();
-    // An arrow that vanished behind a bar's text would seem to begin at that bar.
-    boolean isFixed = placed.label().anchor() instanceof LabelAnchor.Fixed;
-    boolean showsArrow =
-        isFixed
-            && arrows.stream().anyMatch(arrow -> arrow.touches(box.grown(area.px(ARROW_END / 2))));
-    if (!showsArrow && (placed.spot().covers() || sketch.isDown() || isOnLine(box))) {
+    if (placed.spot().covers() || sketch.isDown() || isOnLine(box)) {
       page.box(box, 0, ink.fill() == page.theme().ground() ? backgroundAt(box) : ink.fill());
     }
     List<String> rows = placed.rows();
-    if (!isFixed) {
-      written.add(new Written(String.join(" ", rows), box, target));
-    }
+    written.add(new Written(String.join(" ", rows), box, target));
     Font font = placed.label().font();
     double[] widths = rows.stream().mapToDouble(row -> page.measure().width(row, font)).toArray();
     double widest = Arrays.stream(widths).max().orElse(0);

@@ -222,7 +222,7 @@ public final class BallotAxis {
                 || IntStream.of(previous, index)
                     .mapToObj(run::event)
                     .anyMatch(Origins::isCrashOrRestart);
-        position += isApart ? FAULT_WIDTH : 1;
+        position += isApart ? FAULT_WIDTH : density == Density.TIGHT ? SPACING : 1;
       }
       place(index);
       previous = index;

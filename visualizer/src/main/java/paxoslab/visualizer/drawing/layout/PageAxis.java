@@ -98,11 +98,16 @@ public final class PageAxis {
     return new Axis(run, positions, length, pauses);
   }
 
-  /** How much wider than a dot a number or the diamond of a learned value is, on either side. */
+  /**
+   * How much wider than a dot a number, a diamond or the end of a dropped message is, on either
+   * side.
+   */
   private static double overhang(int index, Set<Integer> numbered, Timeline run) {
     return numbered.contains(index)
         ? MESSAGE_WIDTH
-        : Acceptors.of(run).learns(index) ? STEP_GAP : 0;
+        : Acceptors.of(run).learns(index) || run.event(index) instanceof TraceEvent.Drop
+            ? STEP_GAP
+            : 0;
   }
 
   /** A shorter wait gets a break if it is far longer than the page's median. */
