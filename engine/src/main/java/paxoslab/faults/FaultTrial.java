@@ -31,7 +31,7 @@ import paxoslab.util.TextDecoder;
  *
  * <pre>{@code
  * FaultTrial trial = FaultTrial.of(directory, GradedSuite.lessons());
- * boolean noticed = trial.run(fault, trial.broken(fault), false).asDemanded();
+ * boolean noticed = trial.run(fault, trial.broken(fault), Extent.ALL_RUNS).asDemanded();
  * }</pre>
  */
 public final class FaultTrial {
@@ -106,30 +106,19 @@ public final class FaultTrial {
     return correct.with(fault.name(), fault.apply(sources()));
   }
 
-  /**
-   * Plays the suite under its default seeds.
-   *
-   * @param all true to play it to the end, lesson by lesson; else the lesson that the fault names
-   *     goes first, then cheap runs, and it stops as soon as the fault's rule has spoken, once the
-   *     other seeds of that lesson are played too
-   */
-  FaultVerdict run(FaultFile fault, Solution broken, boolean all) {
-    return run(fault, broken, all ? Extent.ALL_RUNS : Extent.DETECTING_TEST);
-  }
-
-  /** Ends at the first run that violates the bug's rule, so the verdict has no detection rate. */
-  public FaultVerdict runUntilDetected(FaultFile fault, Solution broken) {
-    return run(fault, broken, Extent.DETECTING_RUN);
-  }
-
   /** What a trial completes once the bug is detected. */
-  private enum Extent {
+  public enum Extent {
     ALL_RUNS,
     DETECTING_TEST,
+    /** The verdict then has no detection rate. */
     DETECTING_RUN
   }
 
-  private FaultVerdict run(FaultFile fault, Solution broken, Extent extent) {
+  /**
+   * Plays the suite under its default seeds, with what {@link #broken} made of the fault. Unless
+   * all runs are asked for, the lesson that the fault names goes first, and then cheap runs.
+   */
+  public FaultVerdict run(FaultFile fault, Solution broken, Extent extent) {
     Tally tally = new Tally(fault, extent);
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(broken, pool);

@@ -100,6 +100,9 @@ class FaultTrialTest {
   }
 
   private FaultVerdict run(FaultFile fault, boolean all) {
-    return trial.run(fault, trial.broken(fault), all);
+    return trial.run(
+        fault,
+        trial.broken(fault),
+        all ? FaultTrial.Extent.ALL_RUNS : FaultTrial.Extent.DETECTING_TEST);
   }
 }

@@ -97,7 +97,8 @@ class HabitsAndVerdictsTest {
     FaultTrial trial = new FaultTrial(BuiltInLabs.reference(combination.lab), List.of(test));
     Sources buggy = HarmlessHabit.applyAll(List.of(combination.habit), trial.brokenSources(bug));
 
-    FaultVerdict verdict = trial.runUntilDetected(bug, SolutionCompiler.compile(buggy));
+    FaultVerdict verdict =
+        trial.run(bug, SolutionCompiler.compile(buggy), FaultTrial.Extent.DETECTING_RUN);
 
     // While a loop polls, nothing proves that a task is stuck, so the time limit reports it.
     boolean isLate =

@@ -76,7 +76,9 @@ class ShortenedRunsTest {
     LessonMethod test = bug.lab.lesson(bug.file.lesson(), ROOT).orElseThrow();
     FaultTrial trial = new FaultTrial(BuiltInLabs.reference(bug.lab), List.of(test));
     Solution buggy = SolutionCompiler.compile(trial.brokenSources(bug.file));
-    long seed = Objects.requireNonNull(trial.runUntilDetected(bug.file, buggy).run()).seed();
+    long seed =
+        Objects.requireNonNull(trial.run(bug.file, buggy, FaultTrial.Extent.DETECTING_RUN).run())
+            .seed();
 
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(buggy, pool);

@@ -127,7 +127,7 @@ final class BallotArrows extends DiagramPainter {
     boolean bright =
         plan.lit() == null ? current.contains(route.arrow()) : plan.isLit(route.arrow().start());
     drawArrow(
-        plan.isReplay() ? route.around(boxesOfOthers(route.arrow()), plan) : route,
+        plan.isReplay() ? route.around(boxesOfOthers(route.arrow()), sketch.px(12), 3) : route,
         bright ? 1 : OTHER_OPACITY);
   }
 

@@ -38,14 +38,8 @@ public record Route(Arrow arrow, List<Point> points) {
 
   private static final int LOOP_PIECES = 12;
 
-  /** So near to a sign a line seems to run through it. */
-  private static final double NEAR = 7;
-
-  /** A bow passes a sign with so much room, or swings to the other side. */
+  /** Any nearer to the centre of a sign, a line seems to run through it. */
   private static final double CLEAR = 9.5;
-
-  /** The signs of a call and its result are so much wider than others. */
-  private static final double WIDER = 3;
 
   /** So far a bow swings out; never so far that it would come back. */
   private static final double BOW = 16;
@@ -274,19 +268,18 @@ public record Route(Arrow arrow, List<Point> points) {
 
   /** The same in a bow if it would run through another's sign, as if that one handed it on. */
   Route clear(Plan plan) {
-    if (points.size() > 2 || plan.view().dense() || !meetsOthers(plan, NEAR)) {
+    if (points.size() > 2 || plan.view().dense()) {
       return this;
     }
     double far = Math.min(plan.sketch().px(BOW), (end().x() - start().x()) * STEEPEST);
-    Route right = bow(far, 0);
-    Route left = bow(-far, 0);
-    return right.meetsOthers(plan, CLEAR) && !left.meetsOthers(plan, CLEAR) ? left : right;
+    return around(signsOfOthers(plan), far, 1);
   }
 
-  /** The same for the boxes of votes: in the least bow that passes them all, if any does. */
-  Route around(List<Box> boxes, Plan plan) {
+  /** The same in the least bow that passes all boxes, if any of so many sizes does. */
+  Route around(List<Box> boxes, double stride, int sizes) {
     return IntStream.of(0, 1, -1, 2, -2, 3, -3)
-        .mapToObj(size -> size == 0 ? this : bow(size * plan.sketch().px(BOW) * 0.75, 0))
+        .limit(2L * sizes + 1)
+        .mapToObj(size -> size == 0 ? this : bow(size * stride, 0))
         .filter(route -> boxes.stream().noneMatch(route::cuts))
         .findFirst()
         .orElse(this);
@@ -308,23 +301,16 @@ public record Route(Arrow arrow, List<Point> points) {
     return new Route(arrow, bow);
   }
 
-  private boolean meetsOthers(Plan plan, double room) {
+  private List<Box> signsOfOthers(Plan plan) {
     Timeline timeline = plan.timeline();
     int until = arrow.end() < 0 ? plan.view().firstAt(end().x()) : arrow.end();
     return IntStream.range(arrow.start() + 1, until)
         .filter(i -> plan.isKept(i) && timeline.lane(i) >= 0)
         .filter(i -> timeline.lane(i) != arrow.from() && timeline.lane(i) != arrow.to())
         .filter(i -> !plan.view().isFolded(timeline.lane(i)))
-        .anyMatch(i -> meetsSign(i, plan, room));
-  }
-
-  private boolean meetsSign(int index, Plan plan, double room) {
-    TraceEvent event = plan.timeline().event(index);
-    boolean wide = event instanceof TraceEvent.Call || event instanceof TraceEvent.Result;
-    double near = plan.sketch().px(room + (wide ? WIDER : 0));
-    Point at = plan.view().at(index, plan.timeline().lane(index));
-    double share = (at.y() - start().y()) / (end().y() - start().y());
-    return share > 0 && share < 1 && Math.abs(along(share).x() - at.x()) < near;
+        .mapToObj(
+            i -> Box.around(plan.view().at(i, timeline.lane(i)), plan.sketch().px(2 * CLEAR), 1))
+        .toList();
   }
 
   Point start() {

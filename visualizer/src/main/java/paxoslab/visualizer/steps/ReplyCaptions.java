@@ -166,17 +166,10 @@ record ReplyCaptions(Timeline run) {
     List<Arrow> votes =
         ReplyCounts.positiveReplies((TraceEvent.Send) run.event(request.start()), index, run);
     int peerCount = run.group(reply.to()).map(Header.Group::nodes).orElse(run.peerLanes()).size();
-    // If the proposer already had a majority, list only the additional votes.
-    boolean hadMajority =
-        2 * votes.stream().filter(vote -> vote.end() < reply.end()).count() > peerCount;
     String tally =
         2 * votes.size() > peerCount
             ? ": a majority"
             : ": %d of %d, needs %d".formatted(votes.size(), peerCount, peerCount / 2 + 1);
-    if (hadMajority) {
-      votes = votes.stream().filter(vote -> vote.end() >= reply.end()).toList();
-      tally = " too";
-    }
     List<Integer> voters = votes.stream().map(Arrow::from).toList();
     boolean promise = reply.phase() == Phase.PREPARE;
     StringBuilder text =

@@ -61,8 +61,8 @@ final class StepPages implements Pages {
   /** Omitted retries, by the event at which they may raise a promise. */
   private final NavigableMap<Integer, Implied> impliedByEvent = new TreeMap<>();
 
-  /** The events at which a store's servers propose, each as key and value. */
-  private final NavigableMap<Integer, Integer> proposals = new TreeMap<>();
+  /** The events that have a symbol. A proposal's may lie pages before the step that tells it. */
+  private final NavigableMap<Integer, Integer> symbols = new TreeMap<>();
 
   /** The numbers of the steps that begin a page. */
   private final BitSet pageStarts = new BitSet();
@@ -84,10 +84,7 @@ final class StepPages implements Pages {
         arrowsByEvent.computeIfAbsent(index, any -> new ArrayList<>(1)).add(arrow);
       }
     }
-    steps.stream()
-        .filter(step -> step.last().kind() == Action.Kind.INSTANCE)
-        .flatMap(step -> step.layer().points().stream())
-        .forEach(point -> proposals.put(point, point));
+    steps.forEach(step -> step.layer().points().forEach(point -> symbols.put(point, point)));
     for (Attempt attempt : chapter.omitted().values()) {
       for (Arrow message : attempt.messages()) {
         if (attempt.kind() == Attempt.Kind.HEARTBEAT) {
@@ -160,16 +157,12 @@ final class StepPages implements Pages {
   /** Everything that a page shows at its last step. */
   private Layer page(int first, int end) {
     Set<Arrow> arrows = new LinkedHashSet<>();
-    Set<Integer> points = new TreeSet<>();
+    Set<Integer> points = new TreeSet<>(during(symbols, first, end));
     during(arrowsByEvent, first, end).forEach(arrows::addAll);
     for (ActionGroup step : steps.subList(first, end)) {
       arrows.addAll(step.layer().arrows());
-      points.addAll(step.layer().points());
     }
     int before = chapter.indexBefore(first);
-    // An instance's step comes when it is learned, which may be pages after its proposals.
-    points.removeIf(point -> point < before);
-    during(proposals, first, end).forEach(points::add);
     run.arrows().crossing(before, before + 1).stream()
         .filter(arrow -> arrow.isOfClient(run) && arrow.start() <= before && before < arrow.end())
         .filter(arrow -> arrowsByEvent.getOrDefault(arrow.start(), List.of()).contains(arrow))

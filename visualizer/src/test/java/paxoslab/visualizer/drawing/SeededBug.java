@@ -80,7 +80,8 @@ record SeededBug(String lab, FaultFile fault) {
       }
     }
     return Objects.requireNonNull(
-            trial.runUntilDetected(fault, trial.broken(fault)).run(), "no test finds it")
+            trial.run(fault, trial.broken(fault), FaultTrial.Extent.DETECTING_RUN).run(),
+            "no test finds it")
         .trace();
   }
 
