@@ -31,9 +31,9 @@ class StagesTest {
     FaultFile neverForgets =
         FaultFile.read(MODULE.resolve("src/faults/forgetting-done-not-told.fault"));
 
+    FaultTrial trial = FaultTrial.of(MODULE.resolve("src/main/java/paxoslab/reference"), before);
     FaultVerdict verdict =
-        FaultTrial.of(MODULE.resolve("src/main/java/paxoslab/reference"), before)
-            .run(neverForgets, true);
+        trial.run(neverForgets, trial.broken(neverForgets), FaultTrial.Extent.ALL_RUNS);
 
     assertThat(verdict.lesson()).as("the lesson that fails without forgetting").isNull();
     assertThat(verdict.noticed()).isEqualTo(FaultVerdict.Noticed.NO);

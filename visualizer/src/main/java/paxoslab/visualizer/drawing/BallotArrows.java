@@ -113,13 +113,11 @@ final class BallotArrows extends DiagramPainter {
     List<Route> routes =
         Route.apart(messages.stream().map(this::route).toList(), sketch.px(CROSS_ROOM), plan);
     // On low lanes, a box would hide where a message in flight ends.
-    routes.stream()
-        .filter(route -> !isInFlight(route.arrow()))
-        .forEach(route -> draw(route, current));
+    boolean areLow = SHORTFALL * view.laneHeight() < (VoteBox.HEIGHT / 2 + 5) * view.boxScale();
+    List<Route> onTop = routes.stream().filter(way -> areLow && isInFlight(way.arrow())).toList();
+    routes.stream().filter(route -> !onTop.contains(route)).forEach(route -> draw(route, current));
     boxes.run();
-    routes.stream()
-        .filter(route -> isInFlight(route.arrow()))
-        .forEach(route -> draw(route, current));
+    onTop.forEach(route -> draw(route, current));
     labelRequests(current);
   }
 

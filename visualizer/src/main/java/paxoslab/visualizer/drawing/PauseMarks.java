@@ -45,7 +45,6 @@ final class PauseMarks extends DiagramPainter {
   }
 
   void draw() {
-    drawGaps();
     for (Pause pause : view.axis().pauses()) {
       if (view.shows(pause.before()) && view.shows(pause.after())) {
         // Reserve the space before the pause is shown, so that no label moves during a lecture.
@@ -63,7 +62,8 @@ final class PauseMarks extends DiagramPainter {
     }
   }
 
-  private void drawGaps() {
+  /** Comes before the shading of cuts, which would otherwise hide parts of the bands. */
+  void drawGaps() {
     if (content instanceof Content.Replay page) {
       page.gaps().forEach(gap -> drawGap(gap, Labels.CURRENT));
 

@@ -36,7 +36,7 @@ public final class Runs {
 
   /** Runs a test with its first seed. */
   public static Trace of(String lesson, Solution solution) {
-return of(lesson, solution, 1);
+    return of(lesson, solution, 1);
   }
 
   public static Trace of(String lesson, Solution solution, long seed) {
