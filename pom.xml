@@ -301,9 +301,6 @@
               <includes>
                 <include>src/main/java/**/*.java</include>
                 <include>src/test/java/**/*.java</include>
-                <include>src/test/peers/**/*.java</include>
-                <include>src/test/generated/*.java</include>
-                <include>src/test/limits/*.java</include>
               </includes>
               <excludes>
                 <exclude>src/main/java/paxoslab/student/**</exclude>
@@ -570,7 +567,7 @@
         <jdk>[21,)</jdk>
       </activation>
       <properties>
-        <google-java-format.version>1.30.0</google-java-format.version>
+        <google-java-format.version>2.0.0</google-java-format.version>
       </properties>
     </profile>
   </profiles>

@@ -111,16 +111,15 @@ final class KvLaws {
 
   private static void findRepeatedAppends(
       Moment now, String key, String result, Map<Operation, List<Moment>> writeArrivals) {
-    writeArrivals.forEach(
-        (write, arrivals) -> {
-          if (arrivals.size() > 1
-              && write.kind() == Kind.APPEND
-              && write.key().equals(key)
-              && containsTwice(result, write.value())
-              && isOnlySourceOfItsValue(write, writeArrivals.keySet())) {
-            reportRepeatedAppend(now, result, write, arrivals);
-          }
-        });
+    writeArrivals.forEach((write, arrivals) -> {
+      if (arrivals.size() > 1
+          && write.kind() == Kind.APPEND
+          && write.key().equals(key)
+          && containsTwice(result, write.value())
+          && isOnlySourceOfItsValue(write, writeArrivals.keySet())) {
+        reportRepeatedAppend(now, result, write, arrivals);
+      }
+    });
   }
 
   private static boolean containsTwice(String text, String part) {

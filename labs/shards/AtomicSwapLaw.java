@@ -117,9 +117,8 @@ final class AtomicSwapLaw {
     String swapper = "c" + put.clientId();
     String readsText =
         earlierReads.stream()
-            .map(
-                read ->
-                    "%s read %s = \"%s\", ".formatted(swapper, read.request().key(), read.value()))
+            .map(read ->
+                "%s read %s = \"%s\", ".formatted(swapper, read.request().key(), read.value()))
             .collect(Collectors.joining());
     List<Moment> proof = new ArrayList<>(earlierReads.stream().map(Access::reply).toList());
     proof.add(overwritten.reply());

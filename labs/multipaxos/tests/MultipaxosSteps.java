@@ -144,11 +144,10 @@ public final class MultipaxosSteps {
    */
   public static void tryToElect(Service<Appender> paxos, int server) {
     int before = highestBallot(paxos);
-    paxos.rule(
-        (message, choices) ->
-            message.is(PrepareArgs.class) && !message.reply() && message.from() != server
-                ? Verdict.DROP
-                : Verdict.PASS);
+    paxos.rule((message, choices) ->
+        message.is(PrepareArgs.class) && !message.reply() && message.from() != server
+            ? Verdict.DROP
+            : Verdict.PASS);
     runUntil(paxos, seconds(3), () -> highestBallot(paxos) > before);
     paxos.clearRules();
   }

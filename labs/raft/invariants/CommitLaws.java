@@ -197,10 +197,9 @@ final class CommitLaws {
             .max(Comparator.comparingInt(Place::term));
     String rivalNote =
         rival
-            .map(
-                place ->
-                    " %s had sent a conflicting %s."
-                        .formatted(entries.firstSend(place).node(), entries.describe(place)))
+            .map(place ->
+                " %s had sent a conflicting %s."
+                    .formatted(entries.firstSend(place).node(), entries.describe(place)))
             .orElse("");
     List<Moment> proof = acknowledgementSteps(now, leaderTerm, oldEntry);
     if (entries.has(oldEntry)) {

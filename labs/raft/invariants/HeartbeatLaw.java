@@ -109,10 +109,9 @@ final class HeartbeatLaw {
     // A server that has long owed the leader a reply, and so may be blocking it.
     Optional<String> unresponsive =
         leader.lastRequests.entrySet().stream()
-            .filter(
-                call ->
-                    leader.waitsFor(call.getKey())
-                        && now.millisSince(call.getValue()) >= MIN_TIMEOUT_MILLIS)
+            .filter(call ->
+                leader.waitsFor(call.getKey())
+                    && now.millisSince(call.getValue()) >= MIN_TIMEOUT_MILLIS)
             .map(Map.Entry::getKey)
             .findFirst();
     Moment lastRequest = leader.lastRequests.get(now.node());

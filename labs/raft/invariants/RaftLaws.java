@@ -75,13 +75,12 @@ public final class RaftLaws {
             commits.committedStays(),
             FreshReadLaw.law(logs));
     // These invariants see InstallSnapshot as a heartbeat that follows the snapshot's last entry.
-    laws.forEach(
-        law ->
-            law.alike(
-                EntriesArgs.class,
-                SnapshotArgs.class,
-                SnapshotLaws::asHeartbeat,
-                (args, reply) -> new EntriesReply(reply.term(), reply.term() == args.term())));
+    laws.forEach(law ->
+        law.alike(
+            EntriesArgs.class,
+            SnapshotArgs.class,
+            SnapshotLaws::asHeartbeat,
+            (args, reply) -> new EntriesReply(reply.term(), reply.term() == args.term())));
     return Stream.concat(SnapshotLaws.all(logs, entries).stream(), laws.stream())
         .map(Law::declaresFacts)
         .toList();

@@ -85,11 +85,10 @@ final class RandomTimeoutLaw {
             })
         .sends(EntriesArgs.class, (now, args) -> checker.timerResets.remove(now.node()))
         .sends(VoteArgs.class, (now, vote) -> checker.onCandidacy(now, vote.term()))
-        .restarts(
-            now -> {
-              checker.timerResets.remove(now.node());
-              checker.waits.remove(now.node());
-            });
+        .restarts(now -> {
+          checker.timerResets.remove(now.node());
+          checker.waits.remove(now.node());
+        });
   }
 
   private void onCandidacy(Moment now, int term) {
@@ -154,10 +153,9 @@ final class RandomTimeoutLaw {
   private static boolean isEvenlySpaced(List<Moment> elections) {
     long firstGap = elections.get(1).millisSince(elections.get(0));
     return IntStream.range(2, elections.size())
-        .allMatch(
-            i ->
-                Math.abs(elections.get(i).millisSince(elections.get(i - 1)) - firstGap)
-                    < TOLERANCE_MILLIS);
+        .allMatch(i ->
+            Math.abs(elections.get(i).millisSince(elections.get(i - 1)) - firstGap)
+                < TOLERANCE_MILLIS);
   }
 
   private static boolean startedTogether(
@@ -188,11 +186,10 @@ final class RandomTimeoutLaw {
               "%s's wait before an election doesn't vary: it was about %d ms in each of %d elections."
                   .formatted(now.node(), waited, MIN_EQUAL_WAITS),
               serverWaits.subList(MIN_EQUAL_WAITS - ELECTIONS_SHOWN, MIN_EQUAL_WAITS - 1).stream()
-                  .map(
-                      wait ->
-                          wait.election()
-                              .step("{p} waits %d ms before term %d", wait.millis(), wait.term())
-                              .label("asks after %d ms", wait.millis()))
+                  .map(wait ->
+                      wait.election()
+                          .step("{p} waits %d ms before term %d", wait.millis(), wait.term())
+                          .label("asks after %d ms", wait.millis()))
                   .toList());
     }
   }

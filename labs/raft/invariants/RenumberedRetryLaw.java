@@ -56,9 +56,8 @@ final class RenumberedRetryLaw {
             (now, write, reply) -> {
               if (reply.ok()) {
                 renumberedWrites.stream()
-                    .filter(
-                        renumbered ->
-                            isExecutedTwice(logs, renumbered.first().write(), reply.text()))
+                    .filter(renumbered ->
+                        isExecutedTwice(logs, renumbered.first().write(), reply.text()))
                     .findFirst()
                     .ifPresent(renumbered -> report(renumbered, now));
               }

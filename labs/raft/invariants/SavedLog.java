@@ -24,9 +24,8 @@ record SavedLog(int snapshotIndex, List<Entry> log, Moment lastWrite) {
     List<Entry> log = now.onDisk(Entry.class);
     return now.lastChange(Entry.class)
         .filter(write -> log.stream().allMatch(entries::has))
-        .map(
-            write ->
-                new SavedLog(SnapshotLaws.snapshotOnDisk(now).lastIncludedIndex(), log, write));
+        .map(write ->
+            new SavedLog(SnapshotLaws.snapshotOnDisk(now).lastIncludedIndex(), log, write));
   }
 
   boolean endsWith(Place end) {

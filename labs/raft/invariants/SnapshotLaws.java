@@ -111,15 +111,13 @@ final class SnapshotLaws {
                 byServer.put(now.node(), new SavedSnapshot(lastEntry(snapshot), now));
               }
             })
-        .restarts(
-            now -> {
-              // The crash may have undone the latest write.
-              Place last = lastEntry(snapshotOnDisk(now));
-              byServer.computeIfPresent(
-                  now.node(),
-                  (node, saved) ->
-                      saved.last().equals(last) ? saved : new SavedSnapshot(last, now));
-            });
+        .restarts(now -> {
+          // The crash may have undone the latest write.
+          Place last = lastEntry(snapshotOnDisk(now));
+          byServer.computeIfPresent(
+              now.node(),
+              (node, saved) -> saved.last().equals(last) ? saved : new SavedSnapshot(last, now));
+        });
   }
 
   private Law onlyCommitted() {

@@ -69,11 +69,10 @@ final class SnapshotRestoredLaw {
 
   private static boolean recordsOtherResult(Snapshot snapshot, WriteArgs write, String result) {
     return snapshot.answered().stream()
-        .anyMatch(
-            row ->
-                row.clientId() == write.clientId()
-                    && row.opId() == write.opId()
-                    && !result.equals(row.text()));
+        .anyMatch(row ->
+            row.clientId() == write.clientId()
+                && row.opId() == write.opId()
+                && !result.equals(row.text()));
   }
 
   /** The replicated string only grows, so of any two states, one must begin with the other. */

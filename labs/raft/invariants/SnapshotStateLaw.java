@@ -271,10 +271,8 @@ final class SnapshotStateLaw {
       boolean hasWrongResult =
           !isOtherLabState(snapshot.text())
               && rows.stream()
-                  .anyMatch(
-                      row ->
-                          row.opId() == entry.opId()
-                              && !matches(state, String.valueOf(row.text())));
+                  .anyMatch(row ->
+                      row.opId() == entry.opId() && !matches(state, String.valueOf(row.text())));
       if (hasWrongResult) {
         return Optional.of(
             "whose result for %s isn't the state right after that write"

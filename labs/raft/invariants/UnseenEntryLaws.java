@@ -117,10 +117,9 @@ final class UnseenEntryLaws {
   private Optional<Entry> findDuplicatedEntry(Moment now) {
     List<Entry> log = now.onDisk(Entry.class);
     return log.stream()
-        .filter(
-            entry ->
-                Collections.frequency(log, entry)
-                    > Math.max(1, logs.entriesOf(List.of(entry.clientId(), entry.opId())).size()))
+        .filter(entry ->
+            Collections.frequency(log, entry)
+                > Math.max(1, logs.entriesOf(List.of(entry.clientId(), entry.opId())).size()))
         .findFirst();
   }
 
@@ -132,12 +131,11 @@ final class UnseenEntryLaws {
   /** A sentence about a duplicated entry on the disk; empty if there is none. */
   private String duplicateNote(Moment now) {
     return findDuplicatedEntry(now)
-        .map(
-            entry ->
-                " Its disk has %d copies of %s."
-                    .formatted(
-                        Collections.frequency(now.onDisk(Entry.class), entry),
-                        RaftPhrases.describeCommand(entry)))
+        .map(entry ->
+            " Its disk has %d copies of %s."
+                .formatted(
+                    Collections.frequency(now.onDisk(Entry.class), entry),
+                    RaftPhrases.describeCommand(entry)))
         .orElse("");
   }
 

@@ -29,14 +29,13 @@ class Scenes {
   @Lesson(id = "hole", title = "A new leader fills a hole")
   void hole(@Servers(value = 3, clients = 2) Service<Appender> paxos) {
     HeartbeatArgs firstHeartbeat = leaderAfter(-1, paxos);
-    paxos.rule(
-        (message, choices) ->
-            message
-                    .as(AcceptArgs.class)
-                    .filter(accept -> accept.entries().get(0).slot() == 1)
-                    .isPresent()
-                ? Verdict.DROP
-                : Verdict.PASS);
+    paxos.rule((message, choices) ->
+        message
+                .as(AcceptArgs.class)
+                .filter(accept -> accept.entries().get(0).slot() == 1)
+                .isPresent()
+            ? Verdict.DROP
+            : Verdict.PASS);
     paxos.client(0).ask(c -> c.append("x"));
     paxos.run(millis(STEP_MILLIS));
     paxos.client(1).ask(c -> c.append("y"));

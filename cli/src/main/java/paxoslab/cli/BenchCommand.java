@@ -150,10 +150,8 @@ final class BenchCommand extends LabCommand {
       benches.put(
           "a run of real processes",
           () ->
-              inFolder(
-                  folder ->
-                      new RunBench(reference, folder, quick ? FEW_OPERATIONS : OPERATIONS)
-                          .measure()));
+              inFolder(folder ->
+                  new RunBench(reference, folder, quick ? FEW_OPERATIONS : OPERATIONS).measure()));
       benches.put("the debugger", new DebuggerBench(pool, root())::measure);
       benches.put("schedules", schedules::measureSpeed);
       benches.put("searches", () -> schedules.measureBugSearches(classicFaults()));

@@ -181,9 +181,8 @@ public final class OwnTestsReport implements TestExecutionListener {
             .filter(
                 frame -> frame.getClassName().startsWith(SolutionCompiler.STUDENT_PACKAGE + "."))
             .findFirst()
-            .map(
-                frame ->
-                    "\n%sat %s:%d".formatted(MARGIN, frame.getFileName(), frame.getLineNumber()))
+            .map(frame ->
+                "\n%sat %s:%d".formatted(MARGIN, frame.getFileName(), frame.getLineNumber()))
             .orElse("");
     String name = FAIL + testClass.getSimpleName() + nameSuffix + line;
     return new Failure(name + "\n" + message + thrownAt, !thrownAt.isEmpty());

@@ -84,9 +84,8 @@ class HandedInTest {
   void ignoredFilesAreListedEvenIfCompilationFails() throws IOException {
     files.put("Helper.java", "package util; public class Helper {}");
     files.put("User.java", "package paxoslab.student; class User { Helper helper; }");
-    files.replaceAll(
-        (name, text) ->
-            name.endsWith("PaxosPeer.java") ? text + "class Uses { User user; }" : text);
+    files.replaceAll((name, text) ->
+        name.endsWith("PaxosPeer.java") ? text + "class Uses { User user; }" : text);
 
     assertThat(test()).isEqualTo(2);
 

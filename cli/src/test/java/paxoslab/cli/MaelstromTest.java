@@ -117,16 +117,15 @@ class MaelstromTest {
         "{\"src\":\"c0\",\"dest\":\"n0\",\"body\":{\"type\":\"init\",\"msg_id\":1,"
             + "\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}}";
 
-    assertThatThrownBy(
-            () ->
-                MaelstromNode.serve(
-                    () -> {
-                      throw new IllegalStateException("compiling after " + out);
-                    },
-                    new BufferedReader(new StringReader(init)),
-                    new PrintWriter(out, true),
-                    new PrintWriter(new StringWriter()),
-                    () -> {}))
+    assertThatThrownBy(() ->
+            MaelstromNode.serve(
+                () -> {
+                  throw new IllegalStateException("compiling after " + out);
+                },
+                new BufferedReader(new StringReader(init)),
+                new PrintWriter(out, true),
+                new PrintWriter(new StringWriter()),
+                () -> {}))
         .hasMessageContaining("compiling after {\"src\":\"n0\",\"dest\":\"c0\"")
         .hasMessageContaining("\"type\":\"init_ok\",\"in_reply_to\":1");
   }

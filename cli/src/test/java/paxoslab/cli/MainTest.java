@@ -49,14 +49,13 @@ class MainTest {
     Map<String, List<String>> tooWide = new TreeMap<>();
     lab.commandLine()
         .getSubcommands()
-        .forEach(
-            (name, command) -> {
-              List<String> footer = List.of(command.getCommandSpec().usageMessage().footer());
-              List<String> wide = footer.stream().filter(line -> line.length() > 80).toList();
-              if (!wide.isEmpty()) {
-                tooWide.put(name, wide);
-              }
-            });
+        .forEach((name, command) -> {
+          List<String> footer = List.of(command.getCommandSpec().usageMessage().footer());
+          List<String> wide = footer.stream().filter(line -> line.length() > 80).toList();
+          if (!wide.isEmpty()) {
+            tooWide.put(name, wide);
+          }
+        });
     assertThat(lab.commandLine().getSubcommands()).containsKeys("test", "grade-one", "explore");
     assertThat(tooWide).isEmpty();
   }

@@ -74,14 +74,13 @@ class MavenReportTest {
   @AfterEach
   void restore() {
     System.setOut(console);
-    before.forEach(
-        (name, value) -> {
-          if (value == null) {
-            System.clearProperty(name);
-          } else {
-            System.setProperty(name, value);
-          }
-        });
+    before.forEach((name, value) -> {
+      if (value == null) {
+        System.clearProperty(name);
+      } else {
+        System.setProperty(name, value);
+      }
+    });
   }
 
   private void set(String name, String value) {

@@ -88,7 +88,8 @@ class OneScoreTest {
           if (r.isPresent() && r.get().ok() && r.get().na() > highest) {
             highest = r.get().na();
             value = r.get().va();
-          }""";
+          }\
+        """;
     String source =
         oneRound("")
             .get("PaxosPeer.java")

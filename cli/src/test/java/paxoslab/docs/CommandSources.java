@@ -66,17 +66,16 @@ final class CommandSources {
 
   private static Optional<CommandSpec> command(ClassTree type) {
     return annotation(type.getModifiers().getAnnotations(), "Command")
-        .map(
-            declared -> {
-              CommandSpec spec = CommandSpec.create().name(words(declared, "name").get(0));
-              fields(type).forEach(field -> field(field, spec, false));
-              // A group of options, which may be repeated, is a class in that of the command.
-              type.getMembers().stream()
-                  .filter(ClassTree.class::isInstance)
-                  .flatMap(group -> fields((ClassTree) group))
-                  .forEach(field -> field(field, spec, true));
-              return spec;
-            });
+        .map(declared -> {
+          CommandSpec spec = CommandSpec.create().name(words(declared, "name").get(0));
+          fields(type).forEach(field -> field(field, spec, false));
+          // A group of options, which may be repeated, is a class in that of the command.
+          type.getMembers().stream()
+              .filter(ClassTree.class::isInstance)
+              .flatMap(group -> fields((ClassTree) group))
+              .forEach(field -> field(field, spec, true));
+          return spec;
+        });
   }
 
   private static Stream<VariableTree> fields(ClassTree type) {
@@ -92,21 +91,19 @@ final class CommandSources {
     }
     Class<?> type = repeated ? String[].class : typeOf(field.getType().toString());
     annotation(annotations, "Option")
-        .ifPresent(
-            option ->
-                spec.addOption(
-                    OptionSpec.builder(words(option, "names").toArray(String[]::new))
-                        .type(type)
-                        .arity(type == boolean.class ? "0" : "1")
-                        .required(words(option, "required").contains("true"))
-                        .build()));
+        .ifPresent(option ->
+            spec.addOption(
+                OptionSpec.builder(words(option, "names").toArray(String[]::new))
+                    .type(type)
+                    .arity(type == boolean.class ? "0" : "1")
+                    .required(words(option, "required").contains("true"))
+                    .build()));
     annotation(annotations, "Parameters")
-        .ifPresent(
-            parameter -> {
-              List<String> arity = words(parameter, "arity");
-              String takes = arity.isEmpty() ? "1" : arity.get(0);
-              spec.addPositional(PositionalParamSpec.builder().type(type).arity(takes).build());
-            });
+        .ifPresent(parameter -> {
+          List<String> arity = words(parameter, "arity");
+          String takes = arity.isEmpty() ? "1" : arity.get(0);
+          spec.addPositional(PositionalParamSpec.builder().type(type).arity(takes).build());
+        });
   }
 
   private static Class<?> typeOf(String type) {

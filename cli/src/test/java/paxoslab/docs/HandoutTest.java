@@ -106,10 +106,8 @@ class HandoutTest {
                 HostRules.FAST_POLLING,
                 HostRules.UNSENDABLE_VALUE.asBrokenBy(Cause.VALUE_TOO_LONG.id()),
                 HostRules.TASK_LEAK.asBrokenBy(Cause.TOO_MANY_WAIT.id())))
-        .allSatisfy(
-            rule ->
-                assertThat(PagesTest.ROOT.resolve(rule.inAnotherLab().section("")))
-                    .isRegularFile());
+        .allSatisfy(rule ->
+            assertThat(PagesTest.ROOT.resolve(rule.inAnotherLab().section(""))).isRegularFile());
   }
 
   /** Each rule as it is told in part A, and in part B. */
@@ -156,17 +154,15 @@ class HandoutTest {
                     NodeLimits.WAITING_PER_TURN,
                     NodeLimits.MAX_WAITING_TASKS),
             "rounds that", List.of(RoundFloodDetector.MAX_ROUNDS_PER_SECOND));
-    rows.forEach(
-        (resource, limits) ->
-            assertThat(page.prose())
-                .as(resource)
-                .anyMatch(
-                    row ->
-                        row.startsWith("|")
-                            && row.contains(resource)
-                            && limits.stream()
-                                .map(limit -> String.format(Locale.ROOT, " %,d ", limit))
-                                .allMatch(row::contains)));
+    rows.forEach((resource, limits) ->
+        assertThat(page.prose())
+            .as(resource)
+            .anyMatch(row ->
+                row.startsWith("|")
+                    && row.contains(resource)
+                    && limits.stream()
+                        .map(limit -> String.format(Locale.ROOT, " %,d ", limit))
+                        .allMatch(row::contains)));
   }
 
   @Test

@@ -46,9 +46,8 @@ class PagesTest {
   static Stream<String> linking() throws IOException {
     Stream<String> labs =
         Labs.names(ROOT).stream()
-            .flatMap(
-                lab ->
-                    Stream.of("labs/" + lab + "/handout.md", "labs/" + lab + "/gallery/README.md"))
+            .flatMap(lab ->
+                Stream.of("labs/" + lab + "/handout.md", "labs/" + lab + "/gallery/README.md"))
             .filter(name -> Files.exists(ROOT.resolve(name)));
     return Stream.concat(pages(), labs);
   }
@@ -199,11 +198,10 @@ class PagesTest {
     List<String> lines = Files.readAllLines(lab.folder().resolve("handout.md"));
     assertThat(lab.taughtLaws())
         .isNotEmpty()
-        .allSatisfy(
-            law ->
-                assertThat(lines)
-                    .as(law.id())
-                    .contains(law.source().replaceFirst("^handout, \"(.*)\".*", "## $1")));
+        .allSatisfy(law ->
+            assertThat(lines)
+                .as(law.id())
+                .contains(law.source().replaceFirst("^handout, \"(.*)\".*", "## $1")));
   }
 
   @Test

@@ -60,9 +60,8 @@ final class Snippets {
       return problem(files);
     }
     Optional<String> asMembers = problem(Map.of("Snippet", AROUND + code + "}\n"));
-    return asMembers.filter(
-        problem ->
-            problem(Map.of("Snippet", AROUND + "void run() {\n" + code + "}\n}\n")).isPresent());
+    return asMembers.filter(problem ->
+        problem(Map.of("Snippet", AROUND + "void run() {\n" + code + "}\n}\n")).isPresent());
   }
 
   /** The messages of a lab that the code imports. */
@@ -95,10 +94,9 @@ final class Snippets {
     }
     Memory memory = new Memory();
     problem(sources, memory)
-        .ifPresent(
-            problem -> {
-              throw new AssertionError(problem);
-            });
+        .ifPresent(problem -> {
+          throw new AssertionError(problem);
+        });
     return new Loaded(memory.classes);
   }
 

@@ -138,12 +138,11 @@ public record Bundle(
     return JarKind.mainFiles(root).stream()
         .filter(ProjectFiles.tracked(root).negate())
         .filter(path -> jars.holds(path.replaceFirst("^[^/]+/src/main/[^/]+/", "")))
-        .map(
-            path ->
-                new Problem(
-                    path,
-                    0,
-                    "git doesn't track it, but it is built into a jar; add it, or move it away"))
+        .map(path ->
+            new Problem(
+                path,
+                0,
+                "git doesn't track it, but it is built into a jar; add it, or move it away"))
         .toList();
   }
 

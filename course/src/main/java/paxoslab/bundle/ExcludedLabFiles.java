@@ -101,11 +101,10 @@ public record ExcludedLabFiles(List<String> prefixes) {
         .results()
         .map(link -> link.group(1))
         .filter(target -> !target.contains(":"))
-        .anyMatch(
-            target ->
-                target.startsWith("#")
-                    ? isRemovedAnchor.test(target)
-                    : isWithheld(resolveLink(page, target)));
+        .anyMatch(target ->
+            target.startsWith("#")
+                ? isRemovedAnchor.test(target)
+                : isWithheld(resolveLink(page, target)));
   }
 
   private boolean isWithheld(String path) {

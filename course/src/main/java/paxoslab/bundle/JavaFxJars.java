@@ -86,11 +86,10 @@ record JavaFxJars(String folder, SortedMap<String, byte[]> files) {
     for (SortedMap<String, RawEntry> entries : bySystem.values()) {
       common
           .entrySet()
-          .removeIf(
-              candidate -> {
-                RawEntry other = entries.get(candidate.getKey());
-                return other == null || !other.isSame(candidate.getValue());
-              });
+          .removeIf(candidate -> {
+            RawEntry other = entries.get(candidate.getKey());
+            return other == null || !other.isSame(candidate.getValue());
+          });
     }
     SortedMap<String, byte[]> files = new TreeMap<>();
     files.put("javafx.jar", pack(common));

@@ -37,20 +37,19 @@ final class LabTestsJar {
    */
   static byte[] pack(Map<String, byte[]> classes, Map<String, byte[]> files) {
     SortedMap<String, byte[]> jar = new TreeMap<>();
-    classes.forEach(
-        (name, bytes) -> {
-          // Maven compiles a copy of each lab's API, which solutions need too.
-          if (!name.contains("." + InstalledLab.API + ".")) {
-            String path = name.replace('.', '/');
-            jar.put(path + ".class", bytes);
-            for (String folder : List.of(LABS, LibrarySources.FOLDER)) {
-              byte[] source = files.get(folder + path + ".java");
-              if (source != null) {
-                jar.put(path + ".java", source);
-              }
-            }
+    classes.forEach((name, bytes) -> {
+      // Maven compiles a copy of each lab's API, which solutions need too.
+      if (!name.contains("." + InstalledLab.API + ".")) {
+        String path = name.replace('.', '/');
+        jar.put(path + ".class", bytes);
+        for (String folder : List.of(LABS, LibrarySources.FOLDER)) {
+          byte[] source = files.get(folder + path + ".java");
+          if (source != null) {
+            jar.put(path + ".java", source);
           }
-        });
+        }
+      }
+    });
     return ZipFile.compress(jar);
   }
 }

@@ -86,14 +86,13 @@ final class RulesPage {
     return Stream.concat(
             Stream.of("| id | the rule | source |\n|---|---|---|\n"),
             rules.stream()
-                .map(
-                    rule ->
-                        "| `%s`%s | %s | %s |\n"
-                            .formatted(
-                                rule.id(),
-                                mark(rule, safetyRules),
-                                cell(rule.sentence()),
-                                cell(rule.source()))))
+                .map(rule ->
+                    "| `%s`%s | %s | %s |\n"
+                        .formatted(
+                            rule.id(),
+                            mark(rule, safetyRules),
+                            cell(rule.sentence()),
+                            cell(rule.source()))))
         .collect(Collectors.joining());
   }
 

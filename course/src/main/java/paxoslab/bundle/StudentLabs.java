@@ -136,12 +136,11 @@ public final class StudentLabs {
     String folder = Labs.FOLDER + "/" + lab.name() + "/";
     files
         .keySet()
-        .removeIf(
-            path ->
-                !path.startsWith(folder)
-                    || path.startsWith(folder + InstalledLab.STUB)
-                    || Stream.of(".java", HarnessCompiler.COMPILED_JAR, ConsensusProtocol.FILE)
-                        .noneMatch(path::endsWith));
+        .removeIf(path ->
+            !path.startsWith(folder)
+                || path.startsWith(folder + InstalledLab.STUB)
+                || Stream.of(".java", HarnessCompiler.COMPILED_JAR, ConsensusProtocol.FILE)
+                    .noneMatch(path::endsWith));
     return files;
   }
 
@@ -156,11 +155,10 @@ public final class StudentLabs {
         ? List.of()
         : Continuation.read(laterLab).stream()
             .flatMap(continuation -> continuation.newClasses().stream())
-            .flatMap(
-                name ->
-                    lab.classes().stream()
-                        .map(Class::getName)
-                        .filter(type -> type.endsWith("." + name)))
+            .flatMap(name ->
+                lab.classes().stream()
+                    .map(Class::getName)
+                    .filter(type -> type.endsWith("." + name)))
             .toList();
   }
 

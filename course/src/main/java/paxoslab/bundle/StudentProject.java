@@ -191,11 +191,10 @@ final class StudentProject {
         xml.append(OWN_DEPENDENCY.formatted(jar.group(1), jar.group(2), "${lab.jars}/" + file));
       }
     }
-    labTestsJar.ifPresent(
-        path ->
-            xml.append(
-                OWN_DEPENDENCY.formatted(
-                    "lab-tests", "${project.version}", "${project.basedir}/" + path)));
+    labTestsJar.ifPresent(path ->
+        xml.append(
+            OWN_DEPENDENCY.formatted(
+                "lab-tests", "${project.version}", "${project.basedir}/" + path)));
     return xml.toString();
   }
 }

@@ -75,12 +75,11 @@ public record SubmissionArchive(
       String folder = part.packageName().replace('.', '/') + "/";
       String shown = part == sources ? "" : base + ": ";
       part.files()
-          .forEach(
-              (name, text) -> {
-                byte[] content = text.getBytes(StandardCharsets.UTF_8);
-                sizes.put(shown + name, content.length);
-                files.put(folder + name, content);
-              });
+          .forEach((name, text) -> {
+            byte[] content = text.getBytes(StandardCharsets.UTF_8);
+            sizes.put(shown + name, content.length);
+            files.put(folder + name, content);
+          });
     }
     byte[] zip = ZipFile.pack(files);
     if (zip.length > SubmissionLimits.MAX_SOURCE_BYTES) {

@@ -53,17 +53,16 @@ public final class TestSources {
   static byte[] withoutExcludedTests(byte[] source, ExcludedLabFiles untaught) {
     return TEST_METHOD
         .matcher(FileTexts.decode(source))
-        .replaceAll(
-            test -> {
-              if (!untaught.excludes(FOLDER + "#" + test.group(1))) {
-                return "$0";
-              }
-              String rest =
-                  "  @Lesson(id = \"%s\")%s\n    throw new AssertionError(\"your course leaves this test out\");"
-                      .formatted(test.group(1), test.group(2));
-              long missingLines = test.group().lines().count() - rest.lines().count();
-              return Matcher.quoteReplacement(rest + "\n".repeat((int) missingLines) + "  }");
-            })
+        .replaceAll(test -> {
+          if (!untaught.excludes(FOLDER + "#" + test.group(1))) {
+            return "$0";
+          }
+          String rest =
+              "  @Lesson(id = \"%s\")%s\n    throw new AssertionError(\"your course leaves this test out\");"
+                  .formatted(test.group(1), test.group(2));
+          long missingLines = test.group().lines().count() - rest.lines().count();
+          return Matcher.quoteReplacement(rest + "\n".repeat((int) missingLines) + "  }");
+        })
         .getBytes(StandardCharsets.UTF_8);
   }
 

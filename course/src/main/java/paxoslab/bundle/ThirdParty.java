@@ -98,12 +98,11 @@ final class ThirdParty {
         normalize(Resources.bytes(ThirdParty.class, "toolkit-licence.txt")),
         List.of("javafx*.jar"));
     StringBuilder notices = new StringBuilder("Paxos Lab includes this third-party software.\n");
-    jarsByText.forEach(
-        (text, jars) -> {
-          notices.append('\n').append(SEPARATOR);
-          jars.forEach(jar -> notices.append(jar).append('\n'));
-          notices.append(SEPARATOR).append('\n').append(text);
-        });
+    jarsByText.forEach((text, jars) -> {
+      notices.append('\n').append(SEPARATOR);
+      jars.forEach(jar -> notices.append(jar).append('\n'));
+      notices.append(SEPARATOR).append('\n').append(text);
+    });
     return notices.toString().getBytes(StandardCharsets.UTF_8);
   }
 

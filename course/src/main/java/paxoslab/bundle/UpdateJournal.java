@@ -130,12 +130,11 @@ final class UpdateJournal {
     WholeFile.replace(series.next(tree), unfinished);
     afterEachWrite.run();
     // Until now, an exit had to leave the old jars, because the program needs them to start.
-    files.forEach(
-        (path, content) -> {
-          if (content.isEmpty() && path.startsWith(LabJars.LIB)) {
-            deleteAtExit(Path.of(path));
-          }
-        });
+    files.forEach((path, content) -> {
+      if (content.isEmpty() && path.startsWith(LabJars.LIB)) {
+        deleteAtExit(Path.of(path));
+      }
+    });
   }
 
   /** Writes the contents that the tree lacks into a folder, and returns their files by path. */

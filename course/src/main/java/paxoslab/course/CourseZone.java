@@ -71,11 +71,8 @@ public record CourseZone(@Nullable ZoneId zoneId, List<OffsetDateTime> dueDates)
 
   private ZoneId zone(Function<OffsetDateTime, Duration> distance) {
     return Optional.ofNullable(zoneId)
-        .or(
-            () ->
-                dueDates.stream()
-                    .min(Comparator.comparing(distance))
-                    .map(OffsetDateTime::getOffset))
+        .or(() ->
+            dueDates.stream().min(Comparator.comparing(distance)).map(OffsetDateTime::getOffset))
         .orElse(RegionalSettings.USER_ZONE);
   }
 }

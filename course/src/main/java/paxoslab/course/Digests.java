@@ -126,10 +126,9 @@ public final class Digests {
       MessageDigest digest = DigestUtils.getSha256Digest();
       List<Path> files =
           Folders.files(path).stream()
-              .filter(
-                  file ->
-                      file.equals(path)
-                          || Intake.isSourceOrSupportedArchive(path.relativize(file).toString()))
+              .filter(file ->
+                  file.equals(path)
+                      || Intake.isSourceOrSupportedArchive(path.relativize(file).toString()))
               .limit(MAX_FILES)
               .toList();
       for (Path file : files) {

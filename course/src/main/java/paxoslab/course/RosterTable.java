@@ -97,11 +97,10 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
   private boolean hasTrailingSeparators() {
     return rows.stream()
         .map(Row::cells)
-        .allMatch(
-            cells ->
-                cells.size() == rows.get(0).cells.size()
-                    && cells.stream().skip(header.size()).allMatch(String::isEmpty)
-                    && cells.stream().noneMatch(cell -> cell.startsWith(" ")));
+        .allMatch(cells ->
+            cells.size() == rows.get(0).cells.size()
+                && cells.stream().skip(header.size()).allMatch(String::isEmpty)
+                && cells.stream().noneMatch(cell -> cell.startsWith(" ")));
   }
 
   /**

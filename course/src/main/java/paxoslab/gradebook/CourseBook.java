@@ -231,10 +231,9 @@ public record CourseBook(
     String labLinks =
         total.labs().stream()
             .filter(lab -> Files.isDirectory(labHtmlFolder(lab)))
-            .map(
-                lab ->
-                    "<a href=\"../labs/%s/html/index.html\">%s</a>"
-                        .formatted(lab.name(), GradeHtml.escape(lab.title())))
+            .map(lab ->
+                "<a href=\"../labs/%s/html/index.html\">%s</a>"
+                    .formatted(lab.name(), GradeHtml.escape(lab.title())))
             .collect(Collectors.joining(" · "));
     String navigation = "<p>" + labLinks + "</p>\n";
     return GradeHtml.page(

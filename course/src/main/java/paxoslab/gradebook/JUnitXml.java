@@ -25,12 +25,11 @@ record JUnitXml(Grade grade, Hints hints) {
     grade
         .result()
         .byTopic()
-        .forEach(
-            (topic, parts) -> {
-              out.append(openingTag("testsuite", topic, parts));
-              parts.forEach(part -> out.append(testCase(topic, part)));
-              out.append("</testsuite>\n");
-            });
+        .forEach((topic, parts) -> {
+          out.append(openingTag("testsuite", topic, parts));
+          parts.forEach(part -> out.append(testCase(topic, part)));
+          out.append("</testsuite>\n");
+        });
     return out.append("</testsuites>\n").toString();
   }
 

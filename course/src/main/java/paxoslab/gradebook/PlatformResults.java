@@ -192,9 +192,8 @@ record PlatformResults(CourseRubric rubric, Audience students) {
 
   private static String manualChangeNotes(Grade grade) {
     return grade.changes().stream()
-        .map(
-            change ->
-                "Changed by the staff: %s, %s\n".formatted(change.signedPoints(), change.reason()))
+        .map(change ->
+            "Changed by the staff: %s, %s\n".formatted(change.signedPoints(), change.reason()))
         .collect(Collectors.joining());
   }
 

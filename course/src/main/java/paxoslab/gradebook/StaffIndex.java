@@ -95,13 +95,8 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
     String items =
         grades.stream()
             .filter(grade -> grade.result().status() != Status.GRADED)
-            .map(
-                grade ->
-                    "<li>"
-                        + link(grade.name())
-                        + ": "
-                        + GradeHtml.escape(grade.comment())
-                        + "</li>\n")
+            .map(grade ->
+                "<li>" + link(grade.name()) + ": " + GradeHtml.escape(grade.comment()) + "</li>\n")
             .collect(Collectors.joining());
     return items.isEmpty() ? "" : alertSection("Not graded in full", "<ul>\n" + items + "</ul>");
   }

@@ -153,9 +153,8 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     boolean hasHiddenResults =
         grade.result().parts().stream()
             .map(part -> rubric.visibility(part.lesson(), part.part()))
-            .anyMatch(
-                visibility ->
-                    visibility == Visibility.AFTER_DUE_DATE && !audience.sees(visibility));
+            .anyMatch(visibility ->
+                visibility == Visibility.AFTER_DUE_DATE && !audience.sees(visibility));
     String notice = GradeText.withheldResults(shown, grade.result());
     if (hasHiddenResults && closes != null) {
       notice +=
@@ -212,12 +211,11 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     grade
         .result()
         .leaderboard()
-        .forEach(
-            measure ->
-                out.append(GradeHtml.escape(measure.name()))
-                    .append(": ")
-                    .append(measure.value())
-                    .append(". "));
+        .forEach(measure ->
+            out.append(GradeHtml.escape(measure.name()))
+                .append(": ")
+                .append(measure.value())
+                .append(". "));
     out.append("Submission ")
         .append(GradeHtml.escape(grade.name()))
         .append(", graded by Paxos Lab ");
@@ -235,15 +233,14 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     HtmlTable table = new HtmlTable(/* cssClass= */ "bars topics");
     result
         .byTopic()
-        .forEach(
-            (topic, parts) -> {
-              int earned = earned(parts);
-              int points = points(parts);
-              table.addRow(
-                  GradeHtml.escape(parts.get(0).topicTitle()),
-                  HtmlTable.bar(earned, points),
-                  earned + " of " + points);
-            });
+        .forEach((topic, parts) -> {
+          int earned = earned(parts);
+          int points = points(parts);
+          table.addRow(
+              GradeHtml.escape(parts.get(0).topicTitle()),
+              HtmlTable.bar(earned, points),
+              earned + " of " + points);
+        });
     String testCount = Phrases.count(result.testCount(), "test");
     return "<h2>What works: %d of %s</h2>\n".formatted(result.testsPassed(), testCount)
         + table.html();
@@ -253,12 +250,10 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     HtmlTable table = new HtmlTable(/* cssClass= */ "lessons");
     result
         .byTopic()
-        .forEach(
-            (topic, parts) -> {
-              table.addGroupHeading(
-                  parts.get(0).topicTitle(), earned(parts) + " / " + points(parts));
-              parts.forEach(part -> addTestRow(table, result, part));
-            });
+        .forEach((topic, parts) -> {
+          table.addGroupHeading(parts.get(0).topicTitle(), earned(parts) + " / " + points(parts));
+          parts.forEach(part -> addTestRow(table, result, part));
+        });
     String rerunCommand = GradeText.rerunCommand(audience.staff(), "ID", "SEED");
     boolean hasFailure = result.parts().stream().anyMatch(part -> part.failure() != null);
     String rerunNote =

@@ -74,12 +74,11 @@ final class FactsMigration {
         add(freeDays, person(kept, "student"), "ROSTER", kept.get("days"));
       }
     }
-    waitingFreeDays.forEach(
-        (person, days) -> {
-          if (!versions.containsKey(person)) {
-            add(freeDays, person, "ROSTER", days);
-          }
-        });
+    waitingFreeDays.forEach((person, days) -> {
+      if (!versions.containsKey(person)) {
+        add(freeDays, person, "ROSTER", days);
+      }
+    });
     versions.forEach(this::convertVersions);
 
     lab.asMap().keySet().retainAll(Set.of("versions"));
@@ -190,13 +189,8 @@ final class FactsMigration {
     oldestFirst.stream()
         .filter(version -> version.has("freeDays"))
         .reduce((older, newer) -> newer)
-        .ifPresent(
-            version ->
-                add(
-                    freeDays,
-                    person,
-                    isCorrected ? "CORRECTION" : "ROSTER",
-                    version.get("freeDays")));
+        .ifPresent(version ->
+            add(freeDays, person, isCorrected ? "CORRECTION" : "ROSTER", version.get("freeDays")));
   }
 
   /** The same files were a further version when they were uploaded again. */

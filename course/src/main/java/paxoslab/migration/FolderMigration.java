@@ -219,10 +219,9 @@ public final class FolderMigration implements Closeable {
   private static Assumption anyTests(String lab, LabPoints points) {
     String text =
         points.counted().only(test -> test.points() > 0).tests().stream()
-            .map(
-                test ->
-                    "%s %s %s %s"
-                        .formatted(test.id(), test.points(), test.secretPoints(), test.stages()))
+            .map(test ->
+                "%s %s %s %s"
+                    .formatted(test.id(), test.points(), test.secretPoints(), test.stages()))
             .sorted()
             .collect(Collectors.joining("\n"));
     return new Assumption(lab, "", Kind.ANY_TESTS, Digests.ofText(text));

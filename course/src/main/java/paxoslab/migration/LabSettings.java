@@ -107,10 +107,9 @@ record LabSettings(JsonObject course, String lab, List<LessonMethod> suite, bool
   /** The total that the file sets for a test's topic. */
   Optional<TopicTotal> topicOf(String id) {
     return list("topics").stream()
-        .flatMap(
-            topic ->
-                Stream.ofNullable(number(topic, "points"))
-                    .map(points -> new TopicTotal(textIn(topic, "topic"), points)))
+        .flatMap(topic ->
+            Stream.ofNullable(number(topic, "points"))
+                .map(points -> new TopicTotal(textIn(topic, "topic"), points)))
         .filter(topic -> tests(id).anyMatch(topic::covers))
         .findFirst();
   }

@@ -66,11 +66,9 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
     if (!labs.containsValue(results) && !classList.isEmpty()) {
       migration.people.replaceClassList(classList);
     }
-    sheets.forEach(
-        sheet ->
-            migration.people.updateClassList(
-                RosterFile.fromWorksheet(sheet, CourseZone.MACHINE_DEFAULT),
-                /* mayReplace= */ true));
+    sheets.forEach(sheet ->
+        migration.people.updateClassList(
+            RosterFile.fromWorksheet(sheet, CourseZone.MACHINE_DEFAULT), /* mayReplace= */ true));
     return migration.people;
   }
 
@@ -117,11 +115,10 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
             withoutRepeatedNames(roster.students()).stream()
                 // A course also saved its other labs' rows here, including a student's duplicates.
                 .filter(row -> !isOneOfSeveralLabs || !row.submission().isEmpty())
-                .map(
-                    row ->
-                        rematched.contains(row.submission())
-                            ? row.withSubmissionAndName("", row.name())
-                            : row)
+                .map(row ->
+                    rematched.contains(row.submission())
+                        ? row.withSubmissionAndName("", row.name())
+                        : row)
                 .toList());
     people.updateClassList(table, /* mayReplace= */ true);
     people.submissions().recordDownload(lab, downloadEntries, List.of(table), List.of());

@@ -155,11 +155,10 @@ final class RecordsMigration {
 
   private static Set<Integer> peopleWithOpenGrade(ResultFolder folder) throws IOException {
     return objectsIn(read(folder.root().resolve(".scores.json"))).stream()
-        .filter(
-            score ->
-                score.has("who")
-                    && textIn(score, "score").isEmpty()
-                    && !textIn(score, "isGone").equals("true"))
+        .filter(score ->
+            score.has("who")
+                && textIn(score, "score").isEmpty()
+                && !textIn(score, "isGone").equals("true"))
         .map(score -> score.get("who").getAsInt())
         .collect(Collectors.toSet());
   }

@@ -67,9 +67,8 @@ public final class WaitingDates {
     for (JsonObject deadline : objectsIn(lab.get("teamDeadlines"))) {
       if (deadline.getAsJsonArray("holders").asList().stream()
           .map(JsonElement::getAsInt)
-          .noneMatch(
-              holder ->
-                  people.identifiesPerson(holder) || authors.contains(people.personOf(holder)))) {
+          .noneMatch(holder ->
+              people.identifiesPerson(holder) || authors.contains(people.personOf(holder)))) {
         add(textIn(deadline, "name"), Student.of(""), deadline);
       }
     }

@@ -100,17 +100,16 @@ record DeliveryGrader(
       GradingRound round, ResultFolder folder, Map<SubmissionId, Slot> slots) throws IOException {
     Map<Submission, String> digests = new LinkedHashMap<>();
     Set<String> regraded = new HashSet<>();
-    slots.forEach(
-        (version, slot) -> {
-          if (slot.folder().equals(folder)) {
-            digests.put(
-                new Submission(slot.name(), Objects.requireNonNull(paths.get(version.name()))),
-                version.digest());
-            if (delivery.regraded().contains(version.name())) {
-              regraded.add(slot.name());
-            }
-          }
-        });
+    slots.forEach((version, slot) -> {
+      if (slot.folder().equals(folder)) {
+        digests.put(
+            new Submission(slot.name(), Objects.requireNonNull(paths.get(version.name()))),
+            version.digest());
+        if (delivery.regraded().contains(version.name())) {
+          regraded.add(slot.name());
+        }
+      }
+    });
     return round.findUngraded(digests, regraded);
   }
 

@@ -44,10 +44,8 @@ final class FolderContents {
     if (changes.values().stream().anyMatch(ChangesFile::hasNewRows)) {
       // A new row corrects the result that the staff have seen, not one that this command brings.
       computeOutcomes(Map.of())
-          .forEach(
-              (lab, outcome) ->
-                  Objects.requireNonNull(changes.get(lab))
-                      .check(outcome.grades(), facts.people, lab));
+          .forEach((lab, outcome) ->
+              Objects.requireNonNull(changes.get(lab)).check(outcome.grades(), facts.people, lab));
     }
   }
 

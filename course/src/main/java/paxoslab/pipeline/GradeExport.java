@@ -151,10 +151,9 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     Map<Integer, String> idsByPerson = new HashMap<>();
     roster.students().forEach(student -> idsByPerson.put(student.person(), student.id()));
     return grades.stream()
-        .map(
-            grade ->
-                grade.withStudent(
-                    grade.student().withId(idsByPerson.getOrDefault(grade.student().person(), ""))))
+        .map(grade ->
+            grade.withStudent(
+                grade.student().withId(idsByPerson.getOrDefault(grade.student().person(), ""))))
         .toList();
   }
 
@@ -224,11 +223,10 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     for (Upload upload : uploads) {
       if (upload.labs().size() != 1) {
         Map<Integer, List<Hold>> holds = guard.check(upload.sheet(), total.restrictedTo(upload));
-        rows.replaceAll(
-            row ->
-                new CourseTotal.Row(
-                    row.student().withHolds(holds.getOrDefault(row.student().person(), List.of())),
-                    row.grades()));
+        rows.replaceAll(row ->
+            new CourseTotal.Row(
+                row.student().withHolds(holds.getOrDefault(row.student().person(), List.of())),
+                row.grades()));
       }
     }
     return new CourseTotal(total.labs(), rows);

@@ -316,10 +316,9 @@ public final class GradingPipeline implements Closeable {
     List<VersionDecision> decisions = outcome.decisions();
     boolean hasNewVersions =
         decisions.stream()
-            .anyMatch(
-                version ->
-                    version.previousVerdict() != version.verdict()
-                        && delivered.containsKey(version.files()));
+            .anyMatch(version ->
+                version.previousVerdict() != version.verdict()
+                    && delivered.containsKey(version.files()));
     if (hasNewVersions && course.hasTotal() && course.isLabNamed()) {
       boolean isFirst =
           decisions.stream()

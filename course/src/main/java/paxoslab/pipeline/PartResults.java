@@ -40,20 +40,19 @@ final class PartResults {
    */
   void addListed(FolderContents part, List<InspectedSubmission> submissions) throws IOException {
     readRepriced(part, lab.selectSubmissions(submissions))
-        .forEach(
-            (version, stored) -> {
-              if (sample == null) {
-                sample = stored.result();
-              } else if (!hasSameSettings(stored.result())) {
-                throw new CourseException(
-                    "%s and %s were graded with different labs, rubrics, secret seeds or tests; grade one again"
-                        .formatted(sample.submission(), version.name()));
-              }
-              found.merge(
-                  version,
-                  stored,
-                  (first, second) -> second.completeness() > first.completeness() ? second : first);
-            });
+        .forEach((version, stored) -> {
+          if (sample == null) {
+            sample = stored.result();
+          } else if (!hasSameSettings(stored.result())) {
+            throw new CourseException(
+                "%s and %s were graded with different labs, rubrics, secret seeds or tests; grade one again"
+                    .formatted(sample.submission(), version.name()));
+          }
+          found.merge(
+              version,
+              stored,
+              (first, second) -> second.completeness() > first.completeness() ? second : first);
+        });
   }
 
   /**

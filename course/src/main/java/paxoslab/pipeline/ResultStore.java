@@ -101,15 +101,14 @@ final class ResultStore {
     Map<SubmissionId, String> names = new HashMap<>();
     facts
         .submissions(lab)
-        .forEach(
-            (version, candidates) -> {
-              for (String name : candidates) {
-                StoredResult stored = current.get(name);
-                if (stored != null && version.produced(stored.result())) {
-                  names.put(version, name);
-                }
-              }
-            });
+        .forEach((version, candidates) -> {
+          for (String name : candidates) {
+            StoredResult stored = current.get(name);
+            if (stored != null && version.produced(stored.result())) {
+              names.put(version, name);
+            }
+          }
+        });
     return names;
   }
 
@@ -219,13 +218,12 @@ final class ResultStore {
   void add(Map<SubmissionId, StoredResult> incoming) throws IOException {
     Map<SubmissionId, StoredResult> existing = resultsByVersion();
     Deque<SubmissionId> toCopy = new ArrayDeque<>();
-    incoming.forEach(
-        (version, candidate) -> {
-          StoredResult old = existing.get(version);
-          if (old == null || supersedes(candidate, old)) {
-            toCopy.add(version);
-          }
-        });
+    incoming.forEach((version, candidate) -> {
+      StoredResult old = existing.get(version);
+      if (old == null || supersedes(candidate, old)) {
+        toCopy.add(version);
+      }
+    });
     // Versions with the same name would share a slot, so copy them in separate batches.
     while (!toCopy.isEmpty()) {
       Map<String, SubmissionId> batch = new LinkedHashMap<>();
@@ -247,12 +245,11 @@ final class ResultStore {
       throws IOException {
     Map<String, StoredResult> intoCurrent = new TreeMap<>();
     Map<String, StoredResult> intoOtherVersions = new TreeMap<>();
-    slots.forEach(
-        (version, slot) -> {
-          Map<String, StoredResult> target =
-              slot.folder.equals(folder) ? intoCurrent : intoOtherVersions;
-          target.put(slot.name, results.get(version));
-        });
+    slots.forEach((version, slot) -> {
+      Map<String, StoredResult> target =
+          slot.folder.equals(folder) ? intoCurrent : intoOtherVersions;
+      target.put(slot.name, results.get(version));
+    });
     StoredResult.copy(intoOtherVersions, otherVersions);
     StoredResult.copy(intoCurrent, folder);
     reload(intoCurrent.keySet());
@@ -311,10 +308,9 @@ final class ResultStore {
         Optional<String> oldName =
             current.tailMap(version.name() + PointChange.SPLIT_TEAM_SEPARATOR).entrySet().stream()
                 .takeWhile(other -> version.isNumberedAs(other.getKey()))
-                .filter(
-                    other ->
-                        !counting.containsKey(other.getKey())
-                            && version.produced(other.getValue().result()))
+                .filter(other ->
+                    !counting.containsKey(other.getKey())
+                        && version.produced(other.getValue().result()))
                 .map(Map.Entry::getKey)
                 .findFirst();
         oldName.ifPresent(name -> renamed.put(name, version));

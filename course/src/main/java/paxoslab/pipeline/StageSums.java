@@ -64,11 +64,10 @@ record StageSums(Course course, List<Path> named) {
 
   private static boolean mayLackStudents(LabGrades lab) {
     return lab.outcome().roster().students().stream()
-        .anyMatch(
-            student ->
-                student.isHeldFor(Reason.UNKNOWN_AUTHORS)
-                    || student.isHeldFor(Reason.UNKNOWN_GROUP)
-                    || (student.submission().isEmpty() && student.isHeldFor(Reason.NO_RESULT)));
+        .anyMatch(student ->
+            student.isHeldFor(Reason.UNKNOWN_AUTHORS)
+                || student.isHeldFor(Reason.UNKNOWN_GROUP)
+                || (student.submission().isEmpty() && student.isHeldFor(Reason.NO_RESULT)));
   }
 
   private static void writeSum(ResultFolder stage, CoursePeople people, PipelineListener listener)

@@ -60,9 +60,8 @@ public record SubmittedFiles(
     Map<String, SubmissionOrigin> origins = new TreeMap<>();
     List<Submission> found = findSubmissions(pipeline, students, origins);
     Map<String, Path> pathsByName = new TreeMap<>();
-    found.forEach(
-        submission ->
-            pathsByName.put(submission.name(), pipeline.handedIn.committedPath(submission)));
+    found.forEach(submission ->
+        pathsByName.put(submission.name(), pipeline.handedIn.committedPath(submission)));
     Set<String> regraded =
         Set.copyOf(RegradeNames.resolve(regrade, List.copyOf(pathsByName.keySet())));
     Delivery whole =

@@ -28,9 +28,8 @@ public record UngradedList(ResultFolder results) {
     if (!ungraded.isEmpty()) {
       String lines =
           ungraded.stream()
-              .map(
-                  version ->
-                      version.student().distinguishingName() + ": " + version.files().name() + "\n")
+              .map(version ->
+                  version.student().distinguishingName() + ": " + version.files().name() + "\n")
               .collect(Collectors.joining());
       written.replace(results.root(), Map.of(FILE, lines.getBytes(StandardCharsets.UTF_8)));
     } else if (written.hasManifest()) {

@@ -116,10 +116,9 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
     return Worksheet.number(cell.grade)
         .filter(number -> sheet.maximum().signum() > 0)
         .map(number -> number.multiply(maxPoints).divide(sheet.maximum(), 2, RoundingMode.HALF_UP))
-        .map(
-            score ->
-                "; the difference is %s test points"
-                    .formatted(score.subtract(grade.score()).stripTrailingZeros().toPlainString()))
+        .map(score ->
+            "; the difference is %s test points"
+                .formatted(score.subtract(grade.score()).stripTrailingZeros().toPlainString()))
         .orElse("");
   }
 
@@ -146,10 +145,8 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
     for (Worksheet sheet : sheets) {
       Map<String, String> exported = sheet.isFromMoodle() ? Map.of() : sheet.grades();
       grades.stream()
-          .filter(
-              grade ->
-                  grade.isFinal()
-                      && cellFor(sheet, grade).equals(exported.get(grade.student().id())))
+          .filter(grade ->
+              grade.isFinal() && cellFor(sheet, grade).equals(exported.get(grade.student().id())))
           .forEach(grade -> unchanged.add(grade.student().person()));
     }
     Map<String, List<Grade>> byUpload =
@@ -157,25 +154,22 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
     byUpload.remove("");
     byUpload
         .values()
-        .removeIf(
-            members ->
-                members.stream()
-                            .map(member -> member.isFinal() ? member.scoreText() : "")
-                            .distinct()
-                            .count()
-                        == 1
-                    || members.stream().map(Grade::student).anyMatch(groups::isNamedAfter)
-                    || members.stream()
-                        .filter(Grade::isFinal)
-                        .allMatch(member -> unchanged.contains(member.student().person())));
+        .removeIf(members ->
+            members.stream()
+                        .map(member -> member.isFinal() ? member.scoreText() : "")
+                        .distinct()
+                        .count()
+                    == 1
+                || members.stream().map(Grade::student).anyMatch(groups::isNamedAfter)
+                || members.stream()
+                    .filter(Grade::isFinal)
+                    .allMatch(member -> unchanged.contains(member.student().person())));
     return grades.stream()
-        .map(
-            grade ->
-                grade.isFinal() && byUpload.containsKey(grade.student().replyTo())
-                    ? grade.withHolds(
-                        List.of(
-                            new Hold(Hold.Reason.UNEQUAL_GROUP, "would get " + grade.scoreText())))
-                    : grade)
+        .map(grade ->
+            grade.isFinal() && byUpload.containsKey(grade.student().replyTo())
+                ? grade.withHolds(
+                    List.of(new Hold(Hold.Reason.UNEQUAL_GROUP, "would get " + grade.scoreText())))
+                : grade)
         .toList();
   }
 }

@@ -385,10 +385,8 @@ class BundleTest {
 
   @Test
   void aTreeWithoutTheReferenceProvesNothing() {
-    assertThatThrownBy(
-            () ->
-                Bundle.of(
-                    root.resolve("docs"), Map.of(), ExcludedLabFiles.NOTHING, List.of(), root))
+    assertThatThrownBy(() ->
+            Bundle.of(root.resolve("docs"), Map.of(), ExcludedLabFiles.NOTHING, List.of(), root))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("only a clone of the repository makes bundles");
   }
@@ -443,11 +441,10 @@ class BundleTest {
   void theLinksOfTheStudentsPagesLeadSomewhere() throws IOException {
     Map<String, byte[]> files = unpacked(ofThisProject());
     List<String> broken = new ArrayList<>();
-    files.forEach(
-        (page, content) ->
-            targets(page, content)
-                .filter(target -> !files.containsKey(target))
-                .forEach(target -> broken.add(page + " links to " + target)));
+    files.forEach((page, content) ->
+        targets(page, content)
+            .filter(target -> !files.containsKey(target))
+            .forEach(target -> broken.add(page + " links to " + target)));
     assertThat(broken).isEmpty();
   }
 

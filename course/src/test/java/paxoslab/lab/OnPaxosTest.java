@@ -150,10 +150,9 @@ class OnPaxosTest {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(compiled(), pool);
       assertThat(lessons())
-          .allSatisfy(
-              lesson ->
-                  assertThat(runner.run(lesson, new RunOptions(2, null, true)).firstFailure())
-                      .isEmpty());
+          .allSatisfy(lesson ->
+              assertThat(runner.run(lesson, new RunOptions(2, null, true)).firstFailure())
+                  .isEmpty());
       Trace trace = runner.run(lessons().get(0), 1).trace();
       assertThat(trace.header().groups()).containsExactly(new Header.Group("s", List.of(0, 1, 2)));
       Path file = root.resolve("run.jsonl");

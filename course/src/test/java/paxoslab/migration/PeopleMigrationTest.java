@@ -43,11 +43,10 @@ class PeopleMigrationTest {
     CoursePeople people = people();
     Map<Integer, Set<String>> results = people.submissions().resultsByPerson(lab);
     return people.students(results.keySet()).stream()
-        .map(
-            student ->
-                student.email()
-                    + ": "
-                    + String.join(" ", results.getOrDefault(student.person(), Set.of())))
+        .map(student ->
+            student.email()
+                + ": "
+                + String.join(" ", results.getOrDefault(student.person(), Set.of())))
         .toList();
   }
 

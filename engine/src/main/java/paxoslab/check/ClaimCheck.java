@@ -89,11 +89,10 @@ final class ClaimCheck {
             .toList();
     List<Finding.Step> steps =
         claims.stream()
-            .map(
-                logged ->
-                    new Finding.Step(
-                        logged.id(),
-                        Brief.fit(nodeName(logged) + " " + logged.text(), MAX_TEXT_LENGTH)))
+            .map(logged ->
+                new Finding.Step(
+                    logged.id(),
+                    Brief.fit(nodeName(logged) + " " + logged.text(), MAX_TEXT_LENGTH)))
             .toList();
     sink.accept(
         Finding.of(LabRules.CLAIMS_AGREE, text)

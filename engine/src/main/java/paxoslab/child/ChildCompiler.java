@@ -49,15 +49,14 @@ public final class ChildCompiler implements AutoCloseable {
     // Probing a sandbox starts a child in it. The one that succeeds is kept as the compiler.
     AtomicReference<ChildProcess> started = new AtomicReference<>();
     Jail jail =
-        Jail.best(
-            candidate -> {
-              try {
-                started.set(start(candidate, compilerLimits));
-                return Optional.empty();
-              } catch (ChildStartException e) {
-                return Optional.of(e.reason());
-              }
-            });
+        Jail.best(candidate -> {
+          try {
+            started.set(start(candidate, compilerLimits));
+            return Optional.empty();
+          } catch (ChildStartException e) {
+            return Optional.of(e.reason());
+          }
+        });
     return new ChildCompiler(jail, peerLimits, compilerLimits, started.get());
   }
 

@@ -79,12 +79,11 @@ public final class ChildHosts implements HostFactory {
       tryToLoad(running, variant);
     }
     try {
-      running.openRun(
-          body ->
-              body.bool(copy == ClassCopy.OTHER)
-                  .list(nodes.names(), FrameWriter::text)
-                  .list(nodes.clients(), FrameWriter::text)
-                  .list(seeds, FrameWriter::i64));
+      running.openRun(body ->
+          body.bool(copy == ClassCopy.OTHER)
+              .list(nodes.names(), FrameWriter::text)
+              .list(nodes.clients(), FrameWriter::text)
+              .list(seeds, FrameWriter::i64));
     } catch (LostChildException e) {
       // The first stimulus finds the child lost, and reports the reason.
     }

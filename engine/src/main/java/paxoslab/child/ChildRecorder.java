@@ -54,9 +54,8 @@ public final class ChildRecorder {
             in.i32(),
             in.i64(),
             in.list(FrameReader::text),
-            in.list(
-                turn ->
-                    new NodeInput.Turn(turn.i64(), HostCodecs.STIMULUS.read(turn), turn.bool())));
+            in.list(turn ->
+                new NodeInput.Turn(turn.i64(), HostCodecs.STIMULUS.read(turn), turn.bool())));
     return TapeRecorder.record(traced, input, pool);
   }
 

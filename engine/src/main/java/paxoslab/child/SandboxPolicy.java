@@ -62,15 +62,14 @@ public record SandboxPolicy(Path root, boolean isWaived) {
 
   /** Returns a child JVM, which must be sandboxed only for foreign code. */
   public Placement placeInChild(String solution, @Nullable String base) {
-    return Placement.inChild(
-        () -> {
-          Jail jail = Jail.best();
-          Optional<String> untrusted = untrusted(solution, base);
-          if (untrusted.isPresent() && !jail.isSandboxed()) {
-            throw new NoSandboxException(jail.refusal(untrusted.get()));
-          }
-          return jail;
-        });
+    return Placement.inChild(() -> {
+      Jail jail = Jail.best();
+      Optional<String> untrusted = untrusted(solution, base);
+      if (untrusted.isPresent() && !jail.isSandboxed()) {
+        throw new NoSandboxException(jail.refusal(untrusted.get()));
+      }
+      return jail;
+    });
   }
 
   /**

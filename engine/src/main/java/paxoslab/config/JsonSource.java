@@ -133,10 +133,9 @@ final class JsonSource {
             Comparator.comparingInt((Problem problem) -> problem.position.line)
                 .thenComparingInt(problem -> problem.position.column))
         .limit(MAX_PROBLEMS)
-        .map(
-            problem ->
-                "%s:%d:%d: %s"
-                    .formatted(file, problem.position.line, problem.position.column, problem.text))
+        .map(problem ->
+            "%s:%d:%d: %s"
+                .formatted(file, problem.position.line, problem.position.column, problem.text))
         .collect(
             joining(
                 "\n", "", omitted > 0 ? "\n%s: and %d more errors".formatted(file, omitted) : ""));

@@ -149,9 +149,8 @@ final class FailingStepSearch {
       applied = debugger.findAppliedOperation(serverReply.id());
     }
     return applied
-        .map(
-            application ->
-                new Position(application.node(), application.event(), application.place()))
+        .map(application ->
+            new Position(application.node(), application.event(), application.place()))
         .orElse(serverReply == null ? blamed : positionOf(serverReply));
   }
 
@@ -226,13 +225,12 @@ final class FailingStepSearch {
             .filter(ranLine)
             .max();
     int event =
-        quoted.orElseGet(
-            () ->
-                recording.executions(line).stream()
-                    .mapToInt(ExecutedLine::event)
-                    .filter(id -> 0 <= id && id <= position.event())
-                    .max()
-                    .orElse(position.event()));
+        quoted.orElseGet(() ->
+            recording.executions(line).stream()
+                .mapToInt(ExecutedLine::event)
+                .filter(id -> 0 <= id && id <= position.event())
+                .max()
+                .orElse(position.event()));
     return event == position.event() ? position : new Position(position.node(), event, line);
   }
 

@@ -82,9 +82,8 @@ final class OperationSearch {
   Optional<AppliedOperation> findBeforeReply(TraceEvent.Reply reply, Recording server) {
     int arrivalEvent =
         trace.events().stream()
-            .filter(
-                event ->
-                    event instanceof TraceEvent.Deliver delivery && delivery.rpc() == reply.rpc())
+            .filter(event ->
+                event instanceof TraceEvent.Deliver delivery && delivery.rpc() == reply.rpc())
             .mapToInt(TraceEvent::id)
             .findFirst()
             .orElse(reply.id());
@@ -94,13 +93,12 @@ final class OperationSearch {
         .filter(line -> line.isMethodEntry() && isInApply(line))
         .filter(line -> argumentsThatAreRecords(line).anyMatch(this::hasRequestValues))
         .reduce((earlier, later) -> later)
-        .map(
-            line ->
-                new AppliedOperation(
-                    server.node(),
-                    line.turn().event,
-                    line.place(),
-                    /* exact= */ argumentsThatAreRecords(line).anyMatch(this::isRequest)));
+        .map(line ->
+            new AppliedOperation(
+                server.node(),
+                line.turn().event,
+                line.place(),
+                /* exact= */ argumentsThatAreRecords(line).anyMatch(this::isRequest)));
   }
 
   /** True if the line belongs to an implementation of {@code StateMachine.apply}. */
@@ -180,11 +178,10 @@ final class OperationSearch {
 
   private int replyEventOf(int server) {
     return trace.events().stream()
-        .filter(
-            event ->
-                event instanceof TraceEvent.Reply reply
-                    && reply.rpc() == lastRequest.rpc()
-                    && reply.from() == server)
+        .filter(event ->
+            event instanceof TraceEvent.Reply reply
+                && reply.rpc() == lastRequest.rpc()
+                && reply.from() == server)
         .mapToInt(TraceEvent::id)
         .findFirst()
         .orElse(NO_REPLY);

@@ -54,23 +54,20 @@ record RecordedLine(
   /** Builds the public view, which merges the values of each name into one {@link LineValue}. */
   ExecutedLine toExecutedLine() {
     Map<String, List<NamedValue>> byName = new LinkedHashMap<>();
-    values.forEach(
-        recorded ->
-            byName.computeIfAbsent(recorded.name, unused -> new ArrayList<>()).add(recorded));
+    values.forEach(recorded ->
+        byName.computeIfAbsent(recorded.name, unused -> new ArrayList<>()).add(recorded));
     List<LineValue> locals = new ArrayList<>();
-    byName.forEach(
-        (name, occurrences) -> {
-          HeapValue first = occurrences.get(0).value;
-          HeapValue last = occurrences.get(occurrences.size() - 1).value;
-          boolean unchanged = occurrences.size() == 1 || HeapValue.contentEquals(first, last);
-          boolean hasPart =
-              unchanged && byName.keySet().stream().anyMatch(part -> isPart(part, name));
-          if (occurrences.stream().anyMatch(occurrence -> isShown(occurrence, hasPart))) {
-            locals.add(
-                new LineValue(
-                    name, last.text(), unchanged ? List.of() : Difference.between(first, last)));
-          }
-        });
+    byName.forEach((name, occurrences) -> {
+      HeapValue first = occurrences.get(0).value;
+      HeapValue last = occurrences.get(occurrences.size() - 1).value;
+      boolean unchanged = occurrences.size() == 1 || HeapValue.contentEquals(first, last);
+      boolean hasPart = unchanged && byName.keySet().stream().anyMatch(part -> isPart(part, name));
+      if (occurrences.stream().anyMatch(occurrence -> isShown(occurrence, hasPart))) {
+        locals.add(
+            new LineValue(
+                name, last.text(), unchanged ? List.of() : Difference.between(first, last)));
+      }
+    });
     return new ExecutedLine(
         place,
         method.name(),
@@ -104,10 +101,9 @@ record RecordedLine(
   /** True if the line also changes the field that it reads, or the collection in it. */
   boolean changes(NamedValue recorded) {
     return writes.stream()
-        .anyMatch(
-            write ->
-                write.object() == recorded.value.value()
-                    || (write.object() == recorded.owner
-                        && write.paths().get(0).endsWith(recorded.label())));
+        .anyMatch(write ->
+            write.object() == recorded.value.value()
+                || (write.object() == recorded.owner
+                    && write.paths().get(0).endsWith(recorded.label())));
   }
 }

@@ -251,10 +251,9 @@ public final class Recording {
   private @Nullable HeapValue valueAfter(Turn turn, String path) {
     return turn.roots.stream()
         .filter(root -> HeapValue.containsPath(root.label(), path))
-        .map(
-            root ->
-                new HeapValue(heap, root.id(), turn.heapTime)
-                    .find(path.substring(root.label().length())))
+        .map(root ->
+            new HeapValue(heap, root.id(), turn.heapTime)
+                .find(path.substring(root.label().length())))
         .filter(Objects::nonNull)
         .findFirst()
         .orElse(null);
@@ -290,10 +289,9 @@ public final class Recording {
   /** The tasks that are waiting after the event's step, oldest first. */
   public List<Wait> waits(int event) {
     return turn(event).stream()
-        .flatMap(
-            turn ->
-                waits.stream()
-                    .filter(interval -> interval.from <= turn.index && turn.index < interval.until))
+        .flatMap(turn ->
+            waits.stream()
+                .filter(interval -> interval.from <= turn.index && turn.index < interval.until))
         .map(interval -> interval.wait)
         .toList();
   }

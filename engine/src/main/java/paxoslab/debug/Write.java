@@ -20,10 +20,8 @@ record Write(
   /** True if it changes the variable at a path, a part of it, or something that holds it. */
   boolean concerns(String path) {
     return paths.stream()
-        .anyMatch(
-            writtenPath ->
-                HeapValue.containsPath(writtenPath, path)
-                    || HeapValue.containsPath(path, writtenPath));
+        .anyMatch(writtenPath ->
+            HeapValue.containsPath(writtenPath, path) || HeapValue.containsPath(path, writtenPath));
   }
 
   /**

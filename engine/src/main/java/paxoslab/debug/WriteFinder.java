@@ -45,15 +45,14 @@ final class WriteFinder {
     return paths.isEmpty()
         ? List.of()
         : differences(old, updated, keptPrefix, keptSuffix).stream()
-            .map(
-                part ->
-                    new Write(
-                        turn,
-                        line,
-                        updated.value(),
-                        paths.stream().map(path -> path + part.label).toList(),
-                        part.before,
-                        part.after))
+            .map(part ->
+                new Write(
+                    turn,
+                    line,
+                    updated.value(),
+                    paths.stream().map(path -> path + part.label).toList(),
+                    part.before,
+                    part.after))
             .toList();
   }
 

@@ -199,11 +199,10 @@ record Block(Explanation told) {
             + all.stream()
                 .skip(hidden)
                 .map(line -> Brief.fit(line, ROWS_PER_OUTPUT * StoryTable.WIDTH))
-                .flatMap(
-                    line ->
-                        line.length() <= StoryTable.WIDTH
-                            ? Stream.of(line)
-                            : LineWrap.wrapColumn(line, StoryTable.WIDTH))
+                .flatMap(line ->
+                    line.length() <= StoryTable.WIDTH
+                        ? Stream.of(line)
+                        : LineWrap.wrapColumn(line, StoryTable.WIDTH))
                 .map(row -> StoryTable.INDENT + row + "\n")
                 .collect(Collectors.joining());
   }

@@ -336,12 +336,11 @@ public final class Explanation {
     return above.stream()
         .filter(step -> step.what().equals(row.what()))
         .flatMap(step -> index.event(step.id()).stream())
-        .filter(
-            event ->
-                index
-                    .request(event)
-                    .filter(other -> other.from() == request.from() && other.to() == request.to())
-                    .isPresent())
+        .filter(event ->
+            index
+                .request(event)
+                .filter(other -> other.from() == request.from() && other.to() == request.to())
+                .isPresent())
         .reduce((earlier, later) -> later)
         .filter(last -> last instanceof Send || last instanceof TraceEvent.Deliver)
         .isPresent();
@@ -442,12 +441,11 @@ public final class Explanation {
         .filter(
             e -> e instanceof Reply r && !(r.msg() instanceof LabReply) && e.id() == finding.at())
         .findFirst()
-        .flatMap(
-            last ->
-                evidence.stream()
-                    .filter(e -> e instanceof Reply r && r.peer() == last.peer())
-                    .filter(e -> e.id() < last.id())
-                    .reduce((earlier, later) -> later))
+        .flatMap(last ->
+            evidence.stream()
+                .filter(e -> e instanceof Reply r && r.peer() == last.peer())
+                .filter(e -> e.id() < last.id())
+                .reduce((earlier, later) -> later))
         .map(e -> "%s at event %d".formatted(Step.label((Reply) e, words), e.id()))
         .orElse("");
   }

@@ -97,9 +97,8 @@ final class KeyEventSelector {
     int last = evidence.size() - 1;
     return evidence.stream()
         .sorted(
-            Comparator.comparing(
-                    (TraceEvent event) ->
-                        event.id() != finding.at() && !finding.marks().contains(event.id()))
+            Comparator.comparing((TraceEvent event) ->
+                    event.id() != finding.at() && !finding.marks().contains(event.id()))
                 .thenComparing(event -> !isCited(event, finding))
                 .thenComparing(event -> event instanceof TraceEvent.Send)
                 .thenComparing(

@@ -34,15 +34,14 @@ final class LookalikeValues {
     LookalikeValues lookalikes =
         new LookalikeValues(rows.stream().flatMap(row -> valuesOf(row, index)));
     return rows.stream()
-        .map(
-            row ->
-                new Step(
-                    row.id(),
-                    row.who(),
-                    lookalikes.distinguish(row.what(), valuesOf(row, index)),
-                    lookalikes.distinguish(row.outcome(), valuesOf(row, index)),
-                    row.line(),
-                    row.proves()))
+        .map(row ->
+            new Step(
+                row.id(),
+                row.who(),
+                lookalikes.distinguish(row.what(), valuesOf(row, index)),
+                lookalikes.distinguish(row.outcome(), valuesOf(row, index)),
+                row.line(),
+                row.proves()))
         .toList();
   }
 

@@ -145,10 +145,9 @@ final class OperationHistory {
   /** True if the history says all that a row for this event would. */
   boolean covers(int eventId) {
     return run.event(eventId)
-        .filter(
-            event ->
-                shown(MAX_OPERATIONS).stream()
-                    .anyMatch(operation -> belongs(event, operation) || isInLog(event)))
+        .filter(event ->
+            shown(MAX_OPERATIONS).stream()
+                .anyMatch(operation -> belongs(event, operation) || isInLog(event)))
         .isPresent();
   }
 
@@ -293,10 +292,9 @@ final class OperationHistory {
     rows.add(new Row(operation.result().id(), words.answer(operation.result())));
     List<ClientOperation> later =
         operations.stream()
-            .filter(
-                other ->
-                    other.call().peer() == operation.call().peer()
-                        && other.call().id() > operation.call().id())
+            .filter(other ->
+                other.call().peer() == operation.call().peer()
+                    && other.call().id() > operation.call().id())
             .toList();
     if (!later.isEmpty()) {
       List<String> calls = later.stream().map(other -> StoreText.call(other.call())).toList();
@@ -321,15 +319,13 @@ final class OperationHistory {
     Set<Value> proposals = new HashSet<>();
     List<Send> requests = operation.sends().stream().filter(StoreText::hasOpId).limit(1).toList();
     return RunIndex.eventsOfType(past, Result.class)
-        .filter(
-            result ->
-                result.isChosen()
-                    && result.id() > operation.call().id()
-                    && proposals.add(result.value()))
-        .filter(
-            result ->
-                requests.stream()
-                    .anyMatch(request -> ReplicatedCommands.contains(result.value(), request)))
+        .filter(result ->
+            result.isChosen()
+                && result.id() > operation.call().id()
+                && proposals.add(result.value()))
+        .filter(result ->
+            requests.stream()
+                .anyMatch(request -> ReplicatedCommands.contains(result.value(), request)))
         .toList();
   }
 

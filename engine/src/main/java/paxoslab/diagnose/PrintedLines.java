@@ -48,9 +48,8 @@ public record PrintedLines(Trace trace) {
     // If the recording is truncated, it is unknown which lines are new.
     String newLineMarker = recorded.header().omitted().events() > 0 ? " " : "+";
     return lines(logs())
-        .map(
-            line ->
-                (unmatchedCounts.merge(line, -1, Integer::sum) < 0 ? newLineMarker : " ") + line)
+        .map(line ->
+            (unmatchedCounts.merge(line, -1, Integer::sum) < 0 ? newLineMarker : " ") + line)
         .toList();
   }
 

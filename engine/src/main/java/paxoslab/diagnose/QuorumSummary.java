@@ -113,10 +113,9 @@ record QuorumSummary(EventText eventText, int majority) {
     LookalikeValues values =
         new LookalikeValues(
             shown.stream().flatMap(votes -> Stream.ofNullable(votes.round.value())));
-    shown.forEach(
-        votes ->
-            lines.add(
-                values.distinguish(describeVotes(votes), Stream.ofNullable(votes.round.value()))));
+    shown.forEach(votes ->
+        lines.add(
+            values.distinguish(describeVotes(votes), Stream.ofNullable(votes.round.value()))));
     if (!lines.isEmpty()) {
       lines.add("a majority is %d of %d".formatted(majority, peers));
       lines.addAll(describeOverlap(shown));

@@ -27,11 +27,10 @@ final class RecoveryText {
     Facts.Recovery recovery = finding.facts().recovery();
     Restart restart =
         TraceIndex.eventsOfType(past, Restart.class)
-            .filter(
-                event ->
-                    recovery == null
-                        ? event.peer() == finding.peer() && finding.evidence().contains(event.id())
-                        : event.id() == recovery.restart())
+            .filter(event ->
+                recovery == null
+                    ? event.peer() == finding.peer() && finding.evidence().contains(event.id())
+                    : event.id() == recovery.restart())
             .reduce((earlier, later) -> later)
             .orElse(null);
     if (restart == null) {

@@ -138,11 +138,9 @@ public record StalledTask(
             ? sentence(name) + ", made at " + VirtualTime.format(lastCall().t())
             : new WaitText(name, task).sentenceWithTime());
     text.append(count == 1 ? "." : ". %d tasks wait there.".formatted(count));
-    receivers.forEach(
-        (call, names) ->
-            text.append(
-                "\n→ %s  %s: %s"
-                    .formatted(String.join(" ", names), call.request(), call.outcome())));
+    receivers.forEach((call, names) ->
+        text.append(
+            "\n→ %s  %s: %s".formatted(String.join(" ", names), call.request(), call.outcome())));
     return text.toString();
   }
 

@@ -81,10 +81,8 @@ public final class StalledTaskRanker {
       index
           .request(event)
           .filter(request -> request.from() >= index.header.peers())
-          .ifPresent(
-              request ->
-                  clientRequests.put(
-                      new Arrival(Messages.name(request.msg()), event.t()), request));
+          .ifPresent(request ->
+              clientRequests.put(new Arrival(Messages.name(request.msg()), event.t()), request));
     }
   }
 

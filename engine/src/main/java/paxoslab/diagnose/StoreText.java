@@ -119,11 +119,10 @@ public final class StoreText {
   private static String rejectionNumbers(Value.Struct body) {
     String numbers =
         body.fields().stream()
-            .filter(
-                field ->
-                    field.value() instanceof Value.Scalar s
-                        && s.boxed() instanceof Number n
-                        && n.longValue() > 0)
+            .filter(field ->
+                field.value() instanceof Value.Scalar s
+                    && s.boxed() instanceof Number n
+                    && n.longValue() > 0)
             .map(field -> field.name() + " " + field.value())
             .collect(Collectors.joining(", "));
     return numbers.isEmpty() ? "" : " (" + numbers + ")";

@@ -157,9 +157,8 @@ final class StoryBuilder {
                 .anyMatch(isReplication);
     List<TraceEvent> shown =
         trace.events().stream()
-            .filter(
-                event ->
-                    story.isIncluded(event) && (showsReplication || !isReplication.test(event)))
+            .filter(event ->
+                story.isIncluded(event) && (showsReplication || !isReplication.test(event)))
             .toList();
     story.collectBusyArrivals(shown);
     shown.forEach(story::addEvent);
@@ -307,13 +306,12 @@ final class StoryBuilder {
 
   private String fateOfUndelivered(TraceEvent.Reply reply) {
     return findOutcome(reply, Drop.class)
-        .map(
-            drop ->
-                switch (drop.why()) {
-                  case LATE -> "call had ended";
-                  case DEAD -> "caller crashed";
-                  case LOSS, PARTITION -> "reply lost";
-                })
+        .map(drop ->
+            switch (drop.why()) {
+              case LATE -> "call had ended";
+              case DEAD -> "caller crashed";
+              case LOSS, PARTITION -> "reply lost";
+            })
         .orElse("reply in flight");
   }
 

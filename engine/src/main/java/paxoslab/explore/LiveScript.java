@@ -40,12 +40,11 @@ public record LiveScript(List<TimedStep> steps) {
    */
   public static LiveScript fromChoices(Map<String, Long> choices, int nodes) {
     List<TimedStep> steps = new ArrayList<>();
-    choices.forEach(
-        (key, value) -> {
-          if (key.startsWith(STEP_KEY_PREFIX) && !key.equals(END_KEY)) {
-            steps.add(parseStep(key, value - 1, nodes));
-          }
-        });
+    choices.forEach((key, value) -> {
+      if (key.startsWith(STEP_KEY_PREFIX) && !key.equals(END_KEY)) {
+        steps.add(parseStep(key, value - 1, nodes));
+      }
+    });
     steps.sort(Comparator.comparingInt(TimedStep::number));
     return new LiveScript(List.copyOf(steps));
   }

@@ -45,12 +45,11 @@ public record FaultRound(FaultTrial trial) {
       List<Callable<FaultVerdict>> trials = new ArrayList<>();
       for (FaultFile fault : faults) {
         Solution broken = await(compiled.get(trials.size()));
-        trials.add(
-            () ->
-                trial.run(
-                    fault,
-                    broken,
-                    runAllTests ? FaultTrial.Extent.ALL_RUNS : FaultTrial.Extent.DETECTING_TEST));
+        trials.add(() ->
+            trial.run(
+                fault,
+                broken,
+                runAllTests ? FaultTrial.Extent.ALL_RUNS : FaultTrial.Extent.DETECTING_TEST));
       }
       List<FaultVerdict> verdicts = new ArrayList<>();
       for (Future<FaultVerdict> pending : trials.stream().map(pool::submit).toList()) {

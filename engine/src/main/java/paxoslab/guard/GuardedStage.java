@@ -29,11 +29,10 @@ abstract class GuardedStage<T> extends RpcFuture<T> {
   /** Runs an action of the host's when this is done, unguarded. */
   public final void onDone(Runnable action) {
     // Not whenComplete, whose dependent would fail with this, in an exception with a stack.
-    super.handle(
-        (value, failure) -> {
-          action.run();
-          return null;
-        });
+    super.handle((value, failure) -> {
+      action.run();
+      return null;
+    });
   }
 
   /** True if this is a reply on its way. */
@@ -49,19 +48,18 @@ abstract class GuardedStage<T> extends RpcFuture<T> {
   private <U> CompletableFuture<U> dependent(
       BiFunction<? super T, @Nullable Throwable, ? extends U> next) {
     CompletableFuture<U> dependent = newIncompleteFuture();
-    super.handle(
-        (value, failure) -> {
-          U result = null;
-          Throwable outcome = failure;
-          try {
-            result = next.apply(value, failure);
-          } catch (Throwable thrown) {
-            outcome = failure == null ? thrown : failure;
-          }
-          return outcome == null
-              ? dependent.complete(result)
-              : dependent.completeExceptionally(passedOn(outcome));
-        });
+    super.handle((value, failure) -> {
+      U result = null;
+      Throwable outcome = failure;
+      try {
+        result = next.apply(value, failure);
+      } catch (Throwable thrown) {
+        outcome = failure == null ? thrown : failure;
+      }
+      return outcome == null
+          ? dependent.complete(result)
+          : dependent.completeExceptionally(passedOn(outcome));
+    });
     return dependent;
   }
 
@@ -95,13 +93,12 @@ abstract class GuardedStage<T> extends RpcFuture<T> {
   public CompletableFuture<Void> thenAccept(Consumer<? super T> action) {
     Consumer<? super T> guarded = callbacks.action(action);
     return isRpc()
-        ? dependent(
-            (value, failure) -> {
-              if (failure == null) {
-                guarded.accept(value);
-              }
-              return null;
-            })
+        ? dependent((value, failure) -> {
+          if (failure == null) {
+            guarded.accept(value);
+          }
+          return null;
+        })
         : super.thenAccept(guarded);
   }
 
@@ -260,11 +257,10 @@ abstract class GuardedStage<T> extends RpcFuture<T> {
   public CompletableFuture<T> whenComplete(BiConsumer<? super T, ? super Throwable> action) {
     BiConsumer<T, Throwable> guarded = callbacks.outcomeAction(action);
     return isRpc()
-        ? dependent(
-            (value, failure) -> {
-              guarded.accept(value, failure);
-              return value;
-            })
+        ? dependent((value, failure) -> {
+          guarded.accept(value, failure);
+          return value;
+        })
         : super.whenComplete(guarded);
   }
 

@@ -76,14 +76,13 @@ public class LocalFuture<T> extends TaskFuture<T> {
 
   private static <U> CompletableFuture<U> follow(CompletableFuture<U> source) {
     LocalFuture<U> future = new LocalFuture<>();
-    source.whenComplete(
-        (value, failure) -> {
-          if (failure == null) {
-            future.complete(value);
-          } else {
-            future.completeExceptionally(failure);
-          }
-        });
+    source.whenComplete((value, failure) -> {
+      if (failure == null) {
+        future.complete(value);
+      } else {
+        future.completeExceptionally(failure);
+      }
+    });
     return future;
   }
 }

@@ -58,10 +58,9 @@ public final class ClientOperation {
     Map<Object, List<Send>> sendsByContent = new LinkedHashMap<>();
     List<Send> sendsWithId =
         sends.stream()
-            .filter(
-                send ->
-                    Messages.body(send.msg()).fields().stream()
-                        .anyMatch(field -> ID_FIELDS.contains(field.name())))
+            .filter(send ->
+                Messages.body(send.msg()).fields().stream()
+                    .anyMatch(field -> ID_FIELDS.contains(field.name())))
             .toList();
     for (Send send : sendsWithId.isEmpty() ? sends : sendsWithId) {
       Value.Struct body = Messages.body(send.msg());

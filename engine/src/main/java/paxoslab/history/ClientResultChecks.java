@@ -255,9 +255,8 @@ public abstract class ClientResultChecks {
         .filter(event -> event instanceof Result && event.id() < wrongOperation.call().id())
         .map(TraceEvent::id)
         .max(Integer::compare)
-        .map(
-            earlierResult ->
-                violation.marking(List.of(earlierResult, wrongOperation.result().id())))
+        .map(earlierResult ->
+            violation.marking(List.of(earlierResult, wrongOperation.result().id())))
         .orElse(violation);
   }
 

@@ -110,12 +110,9 @@ final class CorrectResults {
   private boolean hasSameResults(List<Call> subset) {
     return search(subset) == Outcome.NOT_LINEARIZABLE
         && correctResults.stream()
-            .allMatch(
-                result ->
-                    search(
-                            Call.replace(
-                                subset, wrongCall, wrongCall.operation().withResult(result)))
-                        == Outcome.LINEARIZABLE);
+            .allMatch(result ->
+                search(Call.replace(subset, wrongCall, wrongCall.operation().withResult(result)))
+                    == Outcome.LINEARIZABLE);
   }
 
   /** All results that would have been right; empty if they aren't all known. */

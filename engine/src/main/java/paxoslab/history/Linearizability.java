@@ -78,11 +78,10 @@ public final class Linearizability {
   }
 
   private void decide(BiConsumer<Integer, Integer> progress) {
-    callsByKey.forEach(
-        (key, calls) -> {
-          progress.accept(verdicts.size() + failures.size(), callsByKey.size());
-          checkKey(key, calls);
-        });
+    callsByKey.forEach((key, calls) -> {
+      progress.accept(verdicts.size() + failures.size(), callsByKey.size());
+      checkKey(key, calls);
+    });
     if (failures.isEmpty()) {
       checkKeysJointly();
     }

@@ -298,9 +298,8 @@ public final class ServiceChecks extends ClientResultChecks {
   protected Finding addCause(Finding finding, ClientOperation wrongOperation) {
     List<ClientOperation> suspects =
         operations().stream()
-            .filter(
-                suspect ->
-                    suspect == wrongOperation || finding.evidence().contains(suspect.call().id()))
+            .filter(suspect ->
+                suspect == wrongOperation || finding.evidence().contains(suspect.call().id()))
             .filter(suspect -> suspect.isCompleteBy(wrongOperation.result().id()))
             .toList();
     for (ClientOperation suspect : suspects) {

@@ -193,10 +193,9 @@ final class WrongResultExplainer {
     return writes(otherProofCalls)
         .filter(write -> wrongCall.precedes(write) && write.mayBeObservedBy(wrongCall))
         .findFirst()
-        .map(
-            write ->
-                "c%d called %s only after that result"
-                    .formatted(write.operation().client(), OperationText.call(write.operation())));
+        .map(write ->
+            "c%d called %s only after that result"
+                .formatted(write.operation().client(), OperationText.call(write.operation())));
   }
 
   /** Describes another operation whose result contradicts this one. */
@@ -229,12 +228,8 @@ final class WrongResultExplainer {
     String calls = OperationText.call(write.operation()) + " had been called only " + howOften;
     // The result is also that of a later put that was lost.
     return writes(otherProofCalls)
-        .filter(
-            put ->
-                resultsRevealWrites
-                    && put.isReset()
-                    && write.precedes(put)
-                    && put.precedes(wrongCall))
+        .filter(put ->
+            resultsRevealWrites && put.isReset() && write.precedes(put) && put.precedes(wrongCall))
         .max(Call.BY_COMPLETION)
         .map(put -> describeCompletion(put) + ", and " + calls + ", before that")
         .orElse(calls);

@@ -55,15 +55,14 @@ public final class ThreadRefusedException extends RuntimeException {
         .entrySet()
         .stream()
         .max(Map.Entry.comparingByValue())
-        .map(
-            commonest ->
-                String.format(
-                    Locale.ROOT,
-                    "%s, while %,d tasks were waiting, %,d of them at %s",
-                    circumstances,
-                    tasks.size(),
-                    commonest.getValue(),
-                    commonest.getKey()))
+        .map(commonest ->
+            String.format(
+                Locale.ROOT,
+                "%s, while %,d tasks were waiting, %,d of them at %s",
+                circumstances,
+                tasks.size(),
+                commonest.getValue(),
+                commonest.getKey()))
         .map(ThreadRefusedException::new)
         .orElse(this);
   }

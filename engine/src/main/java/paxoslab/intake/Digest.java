@@ -17,9 +17,8 @@ public final class Digest {
    */
   public static String ofTexts(Map<String, String> texts) {
     Map<String, byte[]> contents = new TreeMap<>();
-    texts.forEach(
-        (name, text) ->
-            contents.put(name, text.replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8)));
+    texts.forEach((name, text) ->
+        contents.put(name, text.replace("\r\n", "\n").getBytes(StandardCharsets.UTF_8)));
     return ofBytes(contents);
   }
 
@@ -27,13 +26,12 @@ public final class Digest {
   public static String ofBytes(Map<String, byte[]> contents) {
     MessageDigest digest = sha256();
     new TreeMap<>(contents)
-        .forEach(
-            (name, bytes) -> {
-              // Name and length first, so that no two sets of files give the same sequence of
-              // bytes.
-              digest.update((name + "\0" + bytes.length + "\0").getBytes(StandardCharsets.UTF_8));
-              digest.update(bytes);
-            });
+        .forEach((name, bytes) -> {
+          // Name and length first, so that no two sets of files give the same sequence of
+          // bytes.
+          digest.update((name + "\0" + bytes.length + "\0").getBytes(StandardCharsets.UTF_8));
+          digest.update(bytes);
+        });
     return HexFormat.of().formatHex(digest.digest());
   }
 

@@ -29,13 +29,12 @@ final class SkippedFilesSummary {
     countByFolder.values().removeIf(count -> count < MIN_FILES_TO_COLLAPSE);
     chosen.forEach(source -> countByFolder.keySet().removeIf(source.path()::startsWith));
     Map<String, String> collapsed = new TreeMap<>(reasonByPath);
-    countByFolder.forEach(
-        (folder, count) -> {
-          // A folder inside one that is already collapsed has no files left.
-          if (collapsed.keySet().removeIf(path -> path.startsWith(folder))) {
-            collapsed.put(folder, count + " files that don't count");
-          }
-        });
+    countByFolder.forEach((folder, count) -> {
+      // A folder inside one that is already collapsed has no files left.
+      if (collapsed.keySet().removeIf(path -> path.startsWith(folder))) {
+        collapsed.put(folder, count + " files that don't count");
+      }
+    });
     return collapsed;
   }
 }

@@ -127,10 +127,9 @@ final class SourceSelection {
   List<LeftOut> notes() {
     return chosen.stream()
         .filter(source -> !source.adjustments().isEmpty())
-        .map(
-            source ->
-                LeftOut.adjusted(
-                    Printable.escape(source.path()), String.join("; ", source.adjustments())))
+        .map(source ->
+            LeftOut.adjusted(
+                Printable.escape(source.path()), String.join("; ", source.adjustments())))
         .toList();
   }
 }

@@ -33,10 +33,8 @@ final class LessonExtension implements InvocationInterceptor, ParameterResolver 
       throws Throwable {
     ServiceLoader.load(InvocationInterceptor.class, LessonExtension.class.getClassLoader())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "the harness's META-INF/services is not on the class path"))
+        .orElseThrow(() ->
+            new IllegalStateException("the harness's META-INF/services is not on the class path"))
         .interceptTestMethod(invocation, method, context);
   }
 }

@@ -64,10 +64,9 @@ final class ResourceChecks {
   /** The requests and replies so far from one node to another. */
   Stream<TraceEvent> networkMessages() {
     return supervisor.events().stream()
-        .filter(
-            event ->
-                (event instanceof Send send && send.from() != send.to())
-                    || (event instanceof Reply reply && reply.from() != reply.to()));
+        .filter(event ->
+            (event instanceof Send send && send.from() != send.to())
+                || (event instanceof Reply reply && reply.from() != reply.to()));
   }
 
   /**
@@ -119,10 +118,9 @@ final class ResourceChecks {
   private long endOfCleanup() {
     long latestCause =
         supervisor.events().stream()
-            .filter(
-                event ->
-                    (event instanceof TraceEvent.Result result && result.op().equals("min"))
-                        || (event instanceof TraceEvent.Call call && call.op().equals("start")))
+            .filter(event ->
+                (event instanceof TraceEvent.Result result && result.op().equals("min"))
+                    || (event instanceof TraceEvent.Call call && call.op().equals("start")))
             .mapToLong(TraceEvent::t)
             .max()
             .orElse(0);

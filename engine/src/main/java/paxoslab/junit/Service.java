@@ -208,11 +208,10 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     // If the test's next expectation fails, the report shows the last change to these records.
     supervisor
         .lastRead()
-        .recordRead(
-            event ->
-                event instanceof TraceEvent.Disk write
-                    && write.peer() == server
-                    && disks.lastChange(server, type).equals(Optional.of(write)));
+        .recordRead(event ->
+            event instanceof TraceEvent.Disk write
+                && write.peer() == server
+                && disks.lastChange(server, type).equals(Optional.of(write)));
     Decoder decoder = new Decoder(type.getClassLoader());
     return disks.recordsOnDisk(server, type).stream()
         .map(decoder::toRecord)
@@ -272,9 +271,8 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     return RunIndex.eventsOfType(supervisor.events(), TraceEvent.Send.class)
         .filter(send -> send.from() < servers() && send.to() < servers())
         .filter(send -> send.from() != send.to())
-        .filter(
-            send ->
-                send.msg() instanceof LabRequest lab && lab.body().type().equals(type.getName()))
+        .filter(send ->
+            send.msg() instanceof LabRequest lab && lab.body().type().equals(type.getName()))
         .count();
   }
 

@@ -90,11 +90,10 @@ final class CandidateCauses {
   /** Describes the operation of a client's request; "" for a message between servers. */
   String describeOperation(TraceEvent message) {
     return operation(message)
-        .map(
-            call ->
-                call.arguments().stream()
-                    .map(Brief::ofField)
-                    .collect(joining(", ", call.op() + "(", ")")))
+        .map(call ->
+            call.arguments().stream()
+                .map(Brief::ofField)
+                .collect(joining(", ", call.op() + "(", ")")))
         .orElse("");
   }
 

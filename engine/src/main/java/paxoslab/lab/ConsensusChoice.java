@@ -85,9 +85,8 @@ record ConsensusChoice(List<String> offered) {
       }
     }
     earlier.sort(
-        Comparator.comparingInt(
-            protocol ->
-                taught.contains(protocol.name()) ? taught.indexOf(protocol.name()) : labPosition));
+        Comparator.comparingInt(protocol ->
+            taught.contains(protocol.name()) ? taught.indexOf(protocol.name()) : labPosition));
     return Stream.concat(later.stream(), earlier.stream())
         .map(ConsensusProtocol::name)
         .filter(name -> earlier.stream().noneMatch(protocol -> name.equals(protocol.supersedes())))

@@ -193,12 +193,11 @@ public final class HarnessCompiler {
     /** The class files of a class and its nested classes, by their paths. */
     public SortedMap<String, byte[]> classFilesOf(Class<?> type) {
       SortedMap<String, byte[]> files = new TreeMap<>();
-      classes.forEach(
-          (name, bytes) -> {
-            if ((name + "$").startsWith(type.getName() + "$")) {
-              files.put(name.replace('.', '/') + ".class", bytes);
-            }
-          });
+      classes.forEach((name, bytes) -> {
+        if ((name + "$").startsWith(type.getName() + "$")) {
+          files.put(name.replace('.', '/') + ".class", bytes);
+        }
+      });
       return files;
     }
 

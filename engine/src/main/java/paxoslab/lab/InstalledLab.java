@@ -250,10 +250,9 @@ public record InstalledLab(
     String callFormat = ".on(\"%s\",";
     return LabLoader.declaredBase(declaration)
         .map(callFormat::formatted)
-        .map(
-            declaredCall ->
-                source.replace(
-                    declaredCall, callFormat.formatted(ConsensusProtocol.baseOf(this).name())))
+        .map(declaredCall ->
+            source.replace(
+                declaredCall, callFormat.formatted(ConsensusProtocol.baseOf(this).name())))
         .orElse(source);
   }
 
@@ -275,9 +274,8 @@ public record InstalledLab(
     Map<String, String> files = new TreeMap<>();
     reference
         .files()
-        .forEach(
-            (file, text) ->
-                files.put(file, text.replace(reference.packageName(), studentPackage())));
+        .forEach((file, text) ->
+            files.put(file, text.replace(reference.packageName(), studentPackage())));
     return new Sources(
         reference.name(),
         studentPackage(),

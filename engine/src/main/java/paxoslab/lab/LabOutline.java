@@ -49,12 +49,11 @@ record LabOutline(Lab declaration, Model model) {
     Map<String, String> texts = LabLoader.readSources(folder, sources);
     List<Path> needed =
         sources.stream()
-            .filter(
-                file ->
-                    file.startsWith(origin.resolve(InstalledLab.API))
-                        || IMPLEMENTS_LAB
-                            .matcher(texts.getOrDefault(LabLoader.relativePath(folder, file), ""))
-                            .find())
+            .filter(file ->
+                file.startsWith(origin.resolve(InstalledLab.API))
+                    || IMPLEMENTS_LAB
+                        .matcher(texts.getOrDefault(LabLoader.relativePath(folder, file), ""))
+                        .find())
             .toList();
     String digest = "outline-" + Digest.ofTexts(texts);
     return CompileCache.loadOrCompile(

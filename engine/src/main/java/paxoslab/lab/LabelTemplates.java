@@ -96,13 +96,12 @@ public final class LabelTemplates {
       Map<Class<? extends Record>, String> templates,
       Predicate<String> form,
       String allowed) {
-    templates.forEach(
-        (type, template) -> {
-          if (!form.test(template)) {
-            throw invalidTemplate(method, type, template, "write \"" + allowed + "\"");
-          }
-          requireFields(method, type, template);
-        });
+    templates.forEach((type, template) -> {
+      if (!form.test(template)) {
+        throw invalidTemplate(method, type, template, "write \"" + allowed + "\"");
+      }
+      requireFields(method, type, template);
+    });
   }
 
   /** Checks that the record has each field that its template names in braces. */

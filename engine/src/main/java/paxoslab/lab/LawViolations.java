@@ -131,12 +131,10 @@ record LawViolations(Header header, RunIndex index) {
       }
     }
     return IntStream.range(0, header.nodes().size())
-        .filter(
-            node -> {
-              String name = header.nodes().get(node).name();
-              return names.contains(name)
-                  || proof.stream().anyMatch(moment -> moment.refersTo(name));
-            })
+        .filter(node -> {
+          String name = header.nodes().get(node).name();
+          return names.contains(name) || proof.stream().anyMatch(moment -> moment.refersTo(name));
+        })
         .boxed()
         .toList();
   }

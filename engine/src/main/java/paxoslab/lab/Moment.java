@@ -239,10 +239,9 @@ public final class Moment {
   /** Returns this moment as a step of a violation; empty if it was given no step text. */
   Optional<Finding.Step> asStep() {
     return Optional.ofNullable(step)
-        .map(
-            text ->
-                new Finding.Step(
-                    context.id, render(text), render(label), isCause, clue, /* line= */ null));
+        .map(text ->
+            new Finding.Step(
+                context.id, render(text), render(label), isCause, clue, /* line= */ null));
   }
 
   /** This moment's request as reports show it, with the lab's {@linkplain Lab#words labels}. */

@@ -31,9 +31,8 @@ final class DecisiveReply {
     }
     List<Step> replies =
         finding.steps().stream()
-            .filter(
-                step ->
-                    step.blamed() && !fieldsNamedByClue(wrongRequest.msg(), step.clue()).isEmpty())
+            .filter(step ->
+                step.blamed() && !fieldsNamedByClue(wrongRequest.msg(), step.clue()).isEmpty())
             .toList();
     if (replies.size() < 2) {
       return finding;
@@ -73,10 +72,9 @@ final class DecisiveReply {
     return node.replayUntilFault(turns).stream()
         .skip(turn)
         .flatMap(List::stream)
-        .anyMatch(
-            effect ->
-                effect instanceof Effect.SendRequest sent
-                    && fieldsNamedByClue(sent.request(), reply.clue()).equals(values));
+        .anyMatch(effect ->
+            effect instanceof Effect.SendRequest sent
+                && fieldsNamedByClue(sent.request(), reply.clue()).equals(values));
   }
 
   /** The fields of a request whose accessors the clue names. */

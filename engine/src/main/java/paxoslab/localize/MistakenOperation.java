@@ -45,13 +45,11 @@ final class MistakenOperation {
     return operations.stream()
         .filter(operation -> operation.isCompleteBy(run.finding.at()))
         .filter(operation -> operation.result().id() == run.finding.at())
-        .flatMap(
-            operation ->
-                operation.receivedReplies().stream().reduce((earlier, later) -> later).stream())
-        .flatMap(
-            wrongReply ->
-                run.index.request(wrongReply).stream()
-                    .map(request -> new MistakenOperation(run, wrongReply, request)))
+        .flatMap(operation ->
+            operation.receivedReplies().stream().reduce((earlier, later) -> later).stream())
+        .flatMap(wrongReply ->
+            run.index.request(wrongReply).stream()
+                .map(request -> new MistakenOperation(run, wrongReply, request)))
         .findFirst()
         .flatMap(mistaken -> mistaken.explainByEarlierReply(operations));
   }
@@ -98,11 +96,10 @@ final class MistakenOperation {
     }
     List<Value.Field> fields =
         original.body().fields().stream()
-            .map(
-                field ->
-                    field.name().equals(OP_ID_FIELD)
-                        ? new Value.Field(OP_ID_FIELD, UNUSED_OP_ID)
-                        : field)
+            .map(field ->
+                field.name().equals(OP_ID_FIELD)
+                    ? new Value.Field(OP_ID_FIELD, UNUSED_OP_ID)
+                    : field)
             .toList();
     LabRequest renumbered = original.withBody(new Value.Struct(original.body().type(), fields));
     return server
@@ -111,11 +108,10 @@ final class MistakenOperation {
             turn,
             server.turnBefore(wrongReply.id()))
         .stream()
-        .anyMatch(
-            effect ->
-                effect instanceof Effect.SendReply reply
-                    && reply.delivery() == delivery.delivery()
-                    && !reply.reply().equals(wrongReply.msg()));
+        .anyMatch(effect ->
+            effect instanceof Effect.SendReply reply
+                && reply.delivery() == delivery.delivery()
+                && !reply.reply().equals(wrongReply.msg()));
   }
 
   private String describe(Send send) {

@@ -116,10 +116,9 @@ final class StallReport {
     node = finding.peer() == TraceEvent.NONE ? awaitedNode : finding.peer();
     blockingInstance =
         UndecidedInstance.awaitedBy(node, index, run.world().now())
-            .filter(
-                undecided ->
-                    operation != null
-                        || (hasCause(Cause.DONE_UNCALLED) && undecided.seq() <= awaitedInstance))
+            .filter(undecided ->
+                operation != null
+                    || (hasCause(Cause.DONE_UNCALLED) && undecided.seq() <= awaitedInstance))
             .orElse(null);
     instance = blockingInstance == null ? awaitedInstance : blockingInstance.seq();
   }

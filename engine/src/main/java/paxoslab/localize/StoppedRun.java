@@ -210,15 +210,13 @@ final class StoppedRun {
         .map(store::progressOf)
         .filter(progress -> progress.decisions().size() >= MIN_REPEATED_DECISIONS)
         .map(OperationProgress::lastStart)
-        .map(
-            start ->
-                Diagnosis.of(
-                    Cause.PROPOSED_IN_MANY,
-                    "%s proposed it again in instance %d"
-                        .formatted(name(start.peer()), start.seq()),
-                    start.peer(),
-                    start.at(),
-                    Stream.of(start)));
+        .map(start ->
+            Diagnosis.of(
+                Cause.PROPOSED_IN_MANY,
+                "%s proposed it again in instance %d".formatted(name(start.peer()), start.seq()),
+                start.peer(),
+                start.at(),
+                Stream.of(start)));
   }
 
   /** Explains why {@code min()} hasn't risen at the awaited peer. */

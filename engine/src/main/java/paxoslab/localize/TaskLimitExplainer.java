@@ -42,10 +42,9 @@ final class TaskLimitExplainer {
         // perhaps the latest. Requests to a node that the test scripts have no handler task.
         .filter(sent -> 2 * sent.size() > taskCount && sent.size() <= handlers + 1)
         .map(sent -> blameSender(violation, sent, run))
-        .orElseGet(
-            () ->
-                new TaskLeak(run.header(), run.events())
-                    .explain(violation.saying(LIMIT), List.of(), tasks));
+        .orElseGet(() ->
+            new TaskLeak(run.header(), run.events())
+                .explain(violation.saying(LIMIT), List.of(), tasks));
   }
 
   /**

@@ -260,10 +260,9 @@ public final class ClusterLauncher implements AutoCloseable {
     return servers.stream()
         .filter(server -> server.name.equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "no server %s; there are %s".formatted(name, String.join(", ", names()))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "no server %s; there are %s".formatted(name, String.join(", ", names()))));
   }
 
   // ---- faults: each returns a description of what happened ----

@@ -207,10 +207,9 @@ final class Reactor implements Conductor {
       log.write(new TurnFile.Dropped(clock.getAsLong(), envelope.call(), envelope.isReply(), why));
     } catch (IOException e) {
       // Rethrow in the event loop, so that the process stops.
-      inbox.add(
-          () -> {
-            throw e;
-          });
+      inbox.add(() -> {
+        throw e;
+      });
     }
   }
 
@@ -242,11 +241,10 @@ final class Reactor implements Conductor {
     CompletableFuture<Effect.StatusIs> result = new CompletableFuture<>();
     // Watch makes the host report the status, which the second action then reads.
     inbox.add(() -> toServer(new Stimulus.Watch(seq)));
-    inbox.add(
-        () -> {
-          result.complete(Objects.requireNonNull(statuses.get(seq), "a watched instance"));
-          return null;
-        });
+    inbox.add(() -> {
+      result.complete(Objects.requireNonNull(statuses.get(seq), "a watched instance"));
+      return null;
+    });
     return result;
   }
 

@@ -242,10 +242,9 @@ final class TraceMerger {
       return journal.write(
           (id, t) -> new TraceEvent.Deliver(id, t, send.rpc(), send.from(), send.to(), send.id()));
     } else if (stimulus instanceof Stimulus.ReplyArrived) {
-      return journal.write(
-          (id, t) ->
-              new TraceEvent.DeliverReply(
-                  id, t, send.rpc(), send.to(), send.from(), rpcEvents.replyEvent));
+      return journal.write((id, t) ->
+          new TraceEvent.DeliverReply(
+              id, t, send.rpc(), send.to(), send.from(), rpcEvents.replyEvent));
     }
     return journal.write(
         (id, t) -> new TraceEvent.Timeout(id, t, send.rpc(), send.from(), send.id()));
@@ -260,17 +259,16 @@ final class TraceMerger {
     if (stimulus instanceof Stimulus.TimerFired fired) {
       Integer syncEvent = host.syncEvents.remove(fired.timer());
       if (syncEvent != null) {
-        return journal.write(
-            (id, t) ->
-                new TraceEvent.Disk(
-                    id,
-                    t,
-                    node,
-                    DiskOp.SYNCED,
-                    /* name= */ null,
-                    /* value= */ null,
-                    syncEvent,
-                    /* at= */ null));
+        return journal.write((id, t) ->
+            new TraceEvent.Disk(
+                id,
+                t,
+                node,
+                DiskOp.SYNCED,
+                /* name= */ null,
+                /* value= */ null,
+                syncEvent,
+                /* at= */ null));
       }
       int setBy = Objects.requireNonNull(host.timerCauses.remove(fired.timer()));
       return journal.write((id, t) -> new TraceEvent.Timer(id, t, node, setBy));
@@ -286,10 +284,9 @@ final class TraceMerger {
   private void writeRequest(HostState host, CallId call, Effect.SendRequest send, int cause) {
     int rpc = calls.size();
     TraceEvent.Send event =
-        journal.write(
-            (id, t) ->
-                new TraceEvent.Send(
-                    id, t, rpc, host.node, send.to(), send.request(), cause, send.at()));
+        journal.write((id, t) ->
+            new TraceEvent.Send(
+                id, t, rpc, host.node, send.to(), send.request(), cause, send.at()));
     calls.put(call, new RpcEvents(event));
   }
 
@@ -298,17 +295,16 @@ final class TraceMerger {
     RpcEvents rpcEvents = eventsOf(delivery.call);
     TraceEvent.Send request = rpcEvents.request;
     rpcEvents.replyEvent = journal.next();
-    journal.write(
-        (id, t) ->
-            new TraceEvent.Reply(
-                id,
-                t,
-                request.rpc(),
-                host.node,
-                request.from(),
-                send.reply(),
-                delivery.event,
-                send.at()));
+    journal.write((id, t) ->
+        new TraceEvent.Reply(
+            id,
+            t,
+            request.rpc(),
+            host.node,
+            request.from(),
+            send.reply(),
+            delivery.event,
+            send.at()));
   }
 
   /** Merges an effect that sends no message; {@code cause} is the event of the turn's stimulus. */

@@ -31,11 +31,10 @@ public final class TapeRecorder {
   private TapeRecorder(Solution traced, NodeInput input) {
     this.input = input;
     ObjectReader reader =
-        new ObjectReader(
-            type ->
-                NodeInput.isIn(input.visiblePackages(), type)
-                    || type.startsWith("paxoslab.api.")
-                    || traced.kit().api().containsKey(type));
+        new ObjectReader(type ->
+            NodeInput.isIn(input.visiblePackages(), type)
+                || type.startsWith("paxoslab.api.")
+                || traced.kit().api().containsKey(type));
     this.tracer = new TapeTracer(tape, new HeapMirror(tape, reader));
   }
 

@@ -380,12 +380,11 @@ final class TapeTracer implements TaskTracer {
     int objectId = heap.idOf(changed);
     if (objectId != Tape.NONE) {
       new TreeMap<>(top().recordedValues)
-          .forEach(
-              (nameIndex, recorded) -> {
-                if (recorded.value() == objectId) {
-                  writeValue(changed, nameIndex, Role.READ, /* owner= */ null);
-                }
-              });
+          .forEach((nameIndex, recorded) -> {
+            if (recorded.value() == objectId) {
+              writeValue(changed, nameIndex, Role.READ, /* owner= */ null);
+            }
+          });
     }
   }
 

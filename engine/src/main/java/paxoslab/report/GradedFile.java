@@ -107,9 +107,8 @@ record GradedFile(RunAgain paths, CodeLines code) {
     Stream.concat(sources(folder).stream(), sources(paths.root()).stream())
         .distinct()
         .filter(file -> !file.equals(graded))
-        .filter(
-            file ->
-                !readOrEmpty(file).equals(text) && declaration.matcher(readOrEmpty(file)).find())
+        .filter(file ->
+            !readOrEmpty(file).equals(text) && declaration.matcher(readOrEmpty(file)).find())
         .limit(MAX_OTHER_FILES)
         .forEach(file -> out.append("not graded  ").append(file).append('\n'));
     return out.toString();

@@ -190,10 +190,9 @@ record Mistake(
     return run.stack()
         .testFrames(first.lesson().method())
         .findFirst()
-        .map(
-            at ->
-                text.formatted(
-                    at.getFileName(), at.getLineNumber(), RunFaults.describeActive(run.trace())));
+        .map(at ->
+            text.formatted(
+                at.getFileName(), at.getLineNumber(), RunFaults.describeActive(run.trace())));
   }
 
   private static boolean isOwn(LessonResult result) {

@@ -364,13 +364,12 @@ public record Report(
     Map<String, Grading> labs = grading.byLab();
     StringBuilder total =
         new StringBuilder("\n" + highlighted(line(name, lessons, points), grading));
-    labs.forEach(
-        (lab, graded) -> {
-          if (graded.safety().isUnsafe() && graded.points() > 0) {
-            String verdict = (labs.size() == 1 ? "" : lab + ". ") + graded.safety().describe();
-            total.append(palette.bad(LineWrap.hangingIndent(0, verdict))).append('\n');
-          }
-        });
+    labs.forEach((lab, graded) -> {
+      if (graded.safety().isUnsafe() && graded.points() > 0) {
+        String verdict = (labs.size() == 1 ? "" : lab + ". ") + graded.safety().describe();
+        total.append(palette.bad(LineWrap.hangingIndent(0, verdict))).append('\n');
+      }
+    });
     return total.toString();
   }
 

@@ -28,33 +28,28 @@ enum SameBug {
    * Two causes show at many different lines: state that expires, and taking half of the peers for a
    * majority.
    */
-  WIDESPREAD_CAUSE(
-      (a, b) ->
-          haveSameCause(a, b)
-              && (hasCause(a, Cause.STATE_EXPIRED) || hasCause(a, Cause.HALF_COUNTED))),
+  WIDESPREAD_CAUSE((a, b) ->
+      haveSameCause(a, b) && (hasCause(a, Cause.STATE_EXPIRED) || hasCause(a, Cause.HALF_COUNTED))),
 
   /** One line violates several rules for one cause, or one rule in several ways. */
   SAME_LINE((a, b) -> haveSameLine(a, b) && (haveSameCause(a, b) || a.rule().equals(b.rule()))),
 
   /** A peer that restores a wrong state from its disk goes on to violate many rules. */
-  WRONG_RESTORE(
-      (a, b) ->
-          hasCause(a, Cause.RESTORED_WRONG)
-              && (haveSameCause(a, b) || hasCause(b, Cause.WRITTEN_WRONG))),
+  WRONG_RESTORE((a, b) ->
+      hasCause(a, Cause.RESTORED_WRONG)
+          && (haveSameCause(a, b) || hasCause(b, Cause.WRITTEN_WRONG))),
 
   /** An endless loop at one line exceeds different limits in different tests. */
-  SAME_LOOP(
-      (a, b) ->
-          haveSameLine(a, b)
-              && (a.rule().equals(HostRules.BUSY_LOOP.id()) || hasCause(a, Cause.TOO_MANY_WAIT))
-              && b.rule().equals(HostRules.RUN_LIMITS.id())),
+  SAME_LOOP((a, b) ->
+      haveSameLine(a, b)
+          && (a.rule().equals(HostRules.BUSY_LOOP.id()) || hasCause(a, Cause.TOO_MANY_WAIT))
+          && b.rule().equals(HostRules.RUN_LIMITS.id())),
 
   /** The same invariant of a lab, wherever it was violated. */
-  SAME_LAW(
-      (a, b) ->
-          violatesLabInvariant(a)
-              && violatesLabInvariant(b)
-              && a.facts().key().equals(b.facts().key())),
+  SAME_LAW((a, b) ->
+      violatesLabInvariant(a)
+          && violatesLabInvariant(b)
+          && a.facts().key().equals(b.facts().key())),
 
   /** A wrong reply fails one test directly, and makes another test time out. */
   CAUSE_AND_EFFECT((a, b) -> a.rule().equals(b.cause())),
@@ -63,54 +58,49 @@ enum SameBug {
    * One line reports a forgotten instance wrongly, which one test sees as a changed decision and
    * another as wrong forgetting.
    */
-  HALF_FORGOTTEN(
-      (a, b) ->
-          haveSameLine(a, b)
-              && a.rule().equals(Rules.STABLE.id())
-              && b.rule().equals(Rules.FORGOTTEN_STAYS.id())),
+  HALF_FORGOTTEN((a, b) ->
+      haveSameLine(a, b)
+          && a.rule().equals(Rules.STABLE.id())
+          && b.rule().equals(Rules.FORGOTTEN_STAYS.id())),
 
   /**
    * A replay proved the cause of one violation. The other violates the same rule without a precise
    * cause, typically because its run was too long to replay.
    */
-  PROVEN(
-      (a, b) ->
-          (b.cause() == null || hasCause(b, Cause.WRITE_LOST))
-              && violateRelatedRules(a, b)
-              && isProven(a)),
+  PROVEN((a, b) ->
+      (b.cause() == null || hasCause(b, Cause.WRITE_LOST))
+          && violateRelatedRules(a, b)
+          && isProven(a)),
 
   /**
    * Like {@link #PROVEN}, for a proposer that a replay showed to count a rejection or a timeout as
    * a vote.
    */
-  SAME_MISCOUNT(
-      (a, b) ->
-          hasCause(a, Cause.NO_COUNTED)
-              && a.rule().equals(b.rule())
-              && (b.cause() == null
-                  || hasCause(b, Cause.HALF_COUNTED)
-                  || hasCause(b, Cause.MISCOUNTED)
-                  || hasCause(b, Cause.NO_COUNTED))),
+  SAME_MISCOUNT((a, b) ->
+      hasCause(a, Cause.NO_COUNTED)
+          && a.rule().equals(b.rule())
+          && (b.cause() == null
+              || hasCause(b, Cause.HALF_COUNTED)
+              || hasCause(b, Cause.MISCOUNTED)
+              || hasCause(b, Cause.NO_COUNTED))),
 
   /**
    * Both violate the same rule about comparing ballots or values, without a known cause. Their
    * lines may differ, because a replay finds the wrong comparison only in a short run.
    */
-  SAME_COMPARISON(
-      (a, b) ->
-          a.cause() == null && b.cause() == null && a.rule().equals(b.rule()) && isComparison(a)),
+  SAME_COMPARISON((a, b) ->
+      a.cause() == null && b.cause() == null && a.rule().equals(b.rule()) && isComparison(a)),
 
   /** A done value that is never sent has no source line, but has several symptoms. */
   DONE_NOT_DELIVERED(
       (a, b) -> a.rule().equals(b.rule()) && a.where() == null && isUnsent(a) && isUnsent(b)),
 
   /** Without other evidence, a violation that has no line joins another one of the same rule. */
-  NO_LINE(
-      (a, b) ->
-          a.rule().equals(b.rule())
-              && !a.rule().equals(Rules.LESSON.id())
-              && a.where() == null
-              && (a.cause() == null || b.where() == null));
+  NO_LINE((a, b) ->
+      a.rule().equals(b.rule())
+          && !a.rule().equals(Rules.LESSON.id())
+          && a.where() == null
+          && (a.cause() == null || b.where() == null));
 
   /** Causes in a peer's or server's state that a replay has confirmed. */
   private static final List<Cause> PROVEN_CAUSES =

@@ -91,11 +91,10 @@ public interface ScoredBug {
   static Map<String, Integer> stepsByTest(Map<String, String> topics) {
     List<String> orderedTopics = topics.values().stream().distinct().toList();
     Map<String, Integer> steps = new HashMap<>();
-    topics.forEach(
-        (test, topic) -> {
-          int step = orderedTopics.indexOf(topic);
-          steps.put(test, NEED_THE_SECOND_STEP.contains(test) ? step + 1 : step);
-        });
+    topics.forEach((test, topic) -> {
+      int step = orderedTopics.indexOf(topic);
+      steps.put(test, NEED_THE_SECOND_STEP.contains(test) ? step + 1 : step);
+    });
     return steps;
   }
 
@@ -131,10 +130,9 @@ public interface ScoredBug {
       Finding proven = SameBug.provenCounterpart(next.finding(), findings);
       M same =
           merged.stream()
-              .filter(
-                  bug ->
-                      SameBug.matches(bug.finding(), next.finding())
-                          || SameBug.matches(bug.finding(), proven))
+              .filter(bug ->
+                  SameBug.matches(bug.finding(), next.finding())
+                      || SameBug.matches(bug.finding(), proven))
               .findFirst()
               .orElse(null);
       if (same == null) {

@@ -31,10 +31,9 @@ public final class TestSource {
       // Its file needn't be named after its class, or lie in the folder of its package.
       String declaration = "class " + test.method().getDeclaringClass().getSimpleName();
       HarnessCompiler.sources(paths.root().resolve(OwnLessons.SOURCES)).stream()
-          .filter(
-              file ->
-                  Uncheck.apply(TextDecoder::read, file)
-                      .matches("(?s).*\\b" + Pattern.quote(declaration) + "\\b.*"))
+          .filter(file ->
+              Uncheck.apply(TextDecoder::read, file)
+                  .matches("(?s).*\\b" + Pattern.quote(declaration) + "\\b.*"))
           .findFirst()
           .ifPresent(file -> files.add(0, file));
     }

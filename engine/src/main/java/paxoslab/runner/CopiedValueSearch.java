@@ -86,23 +86,21 @@ record CopiedValueSearch(LessonRunFactory runs, Effort effort, LessonMethod test
     LessonRun run =
         runs.newReplay(test, trace.header().seed(), trace.choiceValues(), maxEvents)
             .withEffortMeter(effort::chargeExplanation);
-    run.execute(
-        (input, nextEvent) ->
-            turnsByNode
-                .computeIfAbsent(input.node(), node -> new ArrayList<>())
-                .add(new IsolatedPeer.Turn(input.nowMicros(), input.stimulus())));
+    run.execute((input, nextEvent) ->
+        turnsByNode
+            .computeIfAbsent(input.node(), node -> new ArrayList<>())
+            .add(new IsolatedPeer.Turn(input.nowMicros(), input.stimulus())));
     Map<String, Integer> nodesByLine = new LinkedHashMap<>();
-    turnsByNode.forEach(
-        (node, turns) -> {
-          turns.add(0, new IsolatedPeer.Turn(0, new Stimulus.CompareCopies("")));
-          for (List<Effect> effects : run.replayAlone(node, turns)) {
-            for (Effect effect : effects) {
-              if (effect instanceof Effect.Located located && located.at() != null) {
-                nodesByLine.putIfAbsent(located.at(), node);
-              }
-            }
+    turnsByNode.forEach((node, turns) -> {
+      turns.add(0, new IsolatedPeer.Turn(0, new Stimulus.CompareCopies("")));
+      for (List<Effect> effects : run.replayAlone(node, turns)) {
+        for (Effect effect : effects) {
+          if (effect instanceof Effect.Located located && located.at() != null) {
+            nodesByLine.putIfAbsent(located.at(), node);
           }
-        });
+        }
+      }
+    });
     return nodesByLine;
   }
 

@@ -71,11 +71,10 @@ final class DeterminismCheck {
                 .execute();
     Predicate<SeedRun> isSame = result -> TraceDiff.first(run.trace(), result.trace()).isEmpty();
     SeedRun rerun =
-        runs.quietly(
-            () ->
-                run.passed()
-                    ? runs.preferringVirtual(repetition, isSame)
-                    : runs.repeatFailure(repetition, isSame));
+        runs.quietly(() ->
+            run.passed()
+                ? runs.preferringVirtual(repetition, isSame)
+                : runs.repeatFailure(repetition, isSame));
     return rerun
         .failure()
         .filter(failure -> failure.rule().equals(HostRules.PEER_PROCESS.id()))
@@ -87,11 +86,10 @@ final class DeterminismCheck {
   static boolean isWorthwhile(SeedRun run) {
     boolean conclusive =
         run.failure()
-            .filter(
-                failure ->
-                    CONCLUSIVE_RULES.contains(failure.rule())
-                        || StuckTaskException.isCause(failure.cause())
-                        || Cause.TOO_MANY_WAIT.id().equals(failure.cause()))
+            .filter(failure ->
+                CONCLUSIVE_RULES.contains(failure.rule())
+                    || StuckTaskException.isCause(failure.cause())
+                    || Cause.TOO_MANY_WAIT.id().equals(failure.cause()))
             .isPresent();
     int maxEvents = run.passed() ? MAX_PASSING_EVENTS : MAX_FAILING_EVENTS;
     return !conclusive

@@ -120,7 +120,8 @@ public final class EventBreakpoint {
       %s
     or, in VS Code, a function breakpoint on
       %s
-    That step begins: %s"""
+    That step begins: %s\
+    """
         .formatted(nodeName, describePosition(), METHOD, VS_CODE_METHOD, stepDescription);
   }
 

@@ -156,12 +156,11 @@ final class LessonRun implements ReplayableRun {
   @Override
   public List<RecordedStimulus> record(int node) {
     List<RecordedStimulus> received = new ArrayList<>();
-    execute(
-        (stimulus, nextEvent) -> {
-          if (stimulus.node() == node) {
-            received.add(stimulus);
-          }
-        });
+    execute((stimulus, nextEvent) -> {
+      if (stimulus.node() == node) {
+        received.add(stimulus);
+      }
+    });
     return received;
   }
 

@@ -30,7 +30,8 @@ public record RunOptions(
       """
       Under a debugger, each seed runs once. The search for a failure's explanation
       is left out, its run isn't shortened, and checks that need further runs are
-      skipped. Run without the debugger for these and for your grade.""";
+      skipped. Run without the debugger for these and for your grade.\
+      """;
 
   /** Copies the chosen seeds. */
   public RunOptions {
@@ -60,13 +61,12 @@ public record RunOptions(
   /** These options with further seeds for some tests, after their present ones. */
   public RunOptions including(Map<LessonMethod, List<Long>> further) {
     Map<String, List<Long>> changed = new HashMap<>(chosen);
-    further.forEach(
-        (test, more) -> {
-          Set<Long> all = new LinkedHashSet<>(seedsOf(test));
-          if (all.addAll(more)) {
-            changed.put(test.id(), List.copyOf(all));
-          }
-        });
+    further.forEach((test, more) -> {
+      Set<Long> all = new LinkedHashSet<>(seedsOf(test));
+      if (all.addAll(more)) {
+        changed.put(test.id(), List.copyOf(all));
+      }
+    });
     return new RunOptions(seeds, seed, keepTraces, changed, debugged);
   }
 

@@ -30,9 +30,8 @@ final class SoloReplayViolation {
     Optional<TraceEvent> event = stimulusEvent(trace, peer, difference.stimuliReceived());
     String at =
         event
-            .map(
-                stimulus ->
-                    "at event %d (%s)".formatted(stimulus.id(), eventText.sentence(stimulus)))
+            .map(stimulus ->
+                "at event %d (%s)".formatted(stimulus.id(), eventText.sentence(stimulus)))
             .orElse("before the first event");
     String text =
         "replayed alone with the same input, %s behaved differently %s: it was \"%s\", and is \"%s\""

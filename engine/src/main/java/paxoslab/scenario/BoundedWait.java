@@ -128,11 +128,10 @@ record BoundedWait(
     }
     return recipients.values().stream().anyMatch(others -> 2 * others.cardinality() > peers)
         && recipients.keySet().stream()
-            .allMatch(
-                peer -> {
-                  BitSet group = responders.getOrDefault(peer, new BitSet());
-                  group.set(peer);
-                  return 2 * group.cardinality() <= peers;
-                });
+            .allMatch(peer -> {
+              BitSet group = responders.getOrDefault(peer, new BitSet());
+              group.set(peer);
+              return 2 * group.cardinality() <= peers;
+            });
   }
 }

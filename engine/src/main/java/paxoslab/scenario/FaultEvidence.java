@@ -19,11 +19,8 @@ final class FaultEvidence {
     RunIndex run = new RunIndex(events);
     Optional<TraceEvent> request =
         run.event(fault.arrival())
-            .filter(
-                arrival ->
-                    run.request(arrival)
-                        .filter(send -> Messages.isOfStore(send.msg()))
-                        .isPresent());
+            .filter(arrival ->
+                run.request(arrival).filter(send -> Messages.isOfStore(send.msg())).isPresent());
     return Stream.concat(request.stream(), eventOfFault(fault, run).stream())
         .map(TraceEvent::id)
         .distinct()
@@ -36,12 +33,11 @@ final class FaultEvidence {
    */
   private static Optional<TraceEvent> eventOfFault(PeerFault fault, RunIndex run) {
     return run.event(fault.at())
-        .flatMap(
-            last ->
-                last instanceof TraceEvent.Drop || last instanceof TraceEvent.Duplicate
-                    ? run.event(last.send())
-                        .filter(sent -> sent.peer() == fault.peer())
-                        .flatMap(sent -> run.event(sent.cause()))
-                    : Optional.of(last));
+        .flatMap(last ->
+            last instanceof TraceEvent.Drop || last instanceof TraceEvent.Duplicate
+                ? run.event(last.send())
+                    .filter(sent -> sent.peer() == fault.peer())
+                    .flatMap(sent -> run.event(sent.cause()))
+                : Optional.of(last));
   }
 }

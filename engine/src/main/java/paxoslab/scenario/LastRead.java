@@ -63,11 +63,10 @@ public final class LastRead {
     return (scriptedRequest == TraceEvent.NONE ? findReadEvent() : findExchangeOutcome(world.now()))
         .map(event -> index.reply(event).map(TraceEvent.class::cast).orElse(event))
         .filter(event -> !world.isPlayed(event.peer()))
-        .map(
-            event ->
-                failed
-                    .at(placeOf(failed, event), event.peer())
-                    .shownBy(List.of(event.id()), event.at()))
+        .map(event ->
+            failed
+                .at(placeOf(failed, event), event.peer())
+                .shownBy(List.of(event.id()), event.at()))
         .orElse(failed);
   }
 

@@ -294,12 +294,10 @@ public final class Supervisor implements Consumer<TraceEvent> {
 
   private static Severity severity(String rule) {
     return Rules.find(rule)
-        .orElseThrow(
-            () -> {
-              String near = Nearest.of(rule, Rules.ALL.stream().map(RuleEntry::id).toList());
-              return new IllegalArgumentException(
-                  "no rule %s; did you mean %s?".formatted(rule, near));
-            })
+        .orElseThrow(() -> {
+          String near = Nearest.of(rule, Rules.ALL.stream().map(RuleEntry::id).toList());
+          return new IllegalArgumentException("no rule %s; did you mean %s?".formatted(rule, near));
+        })
         .severity();
   }
 

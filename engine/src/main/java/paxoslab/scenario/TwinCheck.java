@@ -87,9 +87,8 @@ public record TwinCheck(World world, Supervisor supervisor) {
     for (int server : servers) {
       Optional<Finding> found =
           compareTwins(server, COMPARE_IF_RESTORED)
-              .filter(
-                  finding ->
-                      finding.rule().equals(LabRules.SAVE_RESTORE.id()) && isViolation(finding));
+              .filter(finding ->
+                  finding.rule().equals(LabRules.SAVE_RESTORE.id()) && isViolation(finding));
       if (found.isPresent()) {
         supervisor.findings().removeIf(other -> other.severity() != Severity.ADVICE);
         String consequence =
@@ -140,13 +139,12 @@ public record TwinCheck(World world, Supervisor supervisor) {
         .filter(Effect.Fault.class::isInstance)
         .map(Effect.Fault.class::cast)
         .findFirst()
-        .map(
-            fault ->
-                supervisor
-                    .finding(fault.rule(), fault.text(), server)
-                    .shownBy(List.of(), fault.where())
-                    .withNote(fault.where(), "ran in the check of save and restore")
-                    .because(fault.cause()));
+        .map(fault ->
+            supervisor
+                .finding(fault.rule(), fault.text(), server)
+                .shownBy(List.of(), fault.where())
+                .withNote(fault.where(), "ran in the check of save and restore")
+                .because(fault.cause()));
   }
 
   private static boolean isViolation(Finding found) {

@@ -77,15 +77,13 @@ public final class Journal {
   /** Writes what a node did, if the effect alone tells the whole event; ignores other effects. */
   public void write(int node, Effect effect, int cause) {
     if (effect instanceof Effect.StatusIs s) {
-      write(
-          (id, t) ->
-              Result.status(id, t, node, s.seq(), s.fate(), s.value(), cause).answeredAt(s.at()));
+      write((id, t) ->
+          Result.status(id, t, node, s.seq(), s.fate(), s.value(), cause).answeredAt(s.at()));
     } else if (effect instanceof Effect.NumberIs n) {
       write((id, t) -> Result.number(id, t, node, n.op(), n.number(), cause).answeredAt(n.at()));
     } else if (effect instanceof Effect.PeerCalled c) {
-      write(
-          (id, t) ->
-              new TraceEvent.Call(id, t, node, c.op(), c.seq(), c.value(), null, cause, c.at()));
+      write((id, t) ->
+          new TraceEvent.Call(id, t, node, c.op(), c.seq(), c.value(), null, cause, c.at()));
     } else if (effect instanceof Effect.LogLine l) {
       write(
           (id, t) -> new TraceEvent.Log(id, t, node, l.text(), l.name(), l.value(), cause, l.at()));
@@ -99,23 +97,14 @@ public final class Journal {
 
   /** Writes that a client begins an operation. */
   public TraceEvent writeCall(int client, Stimulus.Invoke begun) {
-    return write(
-        (id, t) ->
-            new TraceEvent.Call(
-                id,
-                t,
-                client,
-                begun.op(),
-                begun.call(),
-                begun.value(),
-                begun.key(),
-                TraceEvent.NONE));
+    return write((id, t) ->
+        new TraceEvent.Call(
+            id, t, client, begun.op(), begun.call(), begun.value(), begun.key(), TraceEvent.NONE));
   }
 
   /** Writes that a client's operation is complete. */
   public void writeResult(int client, Stimulus.Invoke begun, Effect.Completed end, int cause) {
-    write(
-        (id, t) ->
-            TraceEvent.Result.ofStore(id, t, client, begun.op(), begun.call(), end.value(), cause));
+    write((id, t) ->
+        TraceEvent.Result.ofStore(id, t, client, begun.op(), begun.call(), end.value(), cause));
   }
 }

@@ -32,12 +32,11 @@ public final class LineNames {
     String serverPackage = packagePrefix(solution.serverClass());
     solution
         .classes()
-        .forEach(
-            (name, classFile) -> {
-              if (packagePrefix(name).equals(serverPackage)) {
-                new ClassReader(classFile).accept(new ClassIndexer(), ClassReader.SKIP_FRAMES);
-              }
-            });
+        .forEach((name, classFile) -> {
+          if (packagePrefix(name).equals(serverPackage)) {
+            new ClassReader(classFile).accept(new ClassIndexer(), ClassReader.SKIP_FRAMES);
+          }
+        });
   }
 
   private static String packagePrefix(String className) {

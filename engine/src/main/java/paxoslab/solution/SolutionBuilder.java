@@ -82,14 +82,13 @@ final class SolutionBuilder {
     String prefix = peerClass.substring(0, peerClass.lastIndexOf('.') + 1);
     student
         .sourceFiles()
-        .forEach(
-            (type, file) -> {
-              if (!type.startsWith(prefix) || type.indexOf('.', prefix.length()) >= 0) {
-                throw new SolutionException(
-                    "%s: %s compiles to class %s, outside the peer's package; write its package line plainly"
-                        .formatted(name, file, type));
-              }
-            });
+        .forEach((type, file) -> {
+          if (!type.startsWith(prefix) || type.indexOf('.', prefix.length()) >= 0) {
+            throw new SolutionException(
+                "%s: %s compiles to class %s, outside the peer's package; write its package line plainly"
+                    .formatted(name, file, type));
+          }
+        });
   }
 
   private static void requireRoles(

@@ -40,12 +40,11 @@ final class StaticStateWatch implements GuardControl.InitializerListener {
   /** The initialized classes whose static state may have changed. */
   synchronized List<Class<?>> changedClasses() {
     List<Class<?>> changed = new ArrayList<>();
-    snapshots.forEach(
-        (type, snapshot) -> {
-          if (!snapshot.isUnchanged()) {
-            changed.add(type);
-          }
-        });
+    snapshots.forEach((type, snapshot) -> {
+      if (!snapshot.isUnchanged()) {
+        changed.add(type);
+      }
+    });
     return changed;
   }
 

@@ -84,11 +84,10 @@ public record Facts(
   }
 
   public Facts withValues(List<String> newValues, List<String> newExpected) {
-    return edit(
-        draft -> {
-          draft.values = newValues;
-          draft.expected = newExpected;
-        });
+    return edit(draft -> {
+      draft.values = newValues;
+      draft.expected = newExpected;
+    });
   }
 
   public Facts withWaited(long micros) {

@@ -182,11 +182,10 @@ public record Finding(
 
   /** The same at another event, of another peer. */
   public Finding at(int event, int by) {
-    return edit(
-        it -> {
-          it.at = event;
-          it.peer = by;
-        });
+    return edit(it -> {
+      it.at = event;
+      it.peer = by;
+    });
   }
 
   /** The same in other words, which its steps would no longer fit. */
@@ -197,12 +196,11 @@ public record Finding(
   /** The same in other words, and with other steps. The headline stays if the text only grows. */
   public Finding saying(String words, List<Step> proof) {
     Summary kept = words.startsWith(text) ? summary : summary.withHeadlines("", "");
-    return edit(
-        it -> {
-          it.text = words;
-          it.steps = proof;
-          it.summary = words.equals(text) ? kept : kept.withSymptom(symptom());
-        });
+    return edit(it -> {
+      it.text = words;
+      it.steps = proof;
+      it.summary = words.equals(text) ? kept : kept.withSymptom(symptom());
+    });
   }
 
   /**
@@ -254,12 +252,11 @@ public record Finding(
 
   /** The same with its proof and the student's line. */
   public Finding shownBy(List<Integer> events, @Nullable String line) {
-    return edit(
-        it -> {
-          it.evidence = events;
-          it.where = line;
-          it.marks = marks.stream().filter(events::contains).toList();
-        });
+    return edit(it -> {
+      it.evidence = events;
+      it.where = line;
+      it.marks = marks.stream().filter(events::contains).toList();
+    });
   }
 
   /** The ids of its evidence and of further events, rising. */
@@ -295,9 +292,8 @@ public record Finding(
 
   /** The same with the text that its line had when the test ran. */
   public Finding withSource(String code) {
-    return edit(
-        it ->
-            it.origin = new Origin(origin.proved(), origin.event(), code.strip(), origin.notes()));
+    return edit(it ->
+        it.origin = new Origin(origin.proved(), origin.event(), code.strip(), origin.notes()));
   }
 
   /** The same with the event at which its line ran. */

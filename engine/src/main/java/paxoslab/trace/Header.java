@@ -86,11 +86,10 @@ public record Header(
 
   /** The same header with another title and other parameters. */
   public Header with(String otherTitle, Map<String, String> otherParams) {
-    return edit(
-        draft -> {
-          draft.title = otherTitle;
-          draft.params = otherParams;
-        });
+    return edit(draft -> {
+      draft.title = otherTitle;
+      draft.params = otherParams;
+    });
   }
 
   Header with(Omitted other) {

@@ -207,21 +207,17 @@ public final class RecordLabels {
   private static List<Value> placeholderValues(MatchResult placeholder, Value.Struct record) {
     Stream<Value> items =
         record.field(placeholder.group(FIELD)).stream()
-            .flatMap(
-                value ->
-                    value instanceof Value.Sequence list
-                        ? list.items().stream()
-                        : Stream.of(value));
+            .flatMap(value ->
+                value instanceof Value.Sequence list ? list.items().stream() : Stream.of(value));
     String nestedField = placeholder.group(NESTED_FIELD);
     if (nestedField == null) {
       return items.toList();
     }
     return items
-        .flatMap(
-            item ->
-                item instanceof Value.Struct nested
-                    ? nested.field(nestedField).stream()
-                    : Stream.of(item))
+        .flatMap(item ->
+            item instanceof Value.Struct nested
+                ? nested.field(nestedField).stream()
+                : Stream.of(item))
         .toList();
   }
 

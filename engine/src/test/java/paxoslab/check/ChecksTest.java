@@ -40,11 +40,10 @@ class ChecksTest {
 
     assertThat(Checks.run(new Trace(header, List.of(), events, List.of())))
         .isNotEmpty()
-        .allSatisfy(
-            finding -> {
-              assertThat(finding.peer()).isEqualTo(3);
-              assertThat(finding.text()).startsWith("b1 sends choose \"a\" for instance 0");
-            });
+        .allSatisfy(finding -> {
+          assertThat(finding.peer()).isEqualTo(3);
+          assertThat(finding.text()).startsWith("b1 sends choose \"a\" for instance 0");
+        });
   }
 
   @Test

@@ -99,12 +99,11 @@ final class ModelRun {
 
   /** Lets a peer do this when its timer ends. */
   void timer(int peer, Runnable action) {
-    later(
-        () -> {
-          stimulus(new TraceEvent.Timer(id(), id(), peer, TraceEvent.NONE));
-          action.run();
-          ask(peer);
-        });
+    later(() -> {
+      stimulus(new TraceEvent.Timer(id(), id(), peer, TraceEvent.NONE));
+      action.run();
+      ask(peer);
+    });
   }
 
   private void stimulus(TraceEvent event) {

@@ -60,11 +60,10 @@ class LineValuesTest {
   private static List<String> notesOf(String code) {
     return lines.stream()
         .filter(line -> run.code(line.place()).contains(code))
-        .flatMap(
-            line ->
-                Stream.concat(
-                    line.locals().stream().map(LineValue::describe),
-                    line.changes().stream().map(VariableChange::text)))
+        .flatMap(line ->
+            Stream.concat(
+                line.locals().stream().map(LineValue::describe),
+                line.changes().stream().map(VariableChange::text)))
         .toList();
   }
 

@@ -153,11 +153,10 @@ class RecordingTest {
     int first = run.events(TraceEvent.Deliver.class, 0).get(0);
 
     assertThat(run.debugger().record(0).step(first).orElseThrow().lines())
-        .flatMap(
-            line ->
-                line.locals().stream()
-                    .map(value -> tuple(run.code(line.place()), value.describe()))
-                    .toList())
+        .flatMap(line ->
+            line.locals().stream()
+                .map(value -> tuple(run.code(line.place()), value.describe()))
+                .toList())
         .containsSubsequence(
             tuple("pause = 2 * pause;", "pause 10 → 20"),
             tuple("some.add(2);", "some [1] → [1, 2]"),
@@ -253,10 +252,8 @@ class RecordingTest {
     Debugger debugger = run.debugger();
     TraceEvent.Reply reply =
         run.trace().events().stream()
-            .filter(
-                event ->
-                    event instanceof TraceEvent.Reply one
-                        && one.to() >= run.trace().header().peers())
+            .filter(event ->
+                event instanceof TraceEvent.Reply one && one.to() >= run.trace().header().peers())
             .map(TraceEvent.Reply.class::cast)
             .reduce((earlier, later) -> later)
             .orElseThrow();

@@ -15,10 +15,8 @@ class WrittenValueTest {
   private static Value.Struct state(int items) {
     List<Value> log =
         IntStream.rangeClosed(1, items)
-            .<Value>mapToObj(
-                i ->
-                    new Value.Struct(
-                        "Item", List.of(new Value.Field("word", new Value.Text("w" + i)))))
+            .<Value>mapToObj(i ->
+                new Value.Struct("Item", List.of(new Value.Field("word", new Value.Text("w" + i)))))
             .toList();
     return new Value.Struct(
         "State",

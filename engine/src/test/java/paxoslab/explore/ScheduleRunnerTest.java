@@ -35,11 +35,10 @@ class ScheduleRunnerTest {
     RandomSearch search = new RandomSearch(new ScheduleRunner(good, pool, DUEL));
     assertThat(search.run(1, () -> search.coverage().runs() < 300, c -> {})).isEmpty();
     assertThat(search.coverage().runsBySituation())
-        .allSatisfy(
-            (goal, runs) ->
-                assertThat(runs > 0)
-                    .as(goal.description())
-                    .isEqualTo(goal != RequiredCoverage.CAME_BACK)); // No peer crashes here.
+        .allSatisfy((goal, runs) ->
+            assertThat(runs > 0)
+                .as(goal.description())
+                .isEqualTo(goal != RequiredCoverage.CAME_BACK)); // No peer crashes here.
     assertThat(search.coverage().runsByStrategy())
         .hasSize(5)
         .allSatisfy((strategy, runs) -> assertThat(runs).as(strategy).isPositive());

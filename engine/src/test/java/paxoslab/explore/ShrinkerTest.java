@@ -145,11 +145,10 @@ class ShrinkerTest {
   @Test
   void aChoiceThatOnlyAnOmittedStepNeededIsResetToo() {
     Experiment experiment =
-        scenario(
-            happens -> {
-              boolean disturbed = happens.contains("s2") && !happens.contains("a1");
-              return happens.contains("s9") && !disturbed ? "promise-kept" : "";
-            });
+        scenario(happens -> {
+          boolean disturbed = happens.contains("s2") && !happens.contains("a1");
+          return happens.contains("s9") && !disturbed ? "promise-kept" : "";
+        });
 
     assertThat(noteTexts(shrink(experiment, runWithAllChoices(experiment)))).containsExactly("s9");
   }

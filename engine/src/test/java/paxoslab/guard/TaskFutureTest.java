@@ -69,10 +69,9 @@ class TaskFutureTest {
 
   private static boolean isDeclared(Method method, Class<?> type) {
     return Arrays.stream(type.getDeclaredMethods())
-        .anyMatch(
-            m ->
-                m.getName().equals(method.getName())
-                    && Arrays.equals(m.getParameterTypes(), method.getParameterTypes()));
+        .anyMatch(m ->
+            m.getName().equals(method.getName())
+                && Arrays.equals(m.getParameterTypes(), method.getParameterTypes()));
   }
 
   @Test
@@ -171,17 +170,16 @@ class TaskFutureTest {
             f -> f.obtrudeException(new RuntimeException()),
             f -> f.completeAsync(() -> 1),
             f -> f.completeAsync(() -> 1, Runnable::run))
-        .map(
-            attempt ->
-                DynamicTest.dynamicTest(
-                    "attempt",
-                    () -> {
-                      TaskFuture<Integer> call = new TaskFuture<>(new FakeRuntime(), true);
-                      assertThatThrownBy(() -> attempt.accept(call))
-                          .hasMessageContaining("an RPC's future is not allowed");
-                      assertThat(call.isDone()).isFalse();
-                      attempt.accept(call.copy());
-                    }));
+        .map(attempt ->
+            DynamicTest.dynamicTest(
+                "attempt",
+                () -> {
+                  TaskFuture<Integer> call = new TaskFuture<>(new FakeRuntime(), true);
+                  assertThatThrownBy(() -> attempt.accept(call))
+                      .hasMessageContaining("an RPC's future is not allowed");
+                  assertThat(call.isDone()).isFalse();
+                  attempt.accept(call.copy());
+                }));
   }
 
   @Test
@@ -220,19 +218,18 @@ class TaskFutureTest {
             f -> f.thenRun(fails).thenRun(() -> {}).whenComplete((n, e) -> {}),
             f -> f.thenRun(fails).handle((n, e) -> rethrow(e)),
             f -> f.thenRun(fails).exceptionally(e -> rethrow(e)))
-        .map(
-            use ->
-                DynamicTest.dynamicTest(
-                    "use",
-                    () -> {
-                      TaskFuture<Integer> future = new TaskFuture<>(runtime, true);
-                      runtime.escaped.clear();
-                      use.accept(future);
-                      future.deliver(1);
-                      runtime.runAll();
-                      runtime.escaped.removeIf(ArithmeticException.class::isInstance);
-                      assertThat(runtime.escaped).containsExactly(thrown);
-                    }));
+        .map(use ->
+            DynamicTest.dynamicTest(
+                "use",
+                () -> {
+                  TaskFuture<Integer> future = new TaskFuture<>(runtime, true);
+                  runtime.escaped.clear();
+                  use.accept(future);
+                  future.deliver(1);
+                  runtime.runAll();
+                  runtime.escaped.removeIf(ArithmeticException.class::isInstance);
+                  assertThat(runtime.escaped).containsExactly(thrown);
+                }));
   }
 
   @SuppressWarnings("TypeParameterUnusedInFormals") // stands where any type is asked for
@@ -250,10 +247,9 @@ class TaskFutureTest {
   void throwingOnThatNoReplyCameIsNoNews() {
     rpc.handle((n, e) -> rethrow(e));
     rpc.thenApply(n -> n).exceptionally(e -> rethrow(e));
-    rpc.whenComplete(
-        (n, e) -> {
-          throw new CompletionException(new NoReplyException("joined another"));
-        });
+    rpc.whenComplete((n, e) -> {
+      throw new CompletionException(new NoReplyException("joined another"));
+    });
     rpc.fail(new NoReplyException("lost"));
     assertThat(runtime.escaped).isEmpty();
   }
@@ -262,10 +258,9 @@ class TaskFutureTest {
   void dependentsFailAsCompletableFuturesDo() {
     IllegalStateException thrown = new IllegalStateException("mine");
     CompletableFuture<Object> dependent =
-        rpc.thenApply(
-            n -> {
-              throw thrown;
-            });
+        rpc.thenApply(n -> {
+          throw thrown;
+        });
     rpc.deliver(1);
     assertThatThrownBy(dependent::join).isInstanceOf(CompletionException.class).hasCause(thrown);
     assertThat(rpc.minimalCompletionStage().toCompletableFuture().join()).isEqualTo(1);

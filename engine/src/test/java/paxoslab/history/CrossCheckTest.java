@@ -28,11 +28,10 @@ class CrossCheckTest {
 
   /** Checks each failure whose wrong operation equals no other operation. */
   private static void forAllFailures(BiConsumer<List<Operation>, NotLinearizable> check) {
-    forAll(
-        (operations, verdict) ->
-            verdict.failures().stream()
-                .filter(failure -> Collections.frequency(operations, failure.wrongOperation()) == 1)
-                .forEach(failure -> check.accept(operations, failure)));
+    forAll((operations, verdict) ->
+        verdict.failures().stream()
+            .filter(failure -> Collections.frequency(operations, failure.wrongOperation()) == 1)
+            .forEach(failure -> check.accept(operations, failure)));
   }
 
   /** The operations that a failure is about: those on its key, if they suffice to prove it. */
@@ -48,14 +47,13 @@ class CrossCheckTest {
   @Test
   void verdictsMatchBruteForce() {
     int[] counts = new int[2];
-    forAll(
-        (operations, verdict) -> {
-          boolean expected = BruteForce.isLinearizable(operations);
-          assertThat(verdict.outcome())
-              .as("%s", operations)
-              .isEqualTo(expected ? Outcome.LINEARIZABLE : Outcome.NOT_LINEARIZABLE);
-          counts[expected ? 1 : 0]++;
-        });
+    forAll((operations, verdict) -> {
+      boolean expected = BruteForce.isLinearizable(operations);
+      assertThat(verdict.outcome())
+          .as("%s", operations)
+          .isEqualTo(expected ? Outcome.LINEARIZABLE : Outcome.NOT_LINEARIZABLE);
+      counts[expected ? 1 : 0]++;
+    });
     assertThat(Math.min(counts[0], counts[1])).as("both are many").isGreaterThan(HISTORIES / 8);
   }
 
@@ -74,64 +72,57 @@ class CrossCheckTest {
 
   @Test
   void modelWithoutPruningGivesTheSameVerdicts() {
-    forAll(
-        (operations, verdict) ->
-            assertThat(Linearizability.check(new History(() -> new Plain(""), operations)))
-                .as("%s", operations)
-                .extracting(HistoryVerdict::outcome)
-                .isEqualTo(verdict.outcome()));
+    forAll((operations, verdict) ->
+        assertThat(Linearizability.check(new History(() -> new Plain(""), operations)))
+            .as("%s", operations)
+            .extracting(HistoryVerdict::outcome)
+            .isEqualTo(verdict.outcome()));
   }
 
   @Test
   void theOrderOfALinearizableKeyExplainsItsAnswers() {
-    forAll(
-        (operations, verdict) ->
-            verdict.keys().stream()
-                .filter(Linearizable.class::isInstance)
-                .map(Linearizable.class::cast)
-                .forEach(
-                    key ->
-                        assertThat(BruteForce.explains(key.order(), ofKey(key.key(), operations)))
-                            .as("%s explains %s", key.order(), operations)
-                            .isTrue()));
+    forAll((operations, verdict) ->
+        verdict.keys().stream()
+            .filter(Linearizable.class::isInstance)
+            .map(Linearizable.class::cast)
+            .forEach(key ->
+                assertThat(BruteForce.explains(key.order(), ofKey(key.key(), operations)))
+                    .as("%s explains %s", key.order(), operations)
+                    .isTrue()));
   }
 
   @Test
   void historyIsLinearizableOnlyUntilTheWrongOperation() {
-    forAllFailures(
-        (operations, failure) -> {
-          List<Operation> until = until(failure.wrongOperation(), judged(failure, operations));
-          assertThat(BruteForce.isLinearizable(until)).as("%s", until).isFalse();
-          until.remove(failure.wrongOperation());
-          assertThat(BruteForce.isLinearizable(until)).as("%s", until).isTrue();
-          List<Operation> before = ofKey(failure.key(), until);
-          List<Operation> order =
-              failure.prefix().stream().map(o -> before.contains(o) ? o : pending(o)).toList();
-          assertThat(BruteForce.explains(order, before))
-              .as("%s explains %s", order, before)
-              .isTrue();
-        });
+    forAllFailures((operations, failure) -> {
+      List<Operation> until = until(failure.wrongOperation(), judged(failure, operations));
+      assertThat(BruteForce.isLinearizable(until)).as("%s", until).isFalse();
+      until.remove(failure.wrongOperation());
+      assertThat(BruteForce.isLinearizable(until)).as("%s", until).isTrue();
+      List<Operation> before = ofKey(failure.key(), until);
+      List<Operation> order =
+          failure.prefix().stream().map(o -> before.contains(o) ? o : pending(o)).toList();
+      assertThat(BruteForce.explains(order, before)).as("%s explains %s", order, before).isTrue();
+    });
   }
 
   @Test
   void subHistoryIsNotLinearizableWhateverTheOtherWritesDid() {
     int[] ofSeveralKeys = new int[1];
-    forAllFailures(
-        (operations, failure) -> {
-          List<Operation> until = until(failure.wrongOperation(), judged(failure, operations));
-          List<Operation> others = new ArrayList<>(until);
-          failure.subHistory().forEach(o -> others.removeIf(other -> isSame(other, o)));
-          others.removeIf(o -> BruteForce.isRead(o));
-          List<Operation> all = new ArrayList<>(until);
-          all.removeIf(o -> BruteForce.isRead(o) && !failure.subHistory().contains(o));
-          assertThat(failure.subHistory()).contains(failure.wrongOperation());
-          assertThat(failure.minimal()).isTrue();
-          assertThat(BruteForce.isLinearizable(all, others))
-              .as("%s of %s", failure.subHistory(), operations)
-              .isFalse();
-          ofSeveralKeys[0] +=
-              failure.subHistory().stream().map(Operation::key).distinct().count() > 1 ? 1 : 0;
-        });
+    forAllFailures((operations, failure) -> {
+      List<Operation> until = until(failure.wrongOperation(), judged(failure, operations));
+      List<Operation> others = new ArrayList<>(until);
+      failure.subHistory().forEach(o -> others.removeIf(other -> isSame(other, o)));
+      others.removeIf(o -> BruteForce.isRead(o));
+      List<Operation> all = new ArrayList<>(until);
+      all.removeIf(o -> BruteForce.isRead(o) && !failure.subHistory().contains(o));
+      assertThat(failure.subHistory()).contains(failure.wrongOperation());
+      assertThat(failure.minimal()).isTrue();
+      assertThat(BruteForce.isLinearizable(all, others))
+          .as("%s of %s", failure.subHistory(), operations)
+          .isFalse();
+      ofSeveralKeys[0] +=
+          failure.subHistory().stream().map(Operation::key).distinct().count() > 1 ? 1 : 0;
+    });
     assertThat(ofSeveralKeys[0]).isGreaterThan(10);
   }
 

@@ -22,15 +22,14 @@ class CarrierTest {
     Carrier waiter = new Carrier(Thread.currentThread());
     AtomicInteger received = new AtomicInteger();
     Thread hander =
-        new Thread(
-            () -> {
-              for (int i = 0; i < HANDS && !Thread.currentThread().isInterrupted(); i++) {
-                waiter.hand(i);
-                while (received.get() == i && !Thread.currentThread().isInterrupted()) {
-                  Thread.onSpinWait();
-                }
-              }
-            });
+        new Thread(() -> {
+          for (int i = 0; i < HANDS && !Thread.currentThread().isInterrupted(); i++) {
+            waiter.hand(i);
+            while (received.get() == i && !Thread.currentThread().isInterrupted()) {
+              Thread.onSpinWait();
+            }
+          }
+        });
     hander.start();
     try {
       while (received.get() < HANDS && !Thread.currentThread().isInterrupted()) {

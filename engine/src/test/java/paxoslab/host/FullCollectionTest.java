@@ -21,12 +21,11 @@ class FullCollectionTest {
     held.clear();
     AtomicInteger requests = new AtomicInteger();
 
-    FullCollection.run(
-        () -> {
-          if (requests.incrementAndGet() > 2) {
-            System.gc();
-          }
-        });
+    FullCollection.run(() -> {
+      if (requests.incrementAndGet() > 2) {
+        System.gc();
+      }
+    });
 
     assertThat(value.get()).isNull();
   }

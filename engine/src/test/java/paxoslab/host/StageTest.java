@@ -319,16 +319,14 @@ public class StageTest {
       assertThat(run(stage, host, new Stimulus.Start(1, new Value.Text("x"))))
           .filteredOn(Effect.Fault.class::isInstance)
           .singleElement()
-          .satisfies(
-              effect -> {
-                Effect.Fault fault = (Effect.Fault) effect;
-                assertThat(fault.rule()).isEqualTo("run-limits");
-                // Which of the two limits it reaches first depends on the machine.
-                assertThat(fault.text()).startsWith("the run takes up more than ");
-                assertThat(fault.where()).endsWith(PeerSource.here(code));
-                assertThat(Cause.question(Rules.find(fault.rule()), fault.cause()))
-                    .contains("keep");
-              });
+          .satisfies(effect -> {
+            Effect.Fault fault = (Effect.Fault) effect;
+            assertThat(fault.rule()).isEqualTo("run-limits");
+            // Which of the two limits it reaches first depends on the machine.
+            assertThat(fault.text()).startsWith("the run takes up more than ");
+            assertThat(fault.where()).endsWith(PeerSource.here(code));
+            assertThat(Cause.question(Rules.find(fault.rule()), fault.cause())).contains("keep");
+          });
     }
   }
 
@@ -387,15 +385,14 @@ public class StageTest {
       }
       assertThat(effects.stream().filter(Effect.Fault.class::isInstance))
           .singleElement()
-          .satisfies(
-              fault -> {
-                assertThat(((Effect.Fault) fault).rule()).isEqualTo("task-leak");
-                assertThat(((Effect.Fault) fault).text())
-                    .startsWith(
-                        "too many tasks wait at the same time: the simulator has run out of"
-                            + " threads;")
-                    .contains("PaxosPeer.java:");
-              });
+          .satisfies(fault -> {
+            assertThat(((Effect.Fault) fault).rule()).isEqualTo("task-leak");
+            assertThat(((Effect.Fault) fault).text())
+                .startsWith(
+                    "too many tasks wait at the same time: the simulator has run out of"
+                        + " threads;")
+                .contains("PaxosPeer.java:");
+          });
       assertThat(pool.live()).isLessThanOrEqualTo(21);
       stage.stop(List.of(host));
     }

@@ -38,13 +38,12 @@ class TarEntriesTest {
   }
 
   private Path special(byte type) throws IOException {
-    return tar(
-        out -> {
-          peer(out);
-          TarArchiveEntry entry = new TarArchiveEntry("x/Special.java", type);
-          entry.setLinkName("/etc/passwd");
-          add(out, entry, new byte[0]);
-        });
+    return tar(out -> {
+      peer(out);
+      TarArchiveEntry entry = new TarArchiveEntry("x/Special.java", type);
+      entry.setLinkName("/etc/passwd");
+      add(out, entry, new byte[0]);
+    });
   }
 
   @ParameterizedTest
@@ -72,23 +71,21 @@ class TarEntriesTest {
     // On Windows, the library turns backslashes into slashes.
     TarArchiveEntry entry = new TarArchiveEntry(path, true);
     Path tar =
-        tar(
-            out -> {
-              peer(out);
-              add(out, entry, bytes("x"));
-            });
+        tar(out -> {
+          peer(out);
+          add(out, entry, bytes("x"));
+        });
     assertThat(refusal(tar)).isEqualTo(entry.getName() + " " + why + "; pack it with ./lab submit");
   }
 
   @Test
   void aTarOfTheDirectoryItselfIsRead() throws IOException {
     Path tar =
-        tar(
-            out -> {
-              add(out, new TarArchiveEntry("./"), new byte[0]);
-              add(out, new TarArchiveEntry("./src/"), new byte[0]);
-              add(out, new TarArchiveEntry("./src/PaxosPeer.java"), bytes(PEER));
-            });
+        tar(out -> {
+          add(out, new TarArchiveEntry("./"), new byte[0]);
+          add(out, new TarArchiveEntry("./src/"), new byte[0]);
+          add(out, new TarArchiveEntry("./src/PaxosPeer.java"), bytes(PEER));
+        });
     assertThat(accepted(tar).sources())
         .extracting(SourceFile::path)
         .containsExactly("src/PaxosPeer.java");
@@ -105,11 +102,10 @@ class TarEntriesTest {
   @Test
   void entriesOfTheSamePathAreRejected() throws IOException {
     Path tar =
-        tar(
-            out -> {
-              peer(out);
-              peer(out);
-            });
+        tar(out -> {
+          peer(out);
+          peer(out);
+        });
     assertThat(refusal(tar))
         .isEqualTo("PaxosPeer.java appears twice; pack each file once, as ./lab submit does");
   }
@@ -117,18 +113,17 @@ class TarEntriesTest {
   @Test
   void sparseFilesAreRejectedBeforeTheirZerosAreRead() throws IOException {
     Path tar =
-        tar(
-            out -> {
-              peer(out);
-              String size = "34 GNU.sparse.realsize=2000000000\n";
-              String version = "22 GNU.sparse.major=1\n22 GNU.sparse.minor=0\n";
-              add(
-                  out,
-                  new TarArchiveEntry("x", TarConstants.LF_PAX_EXTENDED_HEADER_LC),
-                  bytes(version + "31 GNU.sparse.name=Sparse.java\n" + size));
-              byte[] map = Arrays.copyOf(bytes("1\n2000000000\n0\n"), 512);
-              add(out, new TarArchiveEntry("Sparse.java"), map);
-            });
+        tar(out -> {
+          peer(out);
+          String size = "34 GNU.sparse.realsize=2000000000\n";
+          String version = "22 GNU.sparse.major=1\n22 GNU.sparse.minor=0\n";
+          add(
+              out,
+              new TarArchiveEntry("x", TarConstants.LF_PAX_EXTENDED_HEADER_LC),
+              bytes(version + "31 GNU.sparse.name=Sparse.java\n" + size));
+          byte[] map = Arrays.copyOf(bytes("1\n2000000000\n0\n"), 512);
+          add(out, new TarArchiveEntry("Sparse.java"), map);
+        });
     assertThat(refusal(tar)).isEqualTo("Sparse.java is a sparse file; pack it with ./lab submit");
     assertThat(refusal(special(TarConstants.LF_GNUTYPE_SPARSE)))
         .isEqualTo("x/Special.java is a sparse file; pack it with ./lab submit");
@@ -173,11 +168,10 @@ class TarEntriesTest {
   @ValueSource(ints = {0, 100, 512, 540, 1024, 1536, 1600})
   void truncatedTarsAreRejected(int length) throws IOException {
     byte[] bytes =
-        Packed.tar(
-            out -> {
-              peer(out);
-              add(out, new TarArchiveEntry("Helper.java"), bytes("package paxoslab.student;"));
-            });
+        Packed.tar(out -> {
+          peer(out);
+          add(out, new TarArchiveEntry("Helper.java"), bytes("package paxoslab.student;"));
+        });
     // A tar that is cut off between two files lacks its end marker.
     byte[] cut = Arrays.copyOf(bytes, length);
     Path tar = Files.write(dir.resolve("ada.tar"), cut);

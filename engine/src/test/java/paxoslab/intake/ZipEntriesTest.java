@@ -81,11 +81,10 @@ class ZipEntriesTest {
   })
   void pathsOutsideTheSubmissionAreRejected(String path, String why) throws IOException {
     Path zip =
-        zip(
-            out -> {
-              peer(out);
-              add(out, new ZipArchiveEntry(path), bytes("x"));
-            });
+        zip(out -> {
+          peer(out);
+          add(out, new ZipArchiveEntry(path), bytes("x"));
+        });
     assertThat(refusal(zip)).endsWith(why + "; pack it with ./lab submit");
   }
 
@@ -115,30 +114,27 @@ class ZipEntriesTest {
     ZipArchiveEntry pipe = new ZipArchiveEntry("Pipe.java");
     pipe.setUnixMode(0010644);
     Path zip =
-        zip(
-            out -> {
-              peer(out);
-              add(out, pipe, bytes("package paxoslab.student;"));
-            });
+        zip(out -> {
+          peer(out);
+          add(out, pipe, bytes("package paxoslab.student;"));
+        });
     assertThat(leftOut(zip)).containsExactly("Pipe.java: not a regular file");
   }
 
   @Test
   void entriesOfTheSamePathAreRejected() throws IOException {
     Path zip =
-        zip(
-            out -> {
-              peer(out);
-              add(out, new ZipArchiveEntry("./PaxosPeer.java"), bytes(PEER));
-            });
+        zip(out -> {
+          peer(out);
+          add(out, new ZipArchiveEntry("./PaxosPeer.java"), bytes(PEER));
+        });
     assertThat(refusal(zip))
         .isEqualTo("PaxosPeer.java appears twice; pack each file once, as ./lab submit does");
     Path same =
-        zip(
-            out -> {
-              peer(out);
-              peer(out);
-            });
+        zip(out -> {
+          peer(out);
+          peer(out);
+        });
     assertThat(refusal(same)).startsWith("PaxosPeer.java appears twice");
   }
 
@@ -179,12 +175,11 @@ class ZipEntriesTest {
   void manyEntriesThatTogetherExceedTheLimitAreRejected() throws IOException {
     byte[] part = source(1_500_000);
     Path zip =
-        zip(
-            out -> {
-              peer(out);
-              add(out, new ZipArchiveEntry("A.java"), part);
-              add(out, new ZipArchiveEntry("B.java"), part);
-            });
+        zip(out -> {
+          peer(out);
+          add(out, new ZipArchiveEntry("A.java"), part);
+          add(out, new ZipArchiveEntry("B.java"), part);
+        });
     assertThat(refusal(zip)).startsWith("more than 2 MB of sources; ");
   }
 
@@ -193,11 +188,10 @@ class ZipEntriesTest {
     byte[] inner =
         Packed.zip(out -> add(out, new ZipArchiveEntry("Bomb.java"), new byte[50_000_000]));
     Path zip =
-        zip(
-            out -> {
-              peer(out);
-              add(out, new ZipArchiveEntry("inner.zip"), inner);
-            });
+        zip(out -> {
+          peer(out);
+          add(out, new ZipArchiveEntry("inner.zip"), inner);
+        });
     assertThat(leftOut(zip))
         .containsExactly("inner.zip: an archive inside the submission, which is not opened");
   }
@@ -205,14 +199,13 @@ class ZipEntriesTest {
   @Test
   void storedAndLargeFormatEntriesAreRead() throws IOException {
     Path zip =
-        zip(
-            out -> {
-              out.setUseZip64(Zip64Mode.Always);
-              peer(out);
-              ZipArchiveEntry stored = new ZipArchiveEntry("Helper.java");
-              stored.setMethod(ZipEntry.STORED);
-              add(out, stored, bytes("package paxoslab.student;"));
-            });
+        zip(out -> {
+          out.setUseZip64(Zip64Mode.Always);
+          peer(out);
+          ZipArchiveEntry stored = new ZipArchiveEntry("Helper.java");
+          stored.setMethod(ZipEntry.STORED);
+          add(out, stored, bytes("package paxoslab.student;"));
+        });
     assertThat(accepted(zip).sources())
         .extracting(SourceFile::fileName)
         .containsExactly("Helper.java", "PaxosPeer.java");

@@ -70,15 +70,15 @@ class BlamedLineTest {
       delimiter = '|',
       textBlock =
           """
-      tasks     | T17 | votedFor == NOBODY && newer           | votedFor == NOBODY && me >= 0
-      tasks     | T05 | if (args.term() == term)              | if (args.term() <= term)
-      tasks     | T04 | 2 * votes[0] > servers.size()         | 2 * votes[0] >= servers.size()
-      callbacks | T07 | standing && state.term() == args.term() | standing && args.term() > 0
-      tasks     | T01 | 300 + env.random().nextInt(300)       | 301
-      tasks     | T02 | Duration.ofMillis(100)                | Duration.ofMillis(700)
-      callbacks | T04 | votes.size() > servers.size() / 2     | votes.size() >= servers.size() / 2
-      callbacks | T03 | me, length(), termOf(length())        | me, length(), state.term()
-      """)
+          tasks     | T17 | votedFor == NOBODY && newer           | votedFor == NOBODY && me >= 0
+          tasks     | T05 | if (args.term() == term)              | if (args.term() <= term)
+          tasks     | T04 | 2 * votes[0] > servers.size()         | 2 * votes[0] >= servers.size()
+          callbacks | T07 | standing && state.term() == args.term() | standing && args.term() > 0
+          tasks     | T01 | 300 + env.random().nextInt(300)       | 301
+          tasks     | T02 | Duration.ofMillis(100)                | Duration.ofMillis(700)
+          callbacks | T04 | votes.size() > servers.size() / 2     | votes.size() >= servers.size() / 2
+          callbacks | T03 | me, length(), termOf(length())        | me, length(), state.term()
+          """)
   void replayNamesTheLineWithTheBug(String style, String lesson, String right, String wrong) {
     assertThat(blamed(style, lesson, right, wrong)).contains(wrong);
     assertThat(searched.where())

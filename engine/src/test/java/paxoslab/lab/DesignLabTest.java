@@ -43,11 +43,10 @@ class DesignLabTest {
   void theReferencesPublishedCostsAreUpToDate() {
     assertThat(COSTS)
         .hasSize(3)
-        .allSatisfy(
-            cost ->
-                assertThat(cost.reference())
-                    .as("%s, in labs/design/CostLessons.java", cost.name())
-                    .isEqualTo(cost.value()));
+        .allSatisfy(cost ->
+            assertThat(cost.reference())
+                .as("%s, in labs/design/CostLessons.java", cost.name())
+                .isEqualTo(cost.value()));
   }
 
   @Test

@@ -59,11 +59,10 @@ class EveryLawTest {
     // A lab that continues another inherits its invariants, and their bugs.
     List<String> named =
         Stream.of(lab, Labs.find(lab.kit().apiLab(), ROOT))
-            .flatMap(
-                installed ->
-                    Stream.concat(
-                        FaultFile.all(installed.seededBugFolder()).stream(),
-                        bugsOf(installed.name()).stream()))
+            .flatMap(installed ->
+                Stream.concat(
+                    FaultFile.all(installed.seededBugFolder()).stream(),
+                    bugsOf(installed.name()).stream()))
             .map(FaultFile::rule)
             .toList();
 

@@ -77,16 +77,15 @@ class LawTest {
     run.prepare(0, 2, 7).prepare(2, 1, 6);
     assertThat(findings(onePromise()))
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.text()).isEqualTo("p1 said 6, and had said 5 before.");
-              assertThat(finding.severity()).isEqualTo(Severity.HARD);
-              assertThat(finding.at()).isEqualTo(run.last() - 1);
-              assertThat(finding.marks()).containsExactly(first, run.last() - 1);
-              assertThat(finding.where()).isEqualTo("PaxosPeer.java:80");
-              assertThat(finding.ruleInWords().orElseThrow().sentence())
-                  .isEqualTo("A peer promises one ballot.");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.text()).isEqualTo("p1 said 6, and had said 5 before.");
+          assertThat(finding.severity()).isEqualTo(Severity.HARD);
+          assertThat(finding.at()).isEqualTo(run.last() - 1);
+          assertThat(finding.marks()).containsExactly(first, run.last() - 1);
+          assertThat(finding.where()).isEqualTo("PaxosPeer.java:80");
+          assertThat(finding.ruleInWords().orElseThrow().sentence())
+              .isEqualTo("A peer promises one ballot.");
+        });
   }
 
   @ParameterizedTest

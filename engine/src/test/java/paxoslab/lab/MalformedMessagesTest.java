@@ -64,16 +64,16 @@ class MalformedMessagesTest {
     String negative =
         """
         EntriesArgs args = new EntriesArgs(currentTerm, me, -1, 0, List.of(), 0);
-        if (env.random().nextBoolean()) return;""";
+        if (env.random().nextBoolean()) return;\
+        """;
 
     SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", args, negative, "T19");
     RunIndex index = new RunIndex(run.trace().events());
     List<Reply> replies =
         RunIndex.eventsOfType(run.trace().events(), Reply.class)
             .filter(reply -> reply.to() == 0)
-            .filter(
-                reply ->
-                    Messages.name(index.request(reply).orElseThrow().msg()).equals("EntriesArgs"))
+            .filter(reply ->
+                Messages.name(index.request(reply).orElseThrow().msg()).equals("EntriesArgs"))
             .toList();
 
     assertThat(replies).isNotEmpty().allMatch(reply -> ((LabReply) reply.msg()).isRejection());

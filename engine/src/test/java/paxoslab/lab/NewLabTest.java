@@ -133,10 +133,9 @@ class NewLabTest {
     try (CarrierPool pool = new CarrierPool()) {
       Solution staff = SolutionCompiler.compile(lab.sources("reference", root));
       assertThat(new LessonRunner(staff, pool).run(crash, 1).failure())
-          .hasValueSatisfying(
-              finding ->
-                  assertThat(finding.text())
-                      .startsWith("Lost write: c0's swap(\"b\") returned \"\" instead of \"a\""));
+          .hasValueSatisfying(finding ->
+              assertThat(finding.text())
+                  .startsWith("Lost write: c0's swap(\"b\") returned \"\" instead of \"a\""));
       searchCrashesItToo(lab, new LessonRunner(staff, pool));
     }
   }

@@ -374,7 +374,8 @@ class ReportFactsTest {
           public String apply(String command) { return machine.apply(command); }
           public String save() { return me + machine.save(); }
           public void restore(String state) { machine.restore(state); }
-        }, acceptor)""";
+        }, acceptor)\
+        """;
     SeedRun run =
         mutated(
             "multipaxos",

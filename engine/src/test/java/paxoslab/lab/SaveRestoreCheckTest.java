@@ -55,7 +55,8 @@ class SaveRestoreCheckTest {
               .completeOnTimeout(1, 1, java.util.concurrent.TimeUnit.MILLISECONDS)
               .thenRun(() -> System.out.println("timer"));
           System.out.println("constructed");
-          values = group.replicate(new Values());""");
+          values = group.replicate(new Values());\
+          """);
 
   private static CarrierPool pool;
   private static Solution raft;

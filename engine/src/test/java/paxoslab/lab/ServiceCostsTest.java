@@ -141,7 +141,8 @@ class ServiceCostsTest {
             """
             env.disk().write(text, text);
             all.add(text + "!");
-            env.call(servers.get(me), args);""");
+            env.call(servers.get(me), args);\
+            """);
     for (String id : List.of("Y01", "Y02", "Y03")) {
       assertThat(run(thrifty, id).trace().findings()).as(id).isEmpty();
     }

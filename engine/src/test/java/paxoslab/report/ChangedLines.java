@@ -24,12 +24,11 @@ record ChangedLines(Map<String, List<Integer>> written, Map<String, List<Integer
 
   static ChangedLines between(Map<String, String> correct, Map<String, String> faulty) {
     ChangedLines changes = new ChangedLines(new HashMap<>(), new HashMap<>());
-    faulty.forEach(
-        (file, text) -> {
-          if (!text.equals(correct.get(file))) {
-            changes.compare(file, lines(correct.getOrDefault(file, "")), lines(text));
-          }
-        });
+    faulty.forEach((file, text) -> {
+      if (!text.equals(correct.get(file))) {
+        changes.compare(file, lines(correct.getOrDefault(file, "")), lines(text));
+      }
+    });
     return changes;
   }
 

@@ -33,13 +33,11 @@ class LastResultsTest {
 
   @Test
   void failedWriteRestoresThePreviousResults() {
-    assertThatThrownBy(
-            () ->
-                last.replace(
-                    out -> {
-                      out.write('7');
-                      throw new IOException("No space left on device");
-                    }))
+    assertThatThrownBy(() ->
+            last.replace(out -> {
+              out.write('7');
+              throw new IOException("No space left on device");
+            }))
         .hasMessage("No space left on device");
 
     assertThat(file).hasContent("40 points");

@@ -60,12 +60,11 @@ class EventBreakpointTest {
 
   private static List<TraceEvent> steps(Trace recorded) {
     return recorded.events().stream()
-        .filter(
-            event ->
-                event instanceof TraceEvent.Send
-                    || event instanceof TraceEvent.Call
-                    || event instanceof TraceEvent.Log
-                    || event instanceof TraceEvent.Restart)
+        .filter(event ->
+            event instanceof TraceEvent.Send
+                || event instanceof TraceEvent.Call
+                || event instanceof TraceEvent.Log
+                || event instanceof TraceEvent.Restart)
         .toList();
   }
 

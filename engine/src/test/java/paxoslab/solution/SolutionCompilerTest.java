@@ -64,15 +64,14 @@ class SolutionCompilerTest {
 
   @Test
   void doesNotCompileGivesJavacsMessageWithFileAndLine() {
-    assertThatThrownBy(
-            () ->
-                SolutionCompiler.compile(
-                    "ada",
-                    Map.of(
-                        "PaxosPeer.java",
-                        Peers.PEER,
-                        "B.java",
-                        "package paxoslab.student;\nclass B {\n  Missing m;\n}")))
+    assertThatThrownBy(() ->
+            SolutionCompiler.compile(
+                "ada",
+                Map.of(
+                    "PaxosPeer.java",
+                    Peers.PEER,
+                    "B.java",
+                    "package paxoslab.student;\nclass B {\n  Missing m;\n}")))
         .isInstanceOf(SolutionException.class)
         .hasMessageStartingWith(
             "ada: does not compile\n  B.java:3: cannot find symbol; symbol:   class Missing;"
@@ -82,9 +81,8 @@ class SolutionCompilerTest {
   @Test
   void onlyTheFirstErrorsAreListed() {
     String code = "package paxoslab.student;\nclass B {\n" + "  Missing m;\n".repeat(9) + "}";
-    assertThatThrownBy(
-            () ->
-                SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
+    assertThatThrownBy(() ->
+            SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
         .hasMessageContaining("B.java:7:")
         .hasMessageNotContaining("B.java:8:")
         .hasMessageContaining("and 4 more");
@@ -103,9 +101,8 @@ class SolutionCompilerTest {
       })
   void laterJavaIsRejectedWithTheVersionToUse(String statement) {
     String code = "package paxoslab.student; class B { void f(Object o) { " + statement + " } }";
-    assertThatThrownBy(
-            () ->
-                SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
+    assertThatThrownBy(() ->
+            SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
         .hasMessageContaining("must be Java 17")
         .hasMessageNotContainingAny("-source 21", "--enable-preview");
   }
@@ -121,9 +118,8 @@ class SolutionCompilerTest {
       })
   void anErrorInEveryJavaGetsNoNoteAboutTheVersion(String statement) {
     String code = "package paxoslab.student; class B { void f(Object o) { " + statement + " } }";
-    assertThatThrownBy(
-            () ->
-                SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
+    assertThatThrownBy(() ->
+            SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
         .hasMessageContaining("B.java:1:")
         .hasMessageNotContaining("Java 17");
   }
@@ -132,9 +128,8 @@ class SolutionCompilerTest {
   @ValueSource(strings = {"util.Votes", "util.*"})
   void aHelperInASubpackageIsToldToMove(String imported) {
     String code = "package paxoslab.student; import paxoslab.student." + imported + "; class B {}";
-    assertThatThrownBy(
-            () ->
-                SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
+    assertThatThrownBy(() ->
+            SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
         .hasMessageContaining("move their classes to paxoslab.student");
   }
 
@@ -147,29 +142,25 @@ class SolutionCompilerTest {
       })
   void harnessAndLibrariesAreNotOnTheClassPath(String type) {
     String code = "package paxoslab.student;\nclass B { " + type + " x; }";
-    assertThatThrownBy(
-            () ->
-                SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
+    assertThatThrownBy(() ->
+            SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
         .hasMessageContaining("B.java:2");
   }
 
   @Test
   void peerMustImplementPaxosAndHaveItsConstructor() {
     String head = "package paxoslab.student;\n";
-    assertThatThrownBy(
-            () ->
-                SolutionCompiler.compile(
-                    "a", Map.of("PaxosPeer.java", head + "public class PaxosPeer {}")))
+    assertThatThrownBy(() ->
+            SolutionCompiler.compile(
+                "a", Map.of("PaxosPeer.java", head + "public class PaxosPeer {}")))
         .hasMessage("a: paxoslab.student.PaxosPeer doesn't implement paxoslab.api.Paxos");
-    assertThatThrownBy(
-            () ->
-                SolutionCompiler.compile(
-                    "a", Map.of("PaxosPeer.java", Peers.PEER.replace("int me, ", ""))))
+    assertThatThrownBy(() ->
+            SolutionCompiler.compile(
+                "a", Map.of("PaxosPeer.java", Peers.PEER.replace("int me, ", ""))))
         .hasMessageContaining("no public constructor (List<String> peers, int me, Env env)");
-    assertThatThrownBy(
-            () ->
-                SolutionCompiler.compile(
-                    "a", Map.of("PaxosPeer.java", Peers.PEER.replace("public class", "class"))))
+    assertThatThrownBy(() ->
+            SolutionCompiler.compile(
+                "a", Map.of("PaxosPeer.java", Peers.PEER.replace("public class", "class"))))
         .hasMessageContaining("isn't a public, concrete class");
   }
 
@@ -223,9 +214,8 @@ class SolutionCompilerTest {
   void methodThatIsTooLargeIsNamed() {
     String body = "if (n == 1) return;\n".repeat(7_500);
     String code = "package paxoslab.student;\nclass B { void f(int n) { " + body + " f(2); } }";
-    assertThatThrownBy(
-            () ->
-                SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
+    assertThatThrownBy(() ->
+            SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
         .isInstanceOf(SolutionException.class)
         .hasMessage("a: method f of paxoslab.student.B is too large; split it");
   }

@@ -142,14 +142,13 @@ class TraceFormatDocTest {
             .map(event -> String.valueOf(LineEncoder.full().event(event)));
     Stream.concat(Samples.text(Samples.everything()).lines().skip(1), withOptionalFields)
         .map(TraceFormatDocTest::parse)
-        .forEach(
-            line -> {
-              Set<String> fields = new LinkedHashSet<>(line.keySet());
-              fields.removeAll(common);
-              fields.removeAll(messageFields(line));
-              String kind = line.get("kind").getAsString();
-              result.computeIfAbsent(kind, k -> new LinkedHashSet<>()).addAll(fields);
-            });
+        .forEach(line -> {
+          Set<String> fields = new LinkedHashSet<>(line.keySet());
+          fields.removeAll(common);
+          fields.removeAll(messageFields(line));
+          String kind = line.get("kind").getAsString();
+          result.computeIfAbsent(kind, k -> new LinkedHashSet<>()).addAll(fields);
+        });
     return result;
   }
 

@@ -41,14 +41,13 @@ class TraceWriterTest {
   @Test
   void leavesNothingBehindUnlessFinished() throws IOException {
     assertThatIllegalStateException()
-        .isThrownBy(
-            () ->
-                TraceWriter.write(
-                    dir.resolve("t.jsonl"),
-                    sink -> {
-                      sink.header(Samples.header());
-                      throw new IllegalStateException();
-                    }));
+        .isThrownBy(() ->
+            TraceWriter.write(
+                dir.resolve("t.jsonl"),
+                sink -> {
+                  sink.header(Samples.header());
+                  throw new IllegalStateException();
+                }));
 
     assertThat(dir).isEmptyDirectory();
   }

@@ -49,11 +49,8 @@ class LearnerTest {
   @Test
   void tellsAgainWhoDidNotAcknowledge() {
     int[] lost = {2};
-    announce(
-        (peer, request) ->
-            peer.equals("p1") && lost[0]-- > 0
-                ? Optional.empty()
-                : Optional.of(new ChooseReply(true)));
+    announce((peer, request) ->
+        peer.equals("p1") && lost[0]-- > 0 ? Optional.empty() : Optional.of(new ChooseReply(true)));
 
     assertThat(told("p0")).isEqualTo(1);
     assertThat(told("p1")).isEqualTo(3);

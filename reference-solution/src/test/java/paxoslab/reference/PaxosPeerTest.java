@@ -199,12 +199,11 @@ class PaxosPeerTest {
   @Test
   void proposerOfAForgottenInstanceEnds() {
     peer.start(4, "x");
-    env.onSleep(
-        count -> {
-          if (count == 2) {
-            allDone(4);
-          }
-        });
+    env.onSleep(count -> {
+      if (count == 2) {
+        allDone(4);
+      }
+    });
     env.runTasks();
 
     assertThat(env.sent("p1", PrepareArgs.class)).hasSize(2);

@@ -233,12 +233,11 @@ class ProposerTest {
 
   /** Runs the proposer until it has paused this often, and then lets another peer decide. */
   private void settleAfterPauses(int pauses) {
-    env.onSleep(
-        count -> {
-          if (count == pauses) {
-            learner.learn("theirs");
-          }
-        });
+    env.onSleep(count -> {
+      if (count == pauses) {
+        learner.learn("theirs");
+      }
+    });
     proposer.run();
   }
 

@@ -149,16 +149,15 @@ public final class PeerGroup {
   public static void expectStartIgnored(Cluster cluster, int peer, int seq) {
     boolean isForgotten = seq < cluster.peer(peer).min();
     AtomicBoolean prepared = new AtomicBoolean();
-    cluster.rule(
-        (message, choices) -> {
-          if (message.from() == peer
-              && !message.reply()
-              && message.is(PrepareArgs.class)
-              && message.seq() == seq) {
-            prepared.set(true);
-          }
-          return Verdict.PASS;
-        });
+    cluster.rule((message, choices) -> {
+      if (message.from() == peer
+          && !message.reply()
+          && message.is(PrepareArgs.class)
+          && message.seq() == seq) {
+        prepared.set(true);
+      }
+      return Verdict.PASS;
+    });
     cluster.peer(peer).start(seq, "forgotten");
     cluster.run(seconds(5));
     String otherwise = "p%d proposes in instance %d, which is below its min()".formatted(peer, seq);

@@ -81,15 +81,14 @@ public final class CrashGroup {
    */
   public static void proposeAndCrashInPhaseTwo(Cluster cluster, int seq, int victim) {
     AtomicBoolean sent = new AtomicBoolean();
-    cluster.rule(
-        (message, choices) -> {
-          if (message.from() == victim
-              && message.request() instanceof AcceptArgs accept
-              && accept.seq() == seq) {
-            sent.set(true);
-          }
-          return Verdict.PASS;
-        });
+    cluster.rule((message, choices) -> {
+      if (message.from() == victim
+          && message.request() instanceof AcceptArgs accept
+          && accept.seq() == seq) {
+        sent.set(true);
+      }
+      return Verdict.PASS;
+    });
     cluster.peer(0).start(seq, "a");
     for (int polls = 0; polls < MAX_POLLS && !sent.get(); polls++) {
       cluster.run(POLL_INTERVAL);

@@ -62,13 +62,12 @@ class JailTest {
     assertThat(Jail.readablePaths())
         .containsAll(ChildJvm.classPath())
         .contains(ChildJvm.javaHome())
-        .allMatch(
-            path ->
-                path.startsWith("/usr")
-                    || path.toString().startsWith("/lib")
-                    || path.startsWith("/etc")
-                    || path.startsWith(ChildJvm.javaHome())
-                    || ChildJvm.classPath().contains(path));
+        .allMatch(path ->
+            path.startsWith("/usr")
+                || path.toString().startsWith("/lib")
+                || path.startsWith("/etc")
+                || path.startsWith(ChildJvm.javaHome())
+                || ChildJvm.classPath().contains(path));
   }
 
   @Test

@@ -105,30 +105,30 @@ record ClientStyle(int firstMillis, int longestMillis, boolean jitter, Order ord
 
   private String members(String opId) {
     return """
-        private long pausedFor;
-        private int millis;
+    private long pausedFor;
+    private int millis;
 
-        private void pause() {
-          millis = pausedFor == %1$s ? Math.min(2 * millis, %3$d) : %2$d;
-          pausedFor = %1$s;
-          int less = %4$b ? env.random().nextInt(millis / 2 + 1) : 0;
-          env.sleep(java.time.Duration.ofMillis(millis - less));
-        }
+    private void pause() {
+      millis = pausedFor == %1$s ? Math.min(2 * millis, %3$d) : %2$d;
+      pausedFor = %1$s;
+      int less = %4$b ? env.random().nextInt(millis / 2 + 1) : 0;
+      env.sleep(java.time.Duration.ofMillis(millis - less));
+    }
 
-        private int next(int current, int count) {
-          return %5$s;
-        }
+    private int next(int current, int count) {
+      return %5$s;
+    }
 
-        private List<String> round(List<String> group) {
-          List<String> round = new java.util.ArrayList<>();
-          int at = 0;
-          while (round.size() < group.size()) {
-            at = next(at, group.size());
-            round.add(group.get(at));
-          }
-          return round;
-        }
-        """
+    private List<String> round(List<String> group) {
+      List<String> round = new java.util.ArrayList<>();
+      int at = 0;
+      while (round.size() < group.size()) {
+        at = next(at, group.size());
+        round.add(group.get(at));
+      }
+      return round;
+    }
+    """
         .formatted(opId, firstMillis, longestMillis, jitter, order.next);
   }
 }

@@ -53,14 +53,11 @@ class CorrectPeersAtRandomTest {
     LongStream seeds = ONLY == null ? LongStream.rangeClosed(1, RUNS) : LongStream.of(ONLY);
     seeds
         .takeWhile(seed -> alarms.size() < MAX_REPORTED_ALARMS)
-        .forEach(
-            seed ->
-                RandomRun.play(solution, pool, seed).stream()
-                    .limit(1)
-                    .forEach(
-                        finding ->
-                            alarms.add(
-                                Styles.describeFailure(style, "random run", seed, finding))));
+        .forEach(seed ->
+            RandomRun.play(solution, pool, seed).stream()
+                .limit(1)
+                .forEach(finding ->
+                    alarms.add(Styles.describeFailure(style, "random run", seed, finding))));
     assertThat(alarms).isEmpty();
   }
 

@@ -111,9 +111,8 @@ class CorrectPeersTest {
       for (SeedRun run : runs) {
         assertThat(run.advice()).extracting(Finding::rule).doesNotContain("rounds-after-decision");
         run.failure()
-            .ifPresent(
-                finding ->
-                    alarms.add(Styles.describeFailure(style, lesson.id(), run.seed(), finding)));
+            .ifPresent(finding ->
+                alarms.add(Styles.describeFailure(style, lesson.id(), run.seed(), finding)));
       }
     }
     assertThat(alarms).isEmpty();

@@ -80,10 +80,8 @@ class CorrectStoresTest {
     List<LessonMethod> all = StoreSuite.lessons();
     int share = STYLES.indexOf(style);
     return IntStream.range(0, all.size())
-        .filter(
-            i ->
-                TestLevel.NIGHTLY
-                    || i % STYLES.size() == share && !LONGEST.contains(all.get(i).id()))
+        .filter(i ->
+            TestLevel.NIGHTLY || i % STYLES.size() == share && !LONGEST.contains(all.get(i).id()))
         .mapToObj(all::get)
         .toList();
   }
@@ -166,11 +164,10 @@ class CorrectStoresTest {
 
   private static void add(List<String> alarms, LessonMethod lesson, SeedRun run) {
     run.failure()
-        .ifPresent(
-            finding ->
-                alarms.add(
-                    "%s seed %d: %s: %s"
-                        .formatted(lesson.id(), run.seed(), finding.rule(), finding.text())));
+        .ifPresent(finding ->
+            alarms.add(
+                "%s seed %d: %s: %s"
+                    .formatted(lesson.id(), run.seed(), finding.rule(), finding.text())));
   }
 
   private static Solution solution(String style) throws IOException {

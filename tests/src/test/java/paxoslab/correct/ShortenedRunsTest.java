@@ -63,10 +63,9 @@ class ShortenedRunsTest {
         .flatMap(lab -> BuiltInLabs.seededBugs(lab).stream().map(file -> new SeededBug(lab, file)))
         .filter(bug -> bug.file.severity() != Severity.ADVICE)
         .filter(bug -> !bug.file.rule().equals(HostRules.DETERMINISTIC.id())) // It needs two runs.
-        .filter(
-            bug ->
-                SAMPLE.contains(bug.file.name())
-                    || (TestLevel.NIGHTLY && seen.add(List.of(bug.lab.name(), bug.file.rule()))))
+        .filter(bug ->
+            SAMPLE.contains(bug.file.name())
+                || (TestLevel.NIGHTLY && seen.add(List.of(bug.lab.name(), bug.file.rule()))))
         .toList();
   }
 

@@ -38,17 +38,12 @@ class SolutionsAtTheLimitsTest {
           tested.lessons().stream()
               .filter(test -> TestLevel.NIGHTLY || !LONGEST.contains(test.id()))
               .filter(test -> solved == tested || test.id().startsWith("F"))
-              .flatMap(
-                  test ->
-                      runner.run(test, SEEDS).runs().stream()
-                          .filter(run -> run.failure().isPresent())
-                          .map(
-                              run ->
-                                  Styles.describeFailure(
-                                      "limits",
-                                      test.id(),
-                                      run.seed(),
-                                      run.failure().orElseThrow())))
+              .flatMap(test ->
+                  runner.run(test, SEEDS).runs().stream()
+                      .filter(run -> run.failure().isPresent())
+                      .map(run ->
+                          Styles.describeFailure(
+                              "limits", test.id(), run.seed(), run.failure().orElseThrow())))
               .toList();
 
       assertThat(failures).isEmpty();

@@ -240,9 +240,8 @@ class StylesInLaterLabsTest {
       runner
           .run(lesson, 1)
           .failure()
-          .ifPresent(
-              failure ->
-                  failures.add(Styles.describeFailure(solution.name(), lesson.id(), 1, failure)));
+          .ifPresent(failure ->
+              failures.add(Styles.describeFailure(solution.name(), lesson.id(), 1, failure)));
     }
     assertThat(failures).isEmpty();
   }

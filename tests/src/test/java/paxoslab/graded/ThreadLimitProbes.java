@@ -39,7 +39,8 @@ final class ThreadLimitProbes {
           if (depth == 0) { group.env().sleep(java.time.Duration.ofMillis(1)); return 0; }
           return java.util.stream.Stream.of(1).flatMap(java.util.stream.Stream::of)
               .mapToInt(any -> descend(depth - 1)).sum();
-        }""",
+        }\
+        """,
         PASSES),
     TOO_DEEP(
         "descend();", "int descend() { return descend() + 1; }", HostRules.DEEP_RECURSION.id()),

@@ -84,9 +84,8 @@ class AimedCyclesTest {
     // The seed's choices don't depend on the run, so no run is needed to find one.
     long seed =
         LongStream.iterate(1, next -> next + 1)
-            .filter(
-                candidate ->
-                    Choices.seeded(candidate).drawn("swarm/" + name, u -> u < 0.1 ? 1 : 0) != 0)
+            .filter(candidate ->
+                Choices.seeded(candidate).drawn("swarm/" + name, u -> u < 0.1 ? 1 : 0) != 0)
             .findFirst()
             .orElseThrow();
     Assignment partD = Assignment.of("D", ROOT);

@@ -167,11 +167,10 @@ class ReportTest {
         "is a long clause with many words that fills a line of the report; ".repeat(3);
     LessonResult[] results =
         IntStream.rangeClosed(1, 21)
-            .mapToObj(
-                i ->
-                    failed(
-                        lesson("A%02d".formatted(i), "Topic " + i % 7, 1),
-                        finding("stable", i % 5 + sentence + "End.", "P.java:" + (1 + i % 5))))
+            .mapToObj(i ->
+                failed(
+                    lesson("A%02d".formatted(i), "Topic " + i % 7, 1),
+                    finding("stable", i % 5 + sentence + "End.", "P.java:" + (1 + i % 5))))
             .toArray(LessonResult[]::new);
 
     assertThat(fromTheHeadline(report.text(grading(results))))
@@ -182,11 +181,10 @@ class ReportTest {
             report.text(
                 grading(
                     IntStream.range(0, 21)
-                        .mapToObj(
-                            i ->
-                                failed(
-                                    lesson("A%02d".formatted(i), "Topic " + i % 7, 1),
-                                    finding("stable", sentence + "End.", "P.java:1")))
+                        .mapToObj(i ->
+                            failed(
+                                lesson("A%02d".formatted(i), "Topic " + i % 7, 1),
+                                finding("stable", sentence + "End.", "P.java:1")))
                         .toArray(LessonResult[]::new))))
         .contains("End.");
   }
@@ -343,11 +341,10 @@ class ReportTest {
   void whatDoesNotFitTheLastScreenIsCounted() {
     LessonResult[] results =
         IntStream.range(10, 50)
-            .mapToObj(
-                i ->
-                    failed(
-                        lesson("A" + i, "Topic " + i % 7, 1),
-                        finding("stable", "bug " + i, "P.java:" + i)))
+            .mapToObj(i ->
+                failed(
+                    lesson("A" + i, "Topic " + i % 7, 1),
+                    finding("stable", "bug " + i, "P.java:" + i)))
             .toArray(LessonResult[]::new);
 
     String text = report.text(grading(results));

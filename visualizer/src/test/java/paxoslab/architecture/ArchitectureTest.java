@@ -182,13 +182,9 @@ class ArchitectureTest {
     // Maven gives other modules as folders or as jars, and the helpers of their tests likewise.
     main =
         new ClassFileImporter()
-            .withImportOption(
-                place ->
-                    sources.contains(
-                        place
-                            .asURI()
-                            .toString()
-                            .replaceAll(".*/(?=paxoslab/)|(\\$.*)?\\.class$", "")))
+            .withImportOption(place ->
+                sources.contains(
+                    place.asURI().toString().replaceAll(".*/(?=paxoslab/)|(\\$.*)?\\.class$", "")))
             .importPackages("paxoslab");
   }
 
@@ -233,11 +229,8 @@ class ArchitectureTest {
       below.get(arrow.group(1)).addAll(List.of(arrow.group(2).split(" & ")));
     }
     // An arrow's end has arrows of its own: as many passes as there are layers follow all of them.
-    layers.forEach(
-        (name, of) ->
-            below
-                .values()
-                .forEach(ends -> List.copyOf(ends).forEach(e -> ends.addAll(below.get(e)))));
+    layers.forEach((name, of) ->
+        below.values().forEach(ends -> List.copyOf(ends).forEach(e -> ends.addAll(below.get(e)))));
 
     List<SourcePackage> engine =
         packages.stream().filter(one -> one.module().equals("engine")).toList();

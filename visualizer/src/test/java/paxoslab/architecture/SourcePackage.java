@@ -35,11 +35,10 @@ record SourcePackage(String module, String name, Path folder) {
             .map(Path::getParent)
             .distinct()
             .sorted()
-            .forEach(
-                folder -> {
-                  String name = top.relativize(folder).toString().replaceAll("[/\\\\]", ".");
-                  all.add(new SourcePackage(module, name, folder));
-                });
+            .forEach(folder -> {
+              String name = top.relativize(folder).toString().replaceAll("[/\\\\]", ".");
+              all.add(new SourcePackage(module, name, folder));
+            });
       }
     }
     // Labs import two helpers as paxoslab.graded.*, so these are in the engine under that name.

@@ -52,10 +52,8 @@ public final class ExampleLesson {
   public static Optional<String> generate(InstalledLab lab, List<LessonMethod> tests) {
     Optional<Method> operation =
         Stream.of(lab.client().getMethods())
-            .filter(
-                method ->
-                    Stream.of(method.getParameterTypes())
-                        .allMatch(ExampleLesson::isStringOrInteger))
+            .filter(method ->
+                Stream.of(method.getParameterTypes()).allMatch(ExampleLesson::isStringOrInteger))
             .min(Comparator.comparing(Method::getName));
     Optional<Integer> servers =
         tests.stream()

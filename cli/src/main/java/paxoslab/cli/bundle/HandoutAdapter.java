@@ -59,9 +59,8 @@ record HandoutAdapter(CourseFile course) {
   private String withCourseTables(String text) {
     return TEST_TABLE
         .matcher(text)
-        .replaceAll(
-            table ->
-                Matcher.quoteReplacement(table.group(1) + tableRows(partListedIn(table.group(2)))));
+        .replaceAll(table ->
+            Matcher.quoteReplacement(table.group(1) + tableRows(partListedIn(table.group(2)))));
   }
 
   /**
@@ -99,10 +98,8 @@ record HandoutAdapter(CourseFile course) {
                 Collectors.groupingBy(
                     LessonMethod::topic, LinkedHashMap::new, Collectors.toList()));
     StringBuilder rows = new StringBuilder();
-    byTopic.forEach(
-        (topic, tests) ->
-            rows.append(
-                "| %s | %s | %d |\n".formatted(topic, idRanges(tests), totalPoints(tests))));
+    byTopic.forEach((topic, tests) ->
+        rows.append("| %s | %s | %d |\n".formatted(topic, idRanges(tests), totalPoints(tests))));
     if (points.hiddenPoints() > 0) {
       rows.append("| %s | | %d |\n".formatted(HIDDEN_TESTS, points.hiddenPoints()));
     }

@@ -28,9 +28,8 @@ record LabPointsTable(LabPoints points) {
   String updateIn(String page) {
     return TABLE
         .matcher(page)
-        .replaceAll(
-            table ->
-                Matcher.quoteReplacement(table.group(1) + rows(table.group(1), table.group(2))));
+        .replaceAll(table ->
+            Matcher.quoteReplacement(table.group(1) + rows(table.group(1), table.group(2))));
   }
 
   private String rows(String header, String oldRows) {
@@ -73,11 +72,9 @@ record LabPointsTable(LabPoints points) {
     return ID_RANGE
         .matcher(cell)
         .results()
-        .anyMatch(
-            range ->
-                id.compareTo(range.group(1)) >= 0
-                    && id.compareTo(Objects.requireNonNullElse(range.group(2), range.group(1)))
-                        <= 0);
+        .anyMatch(range ->
+            id.compareTo(range.group(1)) >= 0
+                && id.compareTo(Objects.requireNonNullElse(range.group(2), range.group(1))) <= 0);
   }
 
   private static List<String> cells(String line) {

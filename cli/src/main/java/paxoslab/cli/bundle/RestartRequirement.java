@@ -42,10 +42,9 @@ public final class RestartRequirement {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(lab.solution(InstalledLab.REFERENCE, root), pool);
       return tests.stream()
-          .filter(
-              test ->
-                  runner.run(test, 1).trace().events().stream()
-                      .anyMatch(TraceEvent.Restart.class::isInstance))
+          .filter(test ->
+              runner.run(test, 1).trace().events().stream()
+                  .anyMatch(TraceEvent.Restart.class::isInstance))
           .map(LessonMethod::id)
           .toList();
     }

@@ -134,11 +134,10 @@ public final class SubmitCommand extends ZipCommand {
     }
     submission
         .storeLacks()
-        .ifPresent(
-            lacking ->
-                printNotice(
-                    "warning: %s is missing or still the stub, so part B earns nothing"
-                        .formatted(lacking)));
+        .ifPresent(lacking ->
+            printNotice(
+                "warning: %s is missing or still the stub, so part B earns nothing"
+                    .formatted(lacking)));
     if (test && other != null) {
       printPoints(submission.solution(), other, course);
     } else if (test) {
@@ -192,13 +191,11 @@ public final class SubmitCommand extends ZipCommand {
     int points = course.includedTests(packed).stream().mapToInt(LessonMethod::points).sum();
     return LastScores.in(output())
         .get(packed.name())
-        .filter(
-            last ->
-                last.points() == points && SolutionFinder.wereIn(sources, last.sha256(), root()))
-        .map(
-            last ->
-                "%d / %d when last tested, %d of %d tests passed"
-                    .formatted(last.earned(), points, last.passed(), last.tests()))
+        .filter(last ->
+            last.points() == points && SolutionFinder.wereIn(sources, last.sha256(), root()))
+        .map(last ->
+            "%d / %d when last tested, %d of %d tests passed"
+                .formatted(last.earned(), points, last.passed(), last.tests()))
         .orElse("untested since the last edit; ./lab test --lab " + packed.name() + " grades it");
   }
 

@@ -380,11 +380,10 @@ public final class Build {
         .lines()
         .map(COMPILER_ERROR::matcher)
         .filter(Matcher::matches)
-        .map(
-            error -> {
-              String file = error.group(1).replace('\\', '/').replaceFirst(rootPrefix, "");
-              return "  %s:%s: %s".formatted(file, error.group(2), error.group(3));
-            })
+        .map(error -> {
+          String file = error.group(1).replace('\\', '/').replaceFirst(rootPrefix, "");
+          return "  %s:%s: %s".formatted(file, error.group(2), error.group(3));
+        })
         .distinct()
         .toList();
   }

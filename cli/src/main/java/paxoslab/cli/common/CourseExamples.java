@@ -35,11 +35,8 @@ public record CourseExamples(String lab, String testId, char firstTopic, String 
   public String rewrite(String text) {
     return EXAMPLE_TEST_ID
         .matcher(text)
-        .replaceAll(
-            id ->
-                Character.isLowerCase(id.group().charAt(0))
-                    ? testId.toLowerCase(Locale.ROOT)
-                    : testId)
+        .replaceAll(id ->
+            Character.isLowerCase(id.group().charAt(0)) ? testId.toLowerCase(Locale.ROOT) : testId)
         .replace("--only A\"", "--only " + firstTopic + "\"")
         .replace("-Dtest=A`", "-Dtest=" + firstTopic + "`")
         .replace("--peer p0", "--peer " + server)

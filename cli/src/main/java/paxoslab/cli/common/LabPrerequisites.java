@@ -54,11 +54,10 @@ public record LabPrerequisites(
       return List.of();
     }
     return labs.stream()
-        .filter(
-            lab ->
-                lab.lab() != null
-                    && lab.lab().baseLab() == null
-                    && !lab.lab().durableServers().isEmpty())
+        .filter(lab ->
+            lab.lab() != null
+                && lab.lab().baseLab() == null
+                && !lab.lab().durableServers().isEmpty())
         .toList();
   }
 

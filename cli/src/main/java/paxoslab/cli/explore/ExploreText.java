@@ -177,16 +177,15 @@ record ExploreText(
 
   private static String table(String label, Map<String, Integer> counts) {
     StringBuilder out = new StringBuilder();
-    counts.forEach(
-        (name, runs) ->
-            out.append(
-                String.format(
-                    Locale.ROOT,
-                    "  %-10s  %-40s %,8d %s\n",
-                    out.isEmpty() ? label : "",
-                    name,
-                    runs,
-                    runs == 1 ? "run" : "runs")));
+    counts.forEach((name, runs) ->
+        out.append(
+            String.format(
+                Locale.ROOT,
+                "  %-10s  %-40s %,8d %s\n",
+                out.isEmpty() ? label : "",
+                name,
+                runs,
+                runs == 1 ? "run" : "runs")));
     return out.toString();
   }
 

@@ -173,10 +173,9 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     lab.scoreChanges().stream()
         .flatMap(change -> Stream.ofNullable(change.maximums()))
         .distinct()
-        .forEach(
-            maximums ->
-                note(
-                    "the maximum is now %d points, not %d; check it on your platform"
-                        .formatted(maximums.after(), maximums.before())));
+        .forEach(maximums ->
+            note(
+                "the maximum is now %d points, not %d; check it on your platform"
+                    .formatted(maximums.after(), maximums.before())));
   }
 }

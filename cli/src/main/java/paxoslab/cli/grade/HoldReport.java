@@ -35,9 +35,8 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
           .heldWithoutGrade()
           .forEach(student -> open.addAll(Held.each(student, student.holds())));
       new TreeMap<>(groupBy(open, held -> held.hold.reason()))
-          .forEach(
-              (reason, held) ->
-                  sections.add(section(lab.lab().title(), held, remedy(reason, lab.lab()))));
+          .forEach((reason, held) ->
+              sections.add(section(lab.lab().title(), held, remedy(reason, lab.lab()))));
     }
     List<Held> changedTotals =
         totals.stream()

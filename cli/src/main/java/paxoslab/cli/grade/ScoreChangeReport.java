@@ -74,16 +74,15 @@ final class ScoreChangeReport {
   void addLoweredWeights(Map<String, Optional<Integer>> oldWeights) {
     Map<String, Integer> weights =
         course.labs().stream().collect(Collectors.toMap(CourseLab::name, CourseLab::weight));
-    oldWeights.forEach(
-        (lab, oldWeight) -> {
-          Integer weight = weights.get(lab);
-          if (weight == null) {
-            lowered.add("all grades of %s (the course no longer has this lab)".formatted(lab));
-          } else if (weight < oldWeight.orElse(0)) {
-            lowered.add(
-                "all grades of %s (weight %d \u2192 %d)".formatted(lab, oldWeight.get(), weight));
-          }
-        });
+    oldWeights.forEach((lab, oldWeight) -> {
+      Integer weight = weights.get(lab);
+      if (weight == null) {
+        lowered.add("all grades of %s (the course no longer has this lab)".formatted(lab));
+      } else if (weight < oldWeight.orElse(0)) {
+        lowered.add(
+            "all grades of %s (weight %d \u2192 %d)".formatted(lab, oldWeight.get(), weight));
+      }
+    });
   }
 
   void print() {

@@ -41,11 +41,10 @@ record UploadReport(
         }
       }
     }
-    linesByMenu.forEach(
-        (menu, lines) -> {
-          note(menu);
-          lines.forEach(this::note);
-        });
+    linesByMenu.forEach((menu, lines) -> {
+      note(menu);
+      lines.forEach(this::note);
+    });
     worksheets.stream().map(Worksheet::platform).distinct().forEach(this::warnAboutMissing);
     if (!worksheets.isEmpty()
         && worksheets.get(0).isFromMoodle()
@@ -68,9 +67,8 @@ record UploadReport(
             total.labs().stream()
                 .map(CourseTotal.Lab::name)
                 .filter(lab -> total.rows().stream().anyMatch(row -> row.grades().containsKey(lab)))
-                .filter(
-                    lab ->
-                        platformUploads.stream().noneMatch(upload -> upload.labs().contains(lab)))
+                .filter(lab ->
+                    platformUploads.stream().noneMatch(upload -> upload.labs().contains(lab)))
                 .toList());
     if (platformUploads.stream().noneMatch(Upload::isTotal)) {
       missing.add("the total");

@@ -49,10 +49,9 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
             .map(version -> version.student().person())
             .collect(Collectors.toSet());
     return grades.outcome().decisions(VersionVerdict.COUNTS).stream()
-        .filter(
-            version ->
-                version.previousVerdict() != VersionVerdict.COUNTS
-                    && hadGrade.contains(version.student().person()))
+        .filter(version ->
+            version.previousVerdict() != VersionVerdict.COUNTS
+                && hadGrade.contains(version.student().person()))
         .toList();
   }
 

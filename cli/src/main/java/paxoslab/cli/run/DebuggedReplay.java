@@ -107,7 +107,8 @@ public record DebuggedReplay(
       jdb %s%s%d
       stop %s
       run
-    %s"""
+    %s\
+    """
         .formatted(
             peer.isEmpty() ? "The run" : peer,
             port,

@@ -108,10 +108,9 @@ record HistoryQueries(Debugger debugger, TraceIndex index, StepText stepText) {
   private static Stream<Variable> findByPath(List<Variable> variables, String path) {
     return variables.stream()
         .filter(variable -> path.startsWith(variable.path()))
-        .flatMap(
-            variable ->
-                variable.path().equals(path)
-                    ? Stream.of(variable)
-                    : findByPath(variable.children(), path));
+        .flatMap(variable ->
+            variable.path().equals(path)
+                ? Stream.of(variable)
+                : findByPath(variable.children(), path));
   }
 }

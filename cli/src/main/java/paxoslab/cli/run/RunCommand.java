@@ -209,11 +209,10 @@ public final class RunCommand extends LabCommand {
             () -> Runtime.getRuntime().halt(ExitStatus.PASSED));
     printNotice(
         fault
-            .map(
-                failure ->
-                    failure.where() == null
-                        ? failure.text()
-                        : failure.text() + " (" + failure.where() + ")")
+            .map(failure ->
+                failure.where() == null
+                    ? failure.text()
+                    : failure.text() + " (" + failure.where() + ")")
             .map(text -> "the server has stopped: " + text)
             .orElse("Maelstrom sent nothing; it starts this command itself (see --help)"));
     return ExitStatus.FAILED;
@@ -231,15 +230,14 @@ public final class RunCommand extends LabCommand {
       methodByFile.put(STORE_SERVER_FILE, "put");
       methodByFile.put("KvStoreClient.java", "put");
     }
-    methodByFile.forEach(
-        (file, method) -> {
-          if (isStub(sources, file, method)) {
-            throw new UserError(
-                "%s: %s is not implemented yet, so there is nothing to run; ./lab test shows where"
-                        .formatted(file, method)
-                    + " to begin");
-          }
-        });
+    methodByFile.forEach((file, method) -> {
+      if (isStub(sources, file, method)) {
+        throw new UserError(
+            "%s: %s is not implemented yet, so there is nothing to run; ./lab test shows where"
+                    .formatted(file, method)
+                + " to begin");
+      }
+    });
   }
 
   private String welcomeText(ClusterLauncher launcher, boolean withStore) {
@@ -310,9 +308,9 @@ public final class RunCommand extends LabCommand {
   private static String lostStateNote(Trace trace, TraceEvent restart) {
     return """
 
-        %s restarted without its state (event %d), and could not keep what it had
-        promised. Paxos assumes that no server does that (handout, section 14).
-        """
+    %s restarted without its state (event %d), and could not keep what it had
+    promised. Paxos assumes that no server does that (handout, section 14).
+    """
         .formatted(trace.header().nodes().get(restart.peer()).name(), restart.id());
   }
 

@@ -110,10 +110,9 @@ final class SourceWatcher {
           }
         };
     for (Path path : watchedPaths) {
-      Uncheck.run(
-          () ->
-              Files.walkFileTree(
-                  path, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor));
+      Uncheck.run(() ->
+          Files.walkFileTree(
+              path, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor));
     }
     return versions;
   }

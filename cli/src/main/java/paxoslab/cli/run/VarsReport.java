@@ -81,12 +81,11 @@ final class VarsReport {
   boolean madeNoProgress() {
     return trace
         .failure()
-        .filter(
-            failure ->
-                failure.kind() == Finding.Kind.PROGRESS
-                    || missedDeadline(failure)
-                    || failure.severity() == Severity.BOUND
-                    || ENDLESS_WAIT_RULES.contains(failure.rule()))
+        .filter(failure ->
+            failure.kind() == Finding.Kind.PROGRESS
+                || missedDeadline(failure)
+                || failure.severity() == Severity.BOUND
+                || ENDLESS_WAIT_RULES.contains(failure.rule()))
         .isPresent();
   }
 
@@ -374,9 +373,8 @@ final class VarsReport {
     var execution =
         debugger
             .findAppliedOperation(position.event())
-            .filter(
-                applied ->
-                    nodeOf(position.event()) == position.node() && applied.event() != trigger);
+            .filter(applied ->
+                nodeOf(position.event()) == position.node() && applied.event() != trigger);
 
     StringBuilder out = new StringBuilder("\nAdd to the command\n");
     if (previous.isPresent()) {

@@ -91,10 +91,9 @@ public final class WhyCommand extends LabCommand {
     // Which tests the report covers, and whether they are still running.
     WhyFile.Extent extent =
         file.extent()
-            .orElseThrow(
-                () ->
-                    new UserError(
-                        "there is no report; ./lab test writes one as soon as your code compiles"));
+            .orElseThrow(() ->
+                new UserError(
+                    "there is no report; ./lab test writes one as soon as your code compiles"));
     String fullReport = file.fullReport().orElse("");
     if (fullReport.isEmpty()) {
       throw new UserError(

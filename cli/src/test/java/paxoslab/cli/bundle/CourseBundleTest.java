@@ -194,10 +194,9 @@ class CourseBundleTest {
 
   private static void assertNothingNames(Map<String, String> files, String words) {
     Pattern foreign = Pattern.compile(words, Pattern.CASE_INSENSITIVE);
-    files.forEach(
-        (path, text) -> {
-          String read = path.endsWith(".png") ? path : path + "\n" + text;
-          assertThat(foreign.matcher(read).results().map(MatchResult::group)).as(path).isEmpty();
-        });
+    files.forEach((path, text) -> {
+      String read = path.endsWith(".png") ? path : path + "\n" + text;
+      assertThat(foreign.matcher(read).results().map(MatchResult::group)).as(path).isEmpty();
+    });
   }
 }

@@ -116,16 +116,15 @@ class MultipaxosCourseTest {
   }
 
   private void write(String folder, Map<String, String> sources) {
-    sources.forEach(
-        (name, text) -> {
-          try {
-            Files.writeString(
-                student.resolve(folder).resolve(name),
-                text.replace("paxoslab.reference", "paxoslab.student"));
-          } catch (IOException e) {
-            throw new AssertionError(e);
-          }
-        });
+    sources.forEach((name, text) -> {
+      try {
+        Files.writeString(
+            student.resolve(folder).resolve(name),
+            text.replace("paxoslab.reference", "paxoslab.student"));
+      } catch (IOException e) {
+        throw new AssertionError(e);
+      }
+    });
   }
 
   /** Packs a lab into the student's folder of the download. */

@@ -47,12 +47,11 @@ class TaughtLabsTest {
     assertThat(all).doesNotHaveDuplicates();
     assertThat(PROJECT.resolve("docs/gallery"))
         .isDirectoryContaining(file -> file.toString().endsWith(".jsonl"))
-        .satisfies(
-            folder -> {
-              try (var runs = Files.list(folder)) {
-                assertThat(all)
-                    .containsAll(runs.filter(run -> run.toString().endsWith(".jsonl")).toList());
-              }
-            });
+        .satisfies(folder -> {
+          try (var runs = Files.list(folder)) {
+            assertThat(all)
+                .containsAll(runs.filter(run -> run.toString().endsWith(".jsonl")).toList());
+          }
+        });
   }
 }

@@ -26,17 +26,16 @@ public final class VerdictWorkers implements WorkerCommands.Factory {
   @Override
   public WorkerLauncher make(Surroundings surroundings, WorkerHeaps memory, List<String> options) {
     return (submission, out, slot) ->
-        EndedProcess.doing(
-            secret -> {
-              try {
-                String seed = secret.strip();
-                GradingSettings job =
-                    job(surroundings, options, out, submission, seed.isEmpty() ? null : seed);
-                ResultFolder.write(out, Verdicts.of(job, submission));
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+        EndedProcess.doing(secret -> {
+          try {
+            String seed = secret.strip();
+            GradingSettings job =
+                job(surroundings, options, out, submission, seed.isEmpty() ? null : seed);
+            ResultFolder.write(out, Verdicts.of(job, submission));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
   }
 
   /** What a worker does that is started with these options. */

@@ -282,11 +282,10 @@ class FolderMigrationTest {
     Map<String, String> tables = files(results);
     tables.keySet().removeIf(name -> !name.matches("(labs/\\w+/)?(grades|moodle|canvas).*\\.csv"));
     // The column "earned" of a lab's table has since come under the limit for unsafe solutions.
-    tables.replaceAll(
-        (name, table) ->
-            table.contains(",score,earned,")
-                ? table.replaceAll("(?m)(,graded,[^,]*,)\\d+", "$1")
-                : table);
+    tables.replaceAll((name, table) ->
+        table.contains(",score,earned,")
+            ? table.replaceAll("(?m)(,graded,[^,]*,)\\d+", "$1")
+            : table);
     assertThat(tables).isNotEmpty();
     return tables;
   }

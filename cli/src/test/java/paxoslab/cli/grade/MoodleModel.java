@@ -40,16 +40,15 @@ final class MoodleModel {
   Map<String, String> deliver(Path zip) throws IOException {
     Map<String, String> pages = new TreeMap<>();
     UploadedFiles.pages(zip)
-        .forEach(
-            (name, page) -> {
-              String[] parts = name.split("_", 5);
-              boolean isHidden = name.startsWith(".") || name.startsWith("~");
-              if (!isHidden && parts[2].equals("assignfeedback") && parts[3].equals("file")) {
-                Set<String> readers =
-                    groups.isEmpty() ? Set.of(parts[1]) : groups.getOrDefault(parts[1], Set.of());
-                readers.forEach(reader -> pages.merge(reader, page, String::concat));
-              }
-            });
+        .forEach((name, page) -> {
+          String[] parts = name.split("_", 5);
+          boolean isHidden = name.startsWith(".") || name.startsWith("~");
+          if (!isHidden && parts[2].equals("assignfeedback") && parts[3].equals("file")) {
+            Set<String> readers =
+                groups.isEmpty() ? Set.of(parts[1]) : groups.getOrDefault(parts[1], Set.of());
+            readers.forEach(reader -> pages.merge(reader, page, String::concat));
+          }
+        });
     return pages;
   }
 }

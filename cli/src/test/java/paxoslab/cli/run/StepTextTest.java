@@ -37,10 +37,8 @@ class StepTextTest {
   void restOfAConditionIsShownIfOnlyAPartThatDidNotRunHasALine() {
     List<ExecutedLine> lines =
         IntStream.of(1, 5)
-            .mapToObj(
-                n ->
-                    new ExecutedLine(
-                        new Place("A.java", n), "a", 0, 0, 0, false, List.of(), List.of()))
+            .mapToObj(n ->
+                new ExecutedLine(new Place("A.java", n), "a", 0, 0, 0, false, List.of(), List.of()))
             .toList();
     NodeStep step = new NodeStep(0, List.of(0), List.of(), lines, List.of(), List.of());
 
@@ -54,13 +52,12 @@ class StepTextTest {
   void aValueThatOnlyHiddenLinesHadIsShownAfterThem() {
     List<ExecutedLine> lines =
         IntStream.rangeClosed(1, 200)
-            .mapToObj(
-                n -> {
-                  List<LineValue> locals =
-                      n < 50 ? List.of() : List.of(new LineValue("term", "7", List.of()));
-                  return new ExecutedLine(
-                      new Place("A.java", n), "a", 0, 0, 0, false, locals, List.of());
-                })
+            .mapToObj(n -> {
+              List<LineValue> locals =
+                  n < 50 ? List.of() : List.of(new LineValue("term", "7", List.of()));
+              return new ExecutedLine(
+                  new Place("A.java", n), "a", 0, 0, 0, false, locals, List.of());
+            })
             .toList();
     NodeStep step = new NodeStep(0, List.of(0), List.of(), lines, List.of(), List.of());
     StepText text =
@@ -79,12 +76,11 @@ class StepTextTest {
   void linesAfterHiddenOnesAreNotTakenForThoseOfAnEarlierEvent() {
     List<ExecutedLine> lines =
         IntStream.rangeClosed(1, 200)
-            .mapToObj(
-                n -> {
-                  int event = n <= 10 ? 4 : 23;
-                  return new ExecutedLine(
-                      new Place("A.java", n), "a", 0, 0, event, false, List.of(), List.of());
-                })
+            .mapToObj(n -> {
+              int event = n <= 10 ? 4 : 23;
+              return new ExecutedLine(
+                  new Place("A.java", n), "a", 0, 0, event, false, List.of(), List.of());
+            })
             .toList();
     NodeStep step =
         new NodeStep(
@@ -155,19 +151,18 @@ class StepTextTest {
   void longLoopIsFoldedExceptWhereItsResultDiffers() {
     List<ExecutedLine> lines =
         IntStream.range(0, 600)
-            .mapToObj(
-                n ->
-                    n % 2 == 0
-                        ? new ExecutedLine(
-                            new Place("A.java", 1),
-                            "a",
-                            0,
-                            0,
-                            9,
-                            false,
-                            List.of(new LineValue("i", "" + n, List.of())),
-                            List.of())
-                        : call(9, new LineValue("return", "" + (n == 301), List.of())))
+            .mapToObj(n ->
+                n % 2 == 0
+                    ? new ExecutedLine(
+                        new Place("A.java", 1),
+                        "a",
+                        0,
+                        0,
+                        9,
+                        false,
+                        List.of(new LineValue("i", "" + n, List.of())),
+                        List.of())
+                    : call(9, new LineValue("return", "" + (n == 301), List.of())))
             .toList();
 
     assertThat(listing(List.of(), lines)).contains("returns true").doesNotContain("more lines");

@@ -200,11 +200,10 @@ class VarsCommandTest {
     Trace trace = TraceReader.read(root.resolve(TRACE)).trace();
     TraceEvent max =
         trace.events().stream()
-            .filter(
-                event ->
-                    event instanceof TraceEvent.Result one
-                        && one.op().equals("max")
-                        && one.number() == 1)
+            .filter(event ->
+                event instanceof TraceEvent.Result one
+                    && one.op().equals("max")
+                    && one.number() == 1)
             .reduce((earlier, later) -> later)
             .orElseThrow();
 
@@ -401,7 +400,8 @@ class VarsCommandTest {
         whyOf(
             """
             {"kind":"finding","rule":"min-progress","severity":"bound","at":0,"peer":0,\
-            "text":"late","evidence":[0],"facts":{"waited":10000000}}""");
+            "text":"late","evidence":[0],"facts":{"waited":10000000}}\
+            """);
     assertThat(why).contains("waits for a future").doesNotContain("waits for a reply");
   }
 
@@ -409,7 +409,8 @@ class VarsCommandTest {
     return whyOf(
         """
         {"kind":"finding","rule":"task-leak","severity":"hard","at":0,"peer":0,"text":"leak",\
-        "evidence":[],"where":"%s"}"""
+        "evidence":[],"where":"%s"}\
+        """
             .formatted(line));
   }
 
@@ -479,12 +480,11 @@ class VarsCommandTest {
     Map<String, String> store = new TreeMap<>(QuietPeer.sources());
     SolutionFinder.sources("reference", staff)
         .files()
-        .forEach(
-            (file, text) -> {
-              if (file.matches("Kv.*|Op.java|StateMachine.java")) {
-                store.put(file, text.replace("paxoslab.reference", "paxoslab.student"));
-              }
-            });
+        .forEach((file, text) -> {
+          if (file.matches("Kv.*|Op.java|StateMachine.java")) {
+            store.put(file, text.replace("paxoslab.reference", "paxoslab.student"));
+          }
+        });
     lab.solution(SolutionFinder.SKELETON_SOURCES, store);
     assertThat(lab.run("test", "--only", "K01", "--seed", "1", "--trace-all"))
         .as(lab.err())

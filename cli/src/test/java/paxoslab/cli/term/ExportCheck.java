@@ -63,10 +63,8 @@ final class ExportCheck {
       List<String> written =
           results.rows(results.folder.resolve("sum.csv"), who).stream()
               .map(row -> row.get(row.size() - 1))
-              .filter(
-                  cell ->
-                      cell.matches("\\d+")
-                          && !(sum.equals(ModelledResults.NONE) && cell.equals("0")))
+              .filter(cell ->
+                  cell.matches("\\d+") && !(sum.equals(ModelledResults.NONE) && cell.equals("0")))
               .toList();
       assertThat(written)
           .as("the sum of student " + who)
@@ -114,10 +112,9 @@ final class ExportCheck {
       boolean hasFiles = results.models.stream().anyMatch(model -> model.upload(who).isPresent());
       Optional<CSVRecord> own =
           left.stream()
-              .filter(
-                  row ->
-                      results.term.people.matches(who, row.get(0), row.get(1))
-                          && isRowOf(who, cells, row.toList().subList(2, row.size())))
+              .filter(row ->
+                  results.term.people.matches(who, row.get(0), row.get(1))
+                      && isRowOf(who, cells, row.toList().subList(2, row.size())))
               .findFirst();
       own.ifPresent(left::remove);
       if (hasFiles) {
@@ -195,10 +192,9 @@ final class ExportCheck {
   private String visibleTotal(int student) {
     boolean isHidden =
         IntStream.range(0, results.labCount)
-            .anyMatch(
-                lab ->
-                    !results.publishedLabs.contains(lab)
-                        && results.models.get(lab).upload(student).isPresent());
+            .anyMatch(lab ->
+                !results.publishedLabs.contains(lab)
+                    && results.models.get(lab).upload(student).isPresent());
     return isHidden ? ModelledResults.NONE : results.expectedTotal(student);
   }
 

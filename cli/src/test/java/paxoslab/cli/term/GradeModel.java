@@ -198,9 +198,8 @@ final class GradeModel {
     for (Version version : versions) {
       boolean isMissed =
           version.authors.stream()
-              .anyMatch(
-                  author ->
-                      counting(author).orElseThrow() == version && !isKnownOnTime(version, author));
+              .anyMatch(author ->
+                  counting(author).orElseThrow() == version && !isKnownOnTime(version, author));
       if (version.time() == null && (isMissed || version.authors.isEmpty())) {
         undated.add(version);
       }

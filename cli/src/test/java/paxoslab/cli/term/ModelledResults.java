@@ -103,11 +103,10 @@ final class ModelledResults {
 
   boolean expectsHolds() {
     return models.stream()
-        .anyMatch(
-            model ->
-                !model.unclaimed().isEmpty()
-                    || IntStream.range(0, term.people.count)
-                        .anyMatch(student -> !model.holds(student).isEmpty()));
+        .anyMatch(model ->
+            !model.unclaimed().isEmpty()
+                || IntStream.range(0, term.people.count)
+                    .anyMatch(student -> !model.holds(student).isEmpty()));
   }
 
   String score(int student, int lab) throws IOException {
@@ -136,10 +135,9 @@ final class ModelledResults {
     List<CSVRecord> rows =
         new ArrayList<>(rows(labFolder(top, lab).resolve("grades.csv"), student));
     if (term.people.hasNamesake(student)) {
-      rows.removeIf(
-          row ->
-              row.get("email").isEmpty()
-                  && !term.studentsByKey.get(row.get("submission")).contains(student));
+      rows.removeIf(row ->
+          row.get("email").isEmpty()
+              && !term.studentsByKey.get(row.get("submission")).contains(student));
     }
     // Each of two submissions in one download has a row, until the staff choose.
     if (rows.stream().anyMatch(row -> !row.get("score").isEmpty())) {

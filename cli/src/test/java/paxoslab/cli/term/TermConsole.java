@@ -92,10 +92,9 @@ final class TermConsole {
     assertThat(students)
         .as("the question about " + description)
         .hasSize(1)
-        .allMatch(
-            who ->
-                term.people.mayBeAsked(who, term.platform)
-                    || term.studentsWithTwoFolders.contains(who));
+        .allMatch(who ->
+            term.people.mayBeAsked(who, term.platform)
+                || term.studentsWithTwoFolders.contains(who));
     return students.iterator().next();
   }
 

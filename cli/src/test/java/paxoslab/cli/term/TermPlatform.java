@@ -106,10 +106,10 @@ enum TermPlatform {
     @Override
     String head(Sheet sheet) {
       return """
-          Student,ID,SIS User ID,SIS Login ID,Section,Raft quiz (1),Part A (2),Part B (3),\
-          Part D (4),Lab 4: Counter (5),Backup (6),Raft (7),Shards (8),Systems (77)
-          Points Possible,,,,,10,3000,3000,3000,3000,3000,3000,3000,7000\
-          """;
+      Student,ID,SIS User ID,SIS Login ID,Section,Raft quiz (1),Part A (2),Part B (3),\
+      Part D (4),Lab 4: Counter (5),Backup (6),Raft (7),Shards (8),Systems (77)
+      Points Possible,,,,,10,3000,3000,3000,3000,3000,3000,3000,7000\
+      """;
     }
 
     @Override

@@ -156,14 +156,11 @@ final class TermStaff {
         download -> download.submissions().forEach(submission -> known.add(submission.upload())));
     return pick(
         results.downloads.stream()
-            .filter(
-                download ->
-                    download.submissions().stream()
-                        .map(Delivered::upload)
-                        .allMatch(
-                            upload ->
-                                upload.assignment() == download.assignment()
-                                    || known.contains(upload)))
+            .filter(download ->
+                download.submissions().stream()
+                    .map(Delivered::upload)
+                    .allMatch(upload ->
+                        upload.assignment() == download.assignment() || known.contains(upload)))
             .toList());
   }
 

@@ -35,12 +35,11 @@ public final class LibrarySources {
   /** The files for some of a jar's sources, by their paths in a student's tree. */
   public static SortedMap<String, byte[]> select(Map<String, byte[]> jarSources) {
     SortedMap<String, byte[]> files = new TreeMap<>();
-    jarSources.forEach(
-        (path, content) -> {
-          if (CALLED_BY_TESTS.matcher(path).matches()) {
-            files.put(FOLDER + path, content);
-          }
-        });
+    jarSources.forEach((path, content) -> {
+      if (CALLED_BY_TESTS.matcher(path).matches()) {
+        files.put(FOLDER + path, content);
+      }
+    });
     return files;
   }
 }

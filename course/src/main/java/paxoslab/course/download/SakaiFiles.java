@@ -70,10 +70,9 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
             : fromFolderName.login();
     Optional<Row> row =
         table.rows().stream()
-            .filter(
-                candidate ->
-                    candidate.cells().size() > NAMES_COLUMN
-                        && cell(candidate, ID_COLUMN).equalsIgnoreCase(id))
+            .filter(candidate ->
+                candidate.cells().size() > NAMES_COLUMN
+                    && cell(candidate, ID_COLUMN).equalsIgnoreCase(id))
             .findFirst();
     List<DownloadEntry> students =
         isGroup
@@ -107,10 +106,9 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
       return namedColumn;
     }
     return IntStream.range(NAMES_COLUMN + 1, table.header().size())
-        .filter(
-            column ->
-                table.rows().stream()
-                    .anyMatch(row -> DateColumn.parseWithOffset(cell(row, column)).isPresent()))
+        .filter(column ->
+            table.rows().stream()
+                .anyMatch(row -> DateColumn.parseWithOffset(cell(row, column)).isPresent()))
         .findFirst()
         .orElse(-1);
   }
@@ -128,9 +126,8 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
       DownloadEntry group, String membersText, Optional<Row> row) {
     Matcher encoded = CHARACTER.matcher(membersText);
     String decoded =
-        encoded.replaceAll(
-            reference ->
-                Matcher.quoteReplacement(Character.toString(Integer.parseInt(reference.group(1)))));
+        encoded.replaceAll(reference ->
+            Matcher.quoteReplacement(Character.toString(Integer.parseInt(reference.group(1)))));
     String memberList =
         decoded.isEmpty() ? row.map(found -> cell(found, NAMES_COLUMN)).orElse("") : decoded;
     List<DownloadEntry> members = new ArrayList<>();

@@ -107,11 +107,10 @@ public final class GradingRound {
       for (int slot = 0; slot < jobs; slot++) {
         int number = slot;
         running.add(
-            slots.submit(
-                () -> {
-                  gradeUntilEmpty(queue, number, replacer);
-                  return null;
-                }));
+            slots.submit(() -> {
+              gradeUntilEmpty(queue, number, replacer);
+              return null;
+            }));
       }
       for (Future<?> task : running) {
         task.get();

@@ -96,15 +96,14 @@ final class AuthorResolver {
   void recordAuthors() {
     int downloadNumber = downloadNumber();
     Set<Integer> namedByDownload = new LinkedHashSet<>();
-    entriesBySubmission.forEach(
-        (name, students) -> {
-          LabSubmission old = index.find(lab, name).orElse(LabSubmission.blank(lab, name));
-          List<Integer> authors = resolve(old, students);
-          authors.stream().filter(author -> !known.isRow(author)).forEach(namedByDownload::add);
-          index.put(
-              old.withDownloadNumber(downloadNumber)
-                  .withAuthors(authors, worksheet == null ? old.worksheet() : worksheet));
-        });
+    entriesBySubmission.forEach((name, students) -> {
+      LabSubmission old = index.find(lab, name).orElse(LabSubmission.blank(lab, name));
+      List<Integer> authors = resolve(old, students);
+      authors.stream().filter(author -> !known.isRow(author)).forEach(namedByDownload::add);
+      index.put(
+          old.withDownloadNumber(downloadNumber)
+              .withAuthors(authors, worksheet == null ? old.worksheet() : worksheet));
+    });
     addAsTable(namedByDownload);
   }
 

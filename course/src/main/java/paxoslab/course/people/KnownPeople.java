@@ -170,10 +170,9 @@ public sealed class KnownPeople permits CoursePeople {
     for (List<Integer> ofPerson : mentionsByPerson.values()) {
       if (ofPerson.stream()
           .map(mentions::get)
-          .noneMatch(
-              mention ->
-                  mention.identifiesPerson()
-                      && (mention.isRow() || DownloadFormat.listsMembers(mention.submission())))) {
+          .noneMatch(mention ->
+              mention.identifiesPerson()
+                  && (mention.isRow() || DownloadFormat.listsMembers(mention.submission())))) {
         unidentified.addAll(ofPerson);
       }
     }

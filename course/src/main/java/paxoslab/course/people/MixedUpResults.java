@@ -96,11 +96,9 @@ public final class MixedUpResults {
   public boolean includes(String lab, String name) {
     return entries.stream()
         .filter(entry -> entry.lab.equals(lab))
-        .anyMatch(
-            entry ->
-                RosterColumn.foldCase(entry.folder).equals(RosterColumn.foldCase(name))
-                    || !Collections.disjoint(
-                        authorsWithoutResult(entry), known.findByNameOrId(name)));
+        .anyMatch(entry ->
+            RosterColumn.foldCase(entry.folder).equals(RosterColumn.foldCase(name))
+                || !Collections.disjoint(authorsWithoutResult(entry), known.findByNameOrId(name)));
   }
 
   /** The authors of a submission who have no result in its lab. */

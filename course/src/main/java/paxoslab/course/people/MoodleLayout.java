@@ -74,11 +74,10 @@ final class MoodleLayout {
         && Worksheet.NUMBER.matcher(maximum).matches()
         && table.rows().stream()
             .map(Row::cells)
-            .allMatch(
-                cells ->
-                    cells.get(grade + 1).strip().equals(maximum)
-                        && (cells.get(grade).isBlank()
-                            || Worksheet.NUMBER.matcher(cells.get(grade).strip()).matches()));
+            .allMatch(cells ->
+                cells.get(grade + 1).strip().equals(maximum)
+                    && (cells.get(grade).isBlank()
+                        || Worksheet.NUMBER.matcher(cells.get(grade).strip()).matches()));
   }
 
   /** Undoes a user's edits: restores Moodle's column order and drops trailing rows such as sums. */

@@ -171,11 +171,10 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
     }
     DateColumn times = DateColumn.parse(cells(column), zone);
     return IntStream.range(0, table.rows().size())
-        .mapToObj(
-            i ->
-                times.unreadableIndexes().contains(i)
-                    ? unreadableCell(table.rows().get(i), column)
-                    : new DateCell(times.times().get(i), /* unreadable= */ ""))
+        .mapToObj(i ->
+            times.unreadableIndexes().contains(i)
+                ? unreadableCell(table.rows().get(i), column)
+                : new DateCell(times.times().get(i), /* unreadable= */ ""))
         .toList();
   }
 

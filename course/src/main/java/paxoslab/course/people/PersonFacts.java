@@ -165,10 +165,9 @@ final class PersonFacts {
   private boolean idsFromStaffDiffer(PersonFacts other) {
     return differ(Field.ID_FROM_STAFF, other)
         && Stream.of(this, other)
-            .allMatch(
-                facts ->
-                    Collections.disjoint(
-                        facts.get(Field.ID_FROM_STAFF), facts.get(Field.MOODLE_NUMBER)));
+            .allMatch(facts ->
+                Collections.disjoint(
+                    facts.get(Field.ID_FROM_STAFF), facts.get(Field.MOODLE_NUMBER)));
   }
 
   private boolean bothHave(Field field, PersonFacts other) {

@@ -413,10 +413,8 @@ final class PersonGrouping {
   private boolean isDeniedByStaff(int a, int b) {
     return answers.stream()
         .filter(answer -> Boolean.FALSE.equals(answer.isSame))
-        .anyMatch(
-            denial ->
-                List.of(personOf(denial.first), personOf(denial.second))
-                    .containsAll(List.of(a, b)));
+        .anyMatch(denial ->
+            List.of(personOf(denial.first), personOf(denial.second)).containsAll(List.of(a, b)));
   }
 
   private boolean shareTable(int a, int b) {

@@ -254,10 +254,9 @@ public record RosterFile(
         Stream.of(name, submission, email, login, id, sisId)
             .filter(text -> !text.isEmpty())
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new CourseException(
-                        location + "no submission and no name; write the submission's name"));
+            .orElseThrow(() ->
+                new CourseException(
+                    location + "no submission and no name; write the submission's name"));
     return Student.undated(
             submission, shownName, email, id, sisId, login, cells.apply(RosterColumn.SECTION))
         .withDetails(
@@ -286,11 +285,10 @@ public record RosterFile(
       return null;
     }
     return DateColumn.parseTime(text, zone)
-        .orElseThrow(
-            () ->
-                new CourseException(
-                    "%s is '%s'; write the date and the time of day, as in 2026-10-01 23:59"
-                        .formatted(location, text)));
+        .orElseThrow(() ->
+            new CourseException(
+                "%s is '%s'; write the date and the time of day, as in 2026-10-01 23:59"
+                    .formatted(location, text)));
   }
 
   private static RosterFile readGradescopeMetadata(Path file, Set<String> submissions)
@@ -332,9 +330,8 @@ public record RosterFile(
   private static @Nullable Instant latestDueDate(JsonObject metadata, Path file) {
     return users(metadata).stream()
         .map(user -> dueDate(user).isEmpty() ? dueDate(metadata) : dueDate(user))
-        .flatMap(
-            date ->
-                Stream.ofNullable(parseTime(date, file + ": due_date", CourseZone.MACHINE_DEFAULT)))
+        .flatMap(date ->
+            Stream.ofNullable(parseTime(date, file + ": due_date", CourseZone.MACHINE_DEFAULT)))
         .max(Comparator.naturalOrder())
         .orElse(null);
   }

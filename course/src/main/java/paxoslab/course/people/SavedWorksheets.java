@@ -42,11 +42,10 @@ public record SavedWorksheets(ResultFolder results) {
         sheet =
             sheet
                 .map(Worksheet::unscaledAndUnchecked)
-                .map(
-                    marked ->
-                        marked.assignments().contains(column)
-                            ? marked.withGradeColumn(column)
-                            : marked);
+                .map(marked ->
+                    marked.assignments().contains(column)
+                        ? marked.withGradeColumn(column)
+                        : marked);
       }
       sheet.ifPresent(sheets::add);
     }

@@ -319,10 +319,9 @@ public final class SubmissionIndex {
   public List<LabSubmission> inMoodleAssignment(Set<String> ids) {
     Set<String> worksheets = tablesWithIds(ids);
     return submissions.values().stream()
-        .filter(
-            submission ->
-                worksheets.contains(submission.worksheet)
-                    || !Collections.disjoint(ids, known.perAssignmentIds(submission.authors)))
+        .filter(submission ->
+            worksheets.contains(submission.worksheet)
+                || !Collections.disjoint(ids, known.perAssignmentIds(submission.authors)))
         .toList();
   }
 

@@ -58,11 +58,10 @@ final class SubmissionNameMatcher {
   void addWithoutSubmission(int person, PersonMention mention) {
     String email = RosterColumn.foldCase(mention.email());
     Stream.of(mention.login(), email.replaceFirst("@.*", ""), mention.sisId(), mention.id())
-        .forEach(
-            identifier -> {
-              put(IDENTIFIER, RosterColumn.foldCase(identifier), person);
-              put(NORMALIZED_IDENTIFIER, PersonMention.normalizeId(identifier), person);
-            });
+        .forEach(identifier -> {
+          put(IDENTIFIER, RosterColumn.foldCase(identifier), person);
+          put(NORMALIZED_IDENTIFIER, PersonMention.normalizeId(identifier), person);
+        });
     put(EMAIL, email.contains("@") ? email : "", person);
     for (String name : PersonName.normalizedForms(mention.name())) {
       put(WHOLE_NAME, name, person);
@@ -107,12 +106,11 @@ final class SubmissionNameMatcher {
     }
     if (submission.contains("@")) {
       Set<Integer> addressOwners = new TreeSet<>();
-      people.forEach(
-          (clue, owners) -> {
-            if (clue.rank == EMAIL && hasAddress(folded, clue.text)) {
-              addressOwners.addAll(owners);
-            }
-          });
+      people.forEach((clue, owners) -> {
+        if (clue.rank == EMAIL && hasAddress(folded, clue.text)) {
+          addressOwners.addAll(owners);
+        }
+      });
       if (!addressOwners.isEmpty()) {
         return new Match(addressOwners, EMAIL, false);
       }

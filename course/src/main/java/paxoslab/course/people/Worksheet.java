@@ -106,9 +106,8 @@ public record Worksheet(
   static Optional<Worksheet> recognize(RosterTable table) {
     // Restore the letter case of Canvas's headers, because its import requires the exact spelling.
     RosterTable exact =
-        table.withHeader(
-            name ->
-                CANVAS_COLUMNS.stream().filter(name::equalsIgnoreCase).findFirst().orElse(name));
+        table.withHeader(name ->
+            CANVAS_COLUMNS.stream().filter(name::equalsIgnoreCase).findFirst().orElse(name));
     List<String> header = exact.header();
     if (header.containsAll(List.of("ID", "Section"))
         && (header.contains("Student") || header.contains("LastName"))) {
@@ -193,10 +192,9 @@ public record Worksheet(
    * (13)} do.
    */
   public Optional<String> columnNamedAfter(String lab) {
-    return uniqueColumn(
-        column ->
-            RosterColumn.normalize(title(column).toLowerCase(Locale.ROOT).replaceAll(FILLERS, ""))
-                .equals(RosterColumn.normalize(lab)));
+    return uniqueColumn(column ->
+        RosterColumn.normalize(title(column).toLowerCase(Locale.ROOT).replaceAll(FILLERS, ""))
+            .equals(RosterColumn.normalize(lab)));
   }
 
   private Optional<String> uniqueColumn(Predicate<String> condition) {
@@ -281,9 +279,8 @@ public record Worksheet(
   public boolean hasSubmissions() {
     return rosterEntries(CourseZone.MACHINE_DEFAULT).stream()
         .map(RosterEntry::student)
-        .anyMatch(
-            student ->
-                student.submitted() != null || !student.dateNotes().unreadableTime().isEmpty());
+        .anyMatch(student ->
+            student.submitted() != null || !student.dateNotes().unreadableTime().isEmpty());
   }
 
   /** The normalized ids of its students. */

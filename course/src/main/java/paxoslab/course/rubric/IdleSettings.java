@@ -55,26 +55,24 @@ public final class IdleSettings {
     for (String field : FIELDS_FOR_LABS) {
       checkCoursesField(top, field);
     }
-    pointsByLab.forEach(
-        (lab, points) -> {
-          Fields entry = RubricReader.settingsOf(lab, top);
-          for (String field : FIELDS_FOR_LABS) {
-            if (entry.fallback().isPresent() && entry.hasOwn(field)) {
-              check(entry, field, points, "isn't in lab " + lab);
-            }
-          }
-        });
+    pointsByLab.forEach((lab, points) -> {
+      Fields entry = RubricReader.settingsOf(lab, top);
+      for (String field : FIELDS_FOR_LABS) {
+        if (entry.fallback().isPresent() && entry.hasOwn(field)) {
+          check(entry, field, points, "isn't in lab " + lab);
+        }
+      }
+    });
     List<String> warnings = new ArrayList<>();
-    settingsByReason.forEach(
-        (reason, settings) ->
-            warnings.add(
-                "%s:%d: %s %s no effect, because %s"
-                    .formatted(
-                        file,
-                        lineByReason.get(reason),
-                        String.join(", ", settings),
-                        settings.size() == 1 ? "has" : "have",
-                        reason)));
+    settingsByReason.forEach((reason, settings) ->
+        warnings.add(
+            "%s:%d: %s %s no effect, because %s"
+                .formatted(
+                    file,
+                    lineByReason.get(reason),
+                    String.join(", ", settings),
+                    settings.size() == 1 ? "has" : "have",
+                    reason)));
     return warnings;
   }
 
@@ -84,15 +82,14 @@ public final class IdleSettings {
     }
     List<TestPoints> reached = new ArrayList<>();
     List<String> labsWithOwnField = new ArrayList<>();
-    pointsByLab.forEach(
-        (lab, points) -> {
-          Fields entry = RubricReader.settingsOf(lab, top);
-          if (entry.fallback().isPresent() && entry.hasOwn(field)) {
-            labsWithOwnField.add(lab);
-          } else {
-            reached.addAll(points.tests());
-          }
-        });
+    pointsByLab.forEach((lab, points) -> {
+      Fields entry = RubricReader.settingsOf(lab, top);
+      if (entry.fallback().isPresent() && entry.hasOwn(field)) {
+        labsWithOwnField.add(lab);
+      } else {
+        reached.addAll(points.tests());
+      }
+    });
     if (reached.isEmpty()) {
       report(top, field, "the course's " + field, "each lab has its own; move it there");
     } else if (field.equals("unsafe") && !top.object(field).has("share")) {

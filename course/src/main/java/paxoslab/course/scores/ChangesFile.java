@@ -82,10 +82,9 @@ public final class ChangesFile {
     for (PointChange.Row row : merged.rows) {
       Optional<PointChange.Row> existing =
           unmatched.stream()
-              .filter(
-                  other ->
-                      other.student().equalsIgnoreCase(row.student())
-                          && other.change().reason().equals(row.change().reason()))
+              .filter(other ->
+                  other.student().equalsIgnoreCase(row.student())
+                      && other.change().reason().equals(row.change().reason()))
               .findFirst();
       if (existing.isEmpty()) {
         rows.add(row);

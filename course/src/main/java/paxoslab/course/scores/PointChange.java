@@ -168,9 +168,8 @@ public record PointChange(BigDecimal points, String reason, String by) {
       return new Readings(
           firstMatch(Stream.of(hasExactResult, isInTeam, hasSimilarResult).map(select)),
           select.apply(student -> namedPeople.contains(student.person())),
-          select.apply(
-              student ->
-                  groupSpellings.contains(SubmissionIndex.normalizedGroup(student.submission()))));
+          select.apply(student ->
+              groupSpellings.contains(SubmissionIndex.normalizedGroup(student.submission()))));
     }
 
     private static List<Student> firstMatch(Stream<List<Student>> readings) {
@@ -185,12 +184,10 @@ public record PointChange(BigDecimal points, String reason, String by) {
     List<Student> authors() {
       boolean isStudentsName =
           named.stream()
-              .anyMatch(
-                  student ->
-                      ofGroup.contains(student)
-                          && PersonName.areAlike(
-                              SubmissionIndex.inferEntry(student.submission()).name(),
-                              student.name()));
+              .anyMatch(student ->
+                  ofGroup.contains(student)
+                      && PersonName.areAlike(
+                          SubmissionIndex.inferEntry(student.submission()).name(), student.name()));
       return ofSubmission.isEmpty() && !isStudentsName ? ofGroup : ofSubmission;
     }
   }

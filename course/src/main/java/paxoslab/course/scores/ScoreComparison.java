@@ -111,10 +111,8 @@ public record ScoreComparison(
     labels.addAll(now.keySet());
     return labels.stream()
         .filter(label -> !Objects.equals(old.getOrDefault(label, 0), now.getOrDefault(label, 0)))
-        .map(
-            label ->
-                "%s %d → %d"
-                    .formatted(label, old.getOrDefault(label, 0), now.getOrDefault(label, 0)))
+        .map(label ->
+            "%s %d → %d".formatted(label, old.getOrDefault(label, 0), now.getOrDefault(label, 0)))
         .toList();
   }
 

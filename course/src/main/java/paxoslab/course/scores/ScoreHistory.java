@@ -305,10 +305,9 @@ public record ScoreHistory(ResultFolder results, List<WrittenScore> previousScor
     }
     if (!rows.isEmpty()) {
       rows.sort(
-          Comparator.comparing(
-              row ->
-                  DateColumn.parseTime(row.get(COLUMNS.indexOf("time")), CourseZone.MACHINE_DEFAULT)
-                      .orElse(Instant.MIN)));
+          Comparator.comparing(row ->
+              DateColumn.parseTime(row.get(COLUMNS.indexOf("time")), CourseZone.MACHINE_DEFAULT)
+                  .orElse(Instant.MIN)));
       CsvTable table = new CsvTable().row(COLUMNS);
       rows.forEach(table::row);
       WholeFile.writeDurably(file, table.bytesForExcel());

@@ -144,20 +144,19 @@ final class AuthorRecorder {
     people
         .submissions()
         .adoptRoster(context.lab(), roster)
-        .forEach(
-            (name, stated) -> {
-              identify(name, stated);
-              List<SubmittedVersion> newest = newestUpload(name);
-              if (newest.isEmpty()) {
-                return;
-              }
-              // A worksheet has the groups of the day of its export.
-              if (roster.isFromMoodle()) {
-                noticeIfKept(newest, stated);
-              } else {
-                replaceTeam(newest, stated).forEach(version -> version.hasCorrectedAuthors = true);
-              }
-            });
+        .forEach((name, stated) -> {
+          identify(name, stated);
+          List<SubmittedVersion> newest = newestUpload(name);
+          if (newest.isEmpty()) {
+            return;
+          }
+          // A worksheet has the groups of the day of its export.
+          if (roster.isFromMoodle()) {
+            noticeIfKept(newest, stated);
+          } else {
+            replaceTeam(newest, stated).forEach(version -> version.hasCorrectedAuthors = true);
+          }
+        });
   }
 
   /** The versions of the newest upload with this name. */
@@ -203,10 +202,9 @@ final class AuthorRecorder {
     boolean hasNewMember = !people.peopleOf(former).containsAll(people.peopleOf(stated));
     boolean listsWholeTeam =
         context.rosters().stream()
-            .anyMatch(
-                roster ->
-                    roster.givenColumns().contains(RosterColumn.SUBMISSION)
-                        && (hasNewMember || !roster.mayBePartial()));
+            .anyMatch(roster ->
+                roster.givenColumns().contains(RosterColumn.SUBMISSION)
+                    && (hasNewMember || !roster.mayBePartial()));
     List<Integer> authors = new ArrayList<>(stated);
     for (int author : former) {
 

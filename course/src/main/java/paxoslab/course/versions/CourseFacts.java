@@ -196,10 +196,9 @@ public final class CourseFacts {
   public void forgetUngraded(String lab, LabResults results) {
     lab(lab)
         .versions()
-        .removeIf(
-            version ->
-                version.lastVerdict == VersionVerdict.UNGRADED
-                    && !results.results().containsKey(version.files));
+        .removeIf(version ->
+            version.lastVerdict == VersionVerdict.UNGRADED
+                && !results.results().containsKey(version.files));
   }
 
   /** Adds another folder's facts to a folder without results. The results keep their names. */

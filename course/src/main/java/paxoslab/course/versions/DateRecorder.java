@@ -69,28 +69,27 @@ final class DateRecorder {
     Map<Integer, List<Student>> rows = rowsByPerson(roster);
     Map<Object, List<SubmittedVersion>> uploads = byUpload(facts.versions().stream());
     GroupChanges groupChanges = new GroupChanges(people, roster);
-    rows.forEach(
-        (person, ofPerson) -> {
-          if (roster.isFromMoodle()) {
-            addPersonalDates(person, ofPerson, roster);
-          } else {
-            correctPersonalDates(person, ofPerson, roster);
-          }
-          for (Student row : ofPerson) {
-            SubmittedVersion version = describedBy(row, person).orElse(null);
-            if (version != null) {
-              List<SubmittedVersion> team = uploads.getOrDefault(uploadOf(version), List.of());
-              List<Student> teamRows = new ArrayList<>(rowsOf(team, rows));
-              teamRows.removeIf(
-                  teamRow -> groupChanges.hasOtherGroupsTime(teamRow, version.files.name()));
-              correctTime(team, teamRows, roster);
-            } else if (row.submitted() != null && !roster.isFromMoodle()) {
-              throw new CourseException(
-                  "%s: %s has a time, but no submission in this lab; give the table with the download"
-                      .formatted(roster.file(), row.name()));
-            }
-          }
-        });
+    rows.forEach((person, ofPerson) -> {
+      if (roster.isFromMoodle()) {
+        addPersonalDates(person, ofPerson, roster);
+      } else {
+        correctPersonalDates(person, ofPerson, roster);
+      }
+      for (Student row : ofPerson) {
+        SubmittedVersion version = describedBy(row, person).orElse(null);
+        if (version != null) {
+          List<SubmittedVersion> team = uploads.getOrDefault(uploadOf(version), List.of());
+          List<Student> teamRows = new ArrayList<>(rowsOf(team, rows));
+          teamRows.removeIf(
+              teamRow -> groupChanges.hasOtherGroupsTime(teamRow, version.files.name()));
+          correctTime(team, teamRows, roster);
+        } else if (row.submitted() != null && !roster.isFromMoodle()) {
+          throw new CourseException(
+              "%s: %s has a time, but no submission in this lab; give the table with the download"
+                  .formatted(roster.file(), row.name()));
+        }
+      }
+    });
     applyStarRow(roster);
   }
 
@@ -104,9 +103,8 @@ final class DateRecorder {
           roster.isAboutTeam(entry)
               ? authorsOf(newestUpload(teams.find(row.submission()), zone))
               : List.of(mentions.next());
-      students.forEach(
-          student ->
-              rows.computeIfAbsent(people.personOf(student), person -> new ArrayList<>()).add(row));
+      students.forEach(student ->
+          rows.computeIfAbsent(people.personOf(student), person -> new ArrayList<>()).add(row));
     }
     return rows;
   }
@@ -117,9 +115,8 @@ final class DateRecorder {
         .ifPresent(
             due -> facts.deadlines().addIfNew(person, due.asDeadline(Source.ROSTER), people));
     freeDaysIn(rows)
-        .ifPresent(
-            days ->
-                facts.freeDays().addIfNew(person, new Statement<>(Source.ROSTER, days), people));
+        .ifPresent(days ->
+            facts.freeDays().addIfNew(person, new Statement<>(Source.ROSTER, days), people));
     noticeKeptDeadline(person, rows, roster);
   }
 
@@ -154,12 +151,11 @@ final class DateRecorder {
           .effective(person, people)
           .map(statement -> statement.value().in(zone))
           .filter(kept -> !stated.equals(Optional.of(kept)))
-          .ifPresent(
-              kept ->
-                  context.notice(
-                      RecordingNotice.Kind.DEADLINE_KEPT,
-                      people.student(person).nameWithIdentifier(),
-                      zone.format(kept)));
+          .ifPresent(kept ->
+              context.notice(
+                  RecordingNotice.Kind.DEADLINE_KEPT,
+                  people.student(person).nameWithIdentifier(),
+                  zone.format(kept)));
     }
   }
 
@@ -179,19 +175,18 @@ final class DateRecorder {
   private void addTime(List<SubmittedVersion> team, List<? extends StudentDetails> sources) {
     for (Source source : List.of(Source.PLATFORM, Source.ROSTER)) {
       earliestTime(team, sources, source)
-          .ifPresent(
-              time -> {
-                for (SubmittedVersion version : team) {
-                  if (isNews(time, source, version)) {
-                    version.times.add(new Statement<>(source, time));
-                  }
-                  Instant kept = version.time(zone).orElse(null);
-                  if (source == Source.ROSTER && kept != null && !kept.equals(time.in(zone))) {
-                    context.notice(
-                        RecordingNotice.Kind.TIME_KEPT, version.files.name(), zone.format(kept));
-                  }
-                }
-              });
+          .ifPresent(time -> {
+            for (SubmittedVersion version : team) {
+              if (isNews(time, source, version)) {
+                version.times.add(new Statement<>(source, time));
+              }
+              Instant kept = version.time(zone).orElse(null);
+              if (source == Source.ROSTER && kept != null && !kept.equals(time.in(zone))) {
+                context.notice(
+                    RecordingNotice.Kind.TIME_KEPT, version.files.name(), zone.format(kept));
+              }
+            }
+          });
     }
   }
 
@@ -291,12 +286,10 @@ final class DateRecorder {
         .filter(details -> isFromPlatform(details) == (source == Source.PLATFORM))
         .flatMap(details -> StatedDate.timeIn(details, zone).stream())
         // Canvas's numbers show that two uploads can't have the same time, so that row is outdated.
-        .filter(
-            time ->
-                team.stream()
-                    .noneMatch(
-                        version ->
-                            version.uploadNumber != null && isTimeOfOtherUpload(time, version)))
+        .filter(time ->
+            team.stream()
+                .noneMatch(
+                    version -> version.uploadNumber != null && isTimeOfOtherUpload(time, version)))
         .min(Comparator.comparing(time -> Objects.requireNonNullElse(time.in(zone), Instant.MAX)));
   }
 

@@ -79,10 +79,9 @@ public final class DeliveryRecorder {
     // If no files have the named lab, it is the wrong one, and the rosters aren't about it either.
     List<String> labs =
         facts.labs().stream()
-            .filter(
-                lab ->
-                    (namedLab == null || namedLab.equals(lab))
-                        && !delivery.submissionsWith(lab).isEmpty())
+            .filter(lab ->
+                (namedLab == null || namedLab.equals(lab))
+                    && !delivery.submissionsWith(lab).isEmpty())
             .toList();
     if (labs.size() > 1 && !facts.holdsOnlyForResults) {
       rosters.forEach(roster -> requireNoDates(roster, Student::hasLabDates));

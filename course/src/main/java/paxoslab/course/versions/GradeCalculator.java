@@ -120,22 +120,21 @@ public final class GradeCalculator {
     }
     choices
         .values()
-        .forEach(
-            choice -> {
-              for (SubmittedVersion chosen : choice.counting) {
-                SubmissionId files = chosen.files;
-                // Whether a former partner still needs a name depends on which results have
-                // arrived.
-                Predicate<String> isOwnName =
-                    name ->
-                        authors
-                            .getOrDefault(files, Set.of())
-                            .containsAll(nameHolders.getOrDefault(name, Set.of()));
-                taken.add(
-                    resultNames.computeIfAbsent(
-                        files, key -> unusedName(files, choice, taken, isOwnName)));
-              }
-            });
+        .forEach(choice -> {
+          for (SubmittedVersion chosen : choice.counting) {
+            SubmissionId files = chosen.files;
+            // Whether a former partner still needs a name depends on which results have
+            // arrived.
+            Predicate<String> isOwnName =
+                name ->
+                    authors
+                        .getOrDefault(files, Set.of())
+                        .containsAll(nameHolders.getOrDefault(name, Set.of()));
+            taken.add(
+                resultNames.computeIfAbsent(
+                    files, key -> unusedName(files, choice, taken, isOwnName)));
+          }
+        });
   }
 
   /**
@@ -183,15 +182,13 @@ public final class GradeCalculator {
     Map<String, SubmissionId> filesByResultName = new TreeMap<>();
     resultNames.forEach((files, name) -> filesByResultName.put(name, files));
     List<Grade> grades = new ArrayList<>();
-    filesByResultName.forEach(
-        (name, files) -> {
-          GradeResult result = Objects.requireNonNull(results.results().get(files)).withName(name);
-          for (Student student : roster.students(name)) {
-            grades.add(
-                Grade.of(
-                    result, student, facts.rubric(lab), changes.getOrDefault(student, List.of())));
-          }
-        });
+    filesByResultName.forEach((name, files) -> {
+      GradeResult result = Objects.requireNonNull(results.results().get(files)).withName(name);
+      for (Student student : roster.students(name)) {
+        grades.add(
+            Grade.of(result, student, facts.rubric(lab), changes.getOrDefault(student, List.of())));
+      }
+    });
     return new LabOutcome(roster, grades, filesByResultName, decisions);
   }
 
@@ -204,21 +201,19 @@ public final class GradeCalculator {
     HeldGrades held = new HeldGrades(facts, lab, choices);
     List<Student> listed = new ArrayList<>();
     List<Student> unlisted = new ArrayList<>();
-    choices.forEach(
-        (person, choice) -> {
-          List<Student> rows = classList.contains(person) ? listed : unlisted;
-          Map<String, SubmittedVersion> byResultName = new TreeMap<>();
-          choice.counting.forEach(
-              version -> byResultName.putIfAbsent(resultName(version), version));
-          byResultName.forEach(
-              (name, version) -> rows.add(withResultName(held.student(person, version), name)));
-          if (byResultName.isEmpty()) {
-            Student student = withResultName(held.student(person, /* version= */ null), "");
-            if (classList.contains(person) || student.isHeldFor(Hold.Reason.NO_RESULT)) {
-              rows.add(student);
-            }
-          }
-        });
+    choices.forEach((person, choice) -> {
+      List<Student> rows = classList.contains(person) ? listed : unlisted;
+      Map<String, SubmittedVersion> byResultName = new TreeMap<>();
+      choice.counting.forEach(version -> byResultName.putIfAbsent(resultName(version), version));
+      byResultName.forEach(
+          (name, version) -> rows.add(withResultName(held.student(person, version), name)));
+      if (byResultName.isEmpty()) {
+        Student student = withResultName(held.student(person, /* version= */ null), "");
+        if (classList.contains(person) || student.isHeldFor(Hold.Reason.NO_RESULT)) {
+          rows.add(student);
+        }
+      }
+    });
     unlisted.sort(Comparator.comparing(Student::submission).thenComparing(Student::person));
     listed.addAll(unlisted);
     return new Roster(listed);
@@ -231,21 +226,15 @@ public final class GradeCalculator {
   /** The verdict on every version of every student. */
   private List<VersionDecision> decisions() {
     List<VersionDecision> decisions = new ArrayList<>();
-    choices.forEach(
-        (person, choice) -> {
-          Student student = people.student(person);
-          String countingName =
-              choice.counting.isEmpty() ? null : resultName(choice.counting.get(0));
-          choice.verdicts.forEach(
-              (version, verdict) -> {
-                boolean hasResult =
-                    verdict == VersionVerdict.COUNTS || verdict == VersionVerdict.REPLACED;
-                String name =
-                    hasResult ? resultNames.getOrDefault(version.files, countingName) : null;
-                decisions.add(
-                    new VersionDecision(version, student, verdict, version.lastVerdict, name));
-              });
-        });
+    choices.forEach((person, choice) -> {
+      Student student = people.student(person);
+      String countingName = choice.counting.isEmpty() ? null : resultName(choice.counting.get(0));
+      choice.verdicts.forEach((version, verdict) -> {
+        boolean hasResult = verdict == VersionVerdict.COUNTS || verdict == VersionVerdict.REPLACED;
+        String name = hasResult ? resultNames.getOrDefault(version.files, countingName) : null;
+        decisions.add(new VersionDecision(version, student, verdict, version.lastVerdict, name));
+      });
+    });
     return decisions;
   }
 

@@ -43,18 +43,15 @@ final class HeldGrades {
     expectsListedAuthors =
         people.hasClassList()
             || choices.entrySet().stream()
-                .anyMatch(
-                    choice ->
-                        choice.getValue().verdicts.isEmpty()
-                            && !unidentified.contains(choice.getKey()));
+                .anyMatch(choice ->
+                    choice.getValue().verdicts.isEmpty()
+                        && !unidentified.contains(choice.getKey()));
     hasUnknownAuthors =
         choices.values().stream()
             .flatMap(choice -> choice.counting.stream())
-            .anyMatch(
-                version ->
-                    unknownAuthors(
-                            dates.withDates(people.personOf(version.author), version), version)
-                        .isPresent());
+            .anyMatch(version ->
+                unknownAuthors(dates.withDates(people.personOf(version.author), version), version)
+                    .isPresent());
   }
 
   /** A person with the dates of their version that counts, if they have one, and their holds. */

@@ -54,21 +54,18 @@ public record LabUndo(Snapshot before, Snapshot after) {
     after
         .facts
         .versionsBy(version -> version.files)
-        .forEach(
-            (files, changed) -> {
-              List<SubmittedVersion> original = earlier.get(files);
-              if (original == null) {
-                current.getOrDefault(files, List.of()).forEach(LabUndo::takeBack);
-              } else if (!InstantJson.GSON
-                  .toJson(original)
-                  .equals(InstantJson.GSON.toJson(changed))) {
-                List<Statement<StatedDate>> laterTimes =
-                    timesOf(current.getOrDefault(files, List.of()));
-                laterTimes.removeAll(timesOf(changed));
-                original.forEach(version -> version.times.addAll(laterTimes));
-                current.put(files, original);
-              }
-            });
+        .forEach((files, changed) -> {
+          List<SubmittedVersion> original = earlier.get(files);
+          if (original == null) {
+            current.getOrDefault(files, List.of()).forEach(LabUndo::takeBack);
+          } else if (!InstantJson.GSON.toJson(original).equals(InstantJson.GSON.toJson(changed))) {
+            List<Statement<StatedDate>> laterTimes =
+                timesOf(current.getOrDefault(files, List.of()));
+            laterTimes.removeAll(timesOf(changed));
+            original.forEach(version -> version.times.addAll(laterTimes));
+            current.put(files, original);
+          }
+        });
     facts.versions().clear();
     earlier
         .keySet()

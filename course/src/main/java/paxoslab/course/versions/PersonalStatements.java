@@ -36,10 +36,8 @@ record PersonalStatements<T>(List<Entry<T>> entries) {
 
   /** Replaces a person's correction; null only withdraws it. */
   void correct(int person, @Nullable T value, CoursePeople people) {
-    entries.removeIf(
-        entry ->
-            entry.statement.source() == Source.CORRECTION
-                && people.personOf(entry.student) == person);
+    entries.removeIf(entry ->
+        entry.statement.source() == Source.CORRECTION && people.personOf(entry.student) == person);
     if (value != null) {
       entries.add(new Entry<>(person, new Statement<>(Source.CORRECTION, value)));
     }

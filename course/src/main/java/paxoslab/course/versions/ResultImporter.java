@@ -259,12 +259,11 @@ public final class ResultImporter {
     version.downloads.add(SubmittedVersion.UNKNOWN_DOWNLOAD);
     version.lastVerdict = VersionVerdict.COUNTS;
     savedRow(person, resultName)
-        .ifPresent(
-            row -> {
-              version.times.addAll(savedTimes(row, files));
-              version.replyTo = row.replyTo();
-              importPersonalDates(person, row);
-            });
+        .ifPresent(row -> {
+          version.times.addAll(savedTimes(row, files));
+          version.replyTo = row.replyTo();
+          importPersonalDates(person, row);
+        });
     facts.lab(lab).versions().add(version);
     return version;
   }

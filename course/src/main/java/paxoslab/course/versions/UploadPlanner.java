@@ -106,10 +106,9 @@ public record UploadPlanner(
     List<String> inferred = labsMostlyHere.isEmpty() ? frequentLabs : labsMostlyHere;
     List<String> assigned =
         labs.keySet().stream()
-            .filter(
-                lab ->
-                    sheetCounts.containsKey(lab)
-                        && (inferred.contains(lab) || wasGivenFor(lab, inAssignment)))
+            .filter(lab ->
+                sheetCounts.containsKey(lab)
+                    && (inferred.contains(lab) || wasGivenFor(lab, inAssignment)))
             .toList();
     boolean isTotal = assigned.size() == labs.size() && !labsMostlyHere.isEmpty();
     return List.of(
@@ -123,9 +122,8 @@ public record UploadPlanner(
             .map(LabSubmission::name)
             .collect(Collectors.toSet());
     return facts.lab(lab).versions().stream()
-        .anyMatch(
-            version ->
-                version.isForThisLab && version.isActive() && names.contains(version.files.name()));
+        .anyMatch(version ->
+            version.isForThisLab && version.isActive() && names.contains(version.files.name()));
   }
 
   /** Drops the labs that were merely included with a later one, long after their own due date. */
@@ -143,11 +141,10 @@ public record UploadPlanner(
     }
     Instant median = times.get(times.size() / 2);
     return IntStream.range(0, candidates.size())
-        .filter(
-            i ->
-                rubrics.stream()
-                    .skip(i + 1L)
-                    .noneMatch(later -> isNearer(later.due(), rubrics.get(i).due(), median)))
+        .filter(i ->
+            rubrics.stream()
+                .skip(i + 1L)
+                .noneMatch(later -> isNearer(later.due(), rubrics.get(i).due(), median)))
         .mapToObj(candidates::get)
         .toList();
   }
@@ -183,15 +180,12 @@ public record UploadPlanner(
     sheet
         .columnNamed(course)
         .or(() -> sheet.columnNamedAfter("total"))
-        .or(
-            () ->
-                sheet
-                    .columnContaining(course)
-                    .filter(
-                        column -> sheet.withGradeColumn(column).maximum().compareTo(maxTotal) == 0))
-        .filter(
-            column ->
-                uploads.stream().noneMatch(upload -> upload.sheet.gradeColumnName().equals(column)))
+        .or(() ->
+            sheet
+                .columnContaining(course)
+                .filter(column -> sheet.withGradeColumn(column).maximum().compareTo(maxTotal) == 0))
+        .filter(column ->
+            uploads.stream().noneMatch(upload -> upload.sheet.gradeColumnName().equals(column)))
         .ifPresent(column -> uploads.add(new Upload(sheet.withGradeColumn(column), List.of())));
     return uploads;
   }

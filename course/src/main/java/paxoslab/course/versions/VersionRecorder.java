@@ -107,17 +107,14 @@ final class VersionRecorder {
     if (original == null) {
       // Canvas renames a group's files after the members once it grades them individually.
       ofStudent.stream()
-          .filter(
-              earlier ->
-                  earlier.uploadNumber != null
-                      && earlier.uploadNumber.equals(arrival.uploadNumber()))
+          .filter(earlier ->
+              earlier.uploadNumber != null && earlier.uploadNumber.equals(arrival.uploadNumber()))
           .filter(earlier -> earlier.upload().digest().equals(version.upload().digest()))
           .reduce((earlier, later) -> later)
-          .ifPresent(
-              renamed -> {
-                version.firstSeen = renamed.firstSeen;
-                version.times.addAll(renamed.times);
-              });
+          .ifPresent(renamed -> {
+            version.firstSeen = renamed.firstSeen;
+            version.times.addAll(renamed.times);
+          });
       facts.versions().add(version);
     } else {
       // A repair follows its upload directly, so that it doesn't overtake a resubmission.

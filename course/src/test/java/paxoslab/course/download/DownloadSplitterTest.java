@@ -441,12 +441,11 @@ class DownloadSplitterTest {
     assertThat(sources(moodle))
         .containsEntry("Ray Roe_105", List.of("PaxosPeer.java"))
         .extractingByKeys("Jane Doe_102", "Zoe Poe_106")
-        .allSatisfy(
-            why ->
-                assertThat(why)
-                    .singleElement()
-                    .asString()
-                    .endsWith("it has no Java file at all, only onlinetext.html"));
+        .allSatisfy(why ->
+            assertThat(why)
+                .singleElement()
+                .asString()
+                .endsWith("it has no Java file at all, only onlinetext.html"));
   }
 
   /** The staff have put an emailed file beside the other students' folders. */

@@ -103,14 +103,13 @@ class SubmissionsTest {
   void sourceFilesOfOneSubmissionAreNotTreatedAsSeparateSubmissions() throws IOException {
     file("PaxosPeer.java");
 
-    assertThatThrownBy(
-            () ->
-                Submissions.findIn(
-                    folder,
-                    new HandedInFolder(RESULTS),
-                    CourseZone.MACHINE_DEFAULT,
-                    List.of(),
-                    uploader -> 0))
+    assertThatThrownBy(() ->
+            Submissions.findIn(
+                folder,
+                new HandedInFolder(RESULTS),
+                CourseZone.MACHINE_DEFAULT,
+                List.of(),
+                uploader -> 0))
         .hasMessage(
             folder
                 + " has PaxosPeer.java in it, so it is one submission, not a directory of them;"
@@ -196,14 +195,9 @@ class SubmissionsTest {
         .as("a student's folder of that name")
         .containsExactly(in.resolve("submissions"));
     new ResultFolder(in).lock().close();
-    assertThatThrownBy(
-            () ->
-                Submissions.findIn(
-                    in,
-                    new HandedInFolder(out),
-                    CourseZone.MACHINE_DEFAULT,
-                    List.of(),
-                    uploader -> 0))
+    assertThatThrownBy(() ->
+            Submissions.findIn(
+                in, new HandedInFolder(out), CourseZone.MACHINE_DEFAULT, List.of(), uploader -> 0))
         .hasMessageEndingWith(
             "in holds the results of a grading, not submissions; name the submissions themselves");
   }

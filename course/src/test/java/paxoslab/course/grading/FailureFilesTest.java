@@ -83,17 +83,16 @@ class FailureFilesTest {
     Trace empty = small.told().orElseThrow();
     List<TraceEvent> events =
         IntStream.range(0, written.size())
-            .<TraceEvent>mapToObj(
-                id ->
-                    new TraceEvent.Disk(
-                        id,
-                        id,
-                        0,
-                        TraceEvent.DiskOp.WRITE,
-                        "state",
-                        new Value.Text(written.get(id)),
-                        -1,
-                        null))
+            .<TraceEvent>mapToObj(id ->
+                new TraceEvent.Disk(
+                    id,
+                    id,
+                    0,
+                    TraceEvent.DiskOp.WRITE,
+                    "state",
+                    new Value.Text(written.get(id)),
+                    -1,
+                    null))
             .toList();
     Header header = empty.header().with(List.of(new Header.Node("p0", "peer")));
     SeedRun run = new SeedRun(new Trace(header, choices, events, empty.findings()), 30, 0);
@@ -112,11 +111,10 @@ class FailureFilesTest {
     assertThat(Files.size(file)).isLessThan(2_000_000);
     String notice = TraceReader.header(file).omitted().notice().orElseThrow();
     assertThat(told.blocks().values())
-        .allSatisfy(
-            block ->
-                assertThat(block)
-                    .containsIgnoringWhitespaces(notice)
-                    .doesNotContain(folder.toString()));
+        .allSatisfy(block ->
+            assertThat(block)
+                .containsIgnoringWhitespaces(notice)
+                .doesNotContain(folder.toString()));
   }
 
   @Test

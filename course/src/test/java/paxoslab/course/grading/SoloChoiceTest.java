@@ -26,13 +26,12 @@ class SoloChoiceTest {
   private static List<String> drawn(String secret, int most) {
     SoloChoice choice = new SoloChoice(secret, most, RUNS);
     List<String> drawn = new ArrayList<>();
-    RUNS.forEach(
-        (run, peers) -> {
-          OptionalInt peer = choice.peer(run.lesson(), run.seed());
-          peer.ifPresent(p -> drawn.add(run + " p" + p));
-          assertThat(peer.orElse(0)).isLessThan(peers);
-          assertThat(peer.isPresent() && peers == 1).as("alone anyway").isFalse();
-        });
+    RUNS.forEach((run, peers) -> {
+      OptionalInt peer = choice.peer(run.lesson(), run.seed());
+      peer.ifPresent(p -> drawn.add(run + " p" + p));
+      assertThat(peer.orElse(0)).isLessThan(peers);
+      assertThat(peer.isPresent() && peers == 1).as("alone anyway").isFalse();
+    });
     return drawn;
   }
 

@@ -39,17 +39,16 @@ public record MiscountedVote(Round round, boolean toAccept, int acceptor, int de
           continue;
         }
         ReceivedVotes received = toAccept ? round.accepted : round.promised;
-        received.forEach(
-            (acceptor, arrivalId) -> {
-              if (afterEvent < arrivalId
-                  && arrivalId < beforeEvent
-                  && !validVoters.contains(acceptor)) {
-                strayVotes.merge(
-                    acceptor,
-                    new MiscountedVote(round, toAccept, acceptor, arrivalId),
-                    (first, second) -> first.deliveryId > second.deliveryId ? first : second);
-              }
-            });
+        received.forEach((acceptor, arrivalId) -> {
+          if (afterEvent < arrivalId
+              && arrivalId < beforeEvent
+              && !validVoters.contains(acceptor)) {
+            strayVotes.merge(
+                acceptor,
+                new MiscountedVote(round, toAccept, acceptor, arrivalId),
+                (first, second) -> first.deliveryId > second.deliveryId ? first : second);
+          }
+        });
       }
     }
     return validVoters.size() + strayVotes.size() < majority

@@ -65,15 +65,13 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
     return RunIndex.eventsOfType(events, Disk.class)
         .filter(
             disk -> disk.peer() == peer && disk.id() < restart.id() && disk.op() == DiskOp.WRITE)
-        .filter(
-            write ->
-                !answeredOrLost.contains(write.cause()) && !answeredOrLost.contains(write.id()))
-        .filter(
-            write ->
-                requestOf(write)
-                    .filter(handled -> !(handled.msg() instanceof SeqArgs))
-                    .filter(handled -> Messages.seq(handled.msg()) == Messages.seq(request.msg()))
-                    .isPresent())
+        .filter(write ->
+            !answeredOrLost.contains(write.cause()) && !answeredOrLost.contains(write.id()))
+        .filter(write ->
+            requestOf(write)
+                .filter(handled -> !(handled.msg() instanceof SeqArgs))
+                .filter(handled -> Messages.seq(handled.msg()) == Messages.seq(request.msg()))
+                .isPresent())
         .max(Comparator.comparingInt(Disk::id));
   }
 

@@ -131,12 +131,10 @@ final class DiskHistory {
     return changes.stream()
         .filter(disk -> disk.op() == DiskOp.DELETE && !isLost(disk))
         .filter(disk -> disk.id() > message.id())
-        .filter(
-            disk ->
-                changes.stream()
-                    .anyMatch(
-                        write ->
-                            write.id() < message.id() && Objects.equals(disk.name(), write.name())))
+        .filter(disk ->
+            changes.stream()
+                .anyMatch(write ->
+                    write.id() < message.id() && Objects.equals(disk.name(), write.name())))
         .filter(disk -> !isUndone(disk, changes))
         .findFirst();
   }

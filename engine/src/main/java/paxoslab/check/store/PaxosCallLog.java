@@ -127,9 +127,8 @@ final class PaxosCallLog {
       if (done.seq() > covered) {
         Call repeat = repeatByServer.remove(done.peer());
         Stream.concat(Stream.of(done.seq()), used.subSet(covered + 1, done.seq()).stream())
-            .filter(
-                seq ->
-                    isUndecided(seq, done.t()) || done.id() < firstChanceToLearn(done.peer(), seq))
+            .filter(seq ->
+                isUndecided(seq, done.t()) || done.id() < firstChanceToLearn(done.peer(), seq))
             .findFirst()
             .ifPresent(seq -> found.add(new PrematureDone(done, seq, repeat)));
         highestByServer.put(done.peer(), done);
@@ -170,9 +169,8 @@ final class PaxosCallLog {
       for (Result decision : chosen.values()) {
         matcher(decision.value())
             .parts()
-            .forEach(
-                part ->
-                    decisionsByPart.computeIfAbsent(part, any -> new ArrayList<>()).add(decision));
+            .forEach(part ->
+                decisionsByPart.computeIfAbsent(part, any -> new ArrayList<>()).add(decision));
       }
     }
     return idFields.stream()

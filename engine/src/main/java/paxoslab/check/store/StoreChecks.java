@@ -289,12 +289,10 @@ public final class StoreChecks extends ClientResultChecks {
         .distinct()
         .filter(value -> isCorrectValue(get, value))
         .findFirst()
-        .map(
-            value ->
-                new ExpectedResults(
-                    List.of(
-                        OperationText.contrastedWith(new Value.Text(value), get.result().value())),
-                    inLog.equals(Optional.of(value)) || isSequential))
+        .map(value ->
+            new ExpectedResults(
+                List.of(OperationText.contrastedWith(new Value.Text(value), get.result().value())),
+                inLog.equals(Optional.of(value)) || isSequential))
         .orElse(ExpectedResults.UNKNOWN);
   }
 
@@ -344,10 +342,9 @@ public final class StoreChecks extends ClientResultChecks {
         dones.stream()
             .filter(done -> done.unknownSeq() == done.call().seq())
             .findFirst()
-            .flatMap(
-                done ->
-                    WrongReadExplainer.withReason(
-                        violation, done.call(), facts.describe(done), Cause.SERVER_DONE_EARLY));
+            .flatMap(done ->
+                WrongReadExplainer.withReason(
+                    violation, done.call(), facts.describe(done), Cause.SERVER_DONE_EARLY));
     Finding withSkip =
         dones.isEmpty()
             ? violation
@@ -358,12 +355,11 @@ public final class StoreChecks extends ClientResultChecks {
         .explainAlteredReply(violation, wrongRead)
         .or(() -> doneTooHigh)
         .or(() -> findWrongReply(withSkip, wrongRead))
-        .orElseGet(
-            () ->
-                ChosenWrites.before(wrongRead, index)
-                    .filter(writes -> isCorrectValue(wrongRead, writes.expectedValue()))
-                    .map(writes -> facts.addDecisiveWrite(withSkip, wrongRead, writes))
-                    .orElse(withSkip));
+        .orElseGet(() ->
+            ChosenWrites.before(wrongRead, index)
+                .filter(writes -> isCorrectValue(wrongRead, writes.expectedValue()))
+                .map(writes -> facts.addDecisiveWrite(withSkip, wrongRead, writes))
+                .orElse(withSkip));
   }
 
   /** The bug may also be in the reply to an earlier operation, which only this get exposes. */
@@ -388,11 +384,9 @@ public final class StoreChecks extends ClientResultChecks {
         .or(() -> firstCause(completedWrites, write -> explainer.explainMixUp(violation, write)))
         .or(() -> firstCause(completedWrites, write -> explainEarlyReply(violation, write)))
         .or(() -> explainer.explainMissingWrite(violation, wrongRead, others))
-        .or(
-            () ->
-                firstCause(
-                    readsInEvidence,
-                    read -> explainer.explainMissingWrite(violation, read, others)));
+        .or(() ->
+            firstCause(
+                readsInEvidence, read -> explainer.explainMissingWrite(violation, read, others)));
   }
 
   private static Optional<Finding> firstCause(
@@ -456,9 +450,8 @@ public final class StoreChecks extends ClientResultChecks {
   Optional<ClientOperation> operationIn(Result decision, Object opId) {
     return operations().stream()
         .filter(operation -> !operation.sends().isEmpty())
-        .filter(
-            operation ->
-                log.containsOperation(decision.value(), StoreOperationIndex.idFields(operation)))
+        .filter(operation ->
+            log.containsOperation(decision.value(), StoreOperationIndex.idFields(operation)))
         .filter(operation -> !index.hasDuplicateId(operation))
         .max(Comparator.comparing(operation -> StoreOperationIndex.opId(operation).equals(opId)));
   }

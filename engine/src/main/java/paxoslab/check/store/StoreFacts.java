@@ -48,21 +48,19 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
     if (!isStall) {
       List<ClientOperation> handled =
           pending.stream()
-              .filter(
-                  operation ->
-                      operation.arrivals().stream()
-                          .anyMatch(arrival -> finding.evidence().contains(arrival.id())))
+              .filter(operation ->
+                  operation.arrivals().stream()
+                      .anyMatch(arrival -> finding.evidence().contains(arrival.id())))
               .toList();
       return facts.blameReusedId(finding, handled).orElse(finding);
     }
     long now = events.get(events.size() - 1).t();
     return index
         .pendingOperationOf(awaitedClient)
-        .or(
-            () ->
-                pending.stream()
-                    .filter(operation -> VirtualTime.isLongAgo(operation.call().t(), now))
-                    .findFirst())
+        .or(() ->
+            pending.stream()
+                .filter(operation -> VirtualTime.isLongAgo(operation.call().t(), now))
+                .findFirst())
         .map(operation -> facts.explainStall(finding, operation))
         .orElse(finding);
   }
@@ -208,15 +206,14 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
    */
   Optional<Finding> blameReusedId(Finding finding, List<ClientOperation> suspects) {
     return suspects.stream()
-        .flatMap(
-            suspect ->
-                index.withSameOpId(suspect).stream()
-                    .filter(other -> !suspect.isCompleteBy(other.call().id()))
-                    // A server may ignore the opIds of gets.
-                    .filter(other -> !StoreChecks.isRead(suspect) || !StoreChecks.isRead(other))
-                    .max(Comparator.comparingInt(other -> other.call().id()))
-                    .map(other -> describeReusedId(finding, other, suspect))
-                    .stream())
+        .flatMap(suspect ->
+            index.withSameOpId(suspect).stream()
+                .filter(other -> !suspect.isCompleteBy(other.call().id()))
+                // A server may ignore the opIds of gets.
+                .filter(other -> !StoreChecks.isRead(suspect) || !StoreChecks.isRead(other))
+                .max(Comparator.comparingInt(other -> other.call().id()))
+                .map(other -> describeReusedId(finding, other, suspect))
+                .stream())
         .findFirst();
   }
 

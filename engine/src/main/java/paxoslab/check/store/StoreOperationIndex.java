@@ -155,10 +155,9 @@ public final class StoreOperationIndex {
     } else {
       boolean mayBeChosen =
           proposals.stream()
-              .anyMatch(
-                  start ->
-                      !decisions().containsKey(start.seq())
-                          && !log.isUndecided(start.seq(), Long.MAX_VALUE));
+              .anyMatch(start ->
+                  !decisions().containsKey(start.seq())
+                      && !log.isUndecided(start.seq(), Long.MAX_VALUE));
       stage = mayBeChosen ? Stage.UNLEARNED : Stage.UNCHOSEN;
     }
     return new OperationProgress(

@@ -48,11 +48,10 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
                 store.describeWithOpId(get));
     String clientLine = get.sends().get(0).at();
     return withReason(finding, reply, text, Cause.DONE_IGNORED)
-        .map(
-            explained ->
-                explained
-                    .at(explained.at(), get.call().peer())
-                    .shownBy(explained.evidence(), clientLine));
+        .map(explained ->
+            explained
+                .at(explained.at(), get.call().peer())
+                .shownBy(explained.evidence(), clientLine));
   }
 
   /**
@@ -276,11 +275,10 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
     Reply appendReply =
         StoreChecks.completingReply(StoreChecks.isAppend(missing.write) ? missing.write : append);
     return withReason(finding, start, text, Cause.APPEND_AS_PUT, missing.decision, decision)
-        .map(
-            explained ->
-                appendReply == null
-                    ? explained
-                    : explained.shownBy(explained.evidence(), appendReply.at()));
+        .map(explained ->
+            appendReply == null
+                ? explained
+                : explained.shownBy(explained.evidence(), appendReply.at()));
   }
 
   /** If a proposal is a put, returns its first string that ends with the suffix; otherwise null. */
@@ -290,11 +288,10 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
     }
     List<String> texts = new ArrayList<>();
     // Visit each string in the proposal. The unchanged copy that this returns is not needed.
-    proposal.withTexts(
-        text -> {
-          texts.add(text);
-          return text;
-        });
+    proposal.withTexts(text -> {
+      texts.add(text);
+      return text;
+    });
     return texts.stream().filter(text -> text.endsWith(suffix)).findFirst().orElse(null);
   }
 

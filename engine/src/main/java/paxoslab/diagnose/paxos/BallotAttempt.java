@@ -227,11 +227,10 @@ final class BallotAttempt {
     String describeReplies(InstanceLog log) {
       Map<Response, List<Integer>> acceptorsByResponse = new EnumMap<>(Response.class);
       responseByAcceptor()
-          .forEach(
-              (acceptor, response) ->
-                  acceptorsByResponse
-                      .computeIfAbsent(response, key -> new ArrayList<>())
-                      .add(acceptor));
+          .forEach((acceptor, response) ->
+              acceptorsByResponse
+                  .computeIfAbsent(response, key -> new ArrayList<>())
+                  .add(acceptor));
       return acceptorsByResponse.entrySet().stream()
           .map(group -> describe(group.getKey(), log.names(group.getValue())))
           .collect(Collectors.joining(", "));

@@ -102,11 +102,10 @@ public final class DonePropagation {
   private Stream<ReceivedDone> receivedBy(int peer) {
     return TraceIndex.eventsOfType(events, Deliver.class)
         .filter(arrival -> arrival.to() == peer)
-        .flatMap(
-            arrival ->
-                run.request(arrival).stream()
-                    .flatMap(DoneMessage::of)
-                    .map(message -> new ReceivedDone(arrival, message)));
+        .flatMap(arrival ->
+            run.request(arrival).stream()
+                .flatMap(DoneMessage::of)
+                .map(message -> new ReceivedDone(arrival, message)));
   }
 
   /**
@@ -289,11 +288,10 @@ public final class DonePropagation {
   private Optional<Deliver> firstChoose(int server, int seq) {
     return TraceIndex.eventsOfType(events, Deliver.class)
         .filter(arrival -> arrival.to() == server)
-        .filter(
-            arrival ->
-                run.request(arrival)
-                    .filter(send -> send.msg() instanceof ChooseArgs choose && choose.seq() == seq)
-                    .isPresent())
+        .filter(arrival ->
+            run.request(arrival)
+                .filter(send -> send.msg() instanceof ChooseArgs choose && choose.seq() == seq)
+                .isPresent())
         .findFirst();
   }
 

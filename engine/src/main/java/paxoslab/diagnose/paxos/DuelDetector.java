@@ -100,13 +100,12 @@ public final class DuelDetector {
   private Optional<Diagnosis> diagnose(long now, IntFunction<String> names) {
     List<String> losers = new ArrayList<>();
     List<Integer> ballots = new ArrayList<>();
-    lostBallots.forEach(
-        (proposer, rejected) -> {
-          if (rejected.size() >= MIN_LOST_ROUNDS && preemptors.contains(proposer)) {
-            losers.add(names.apply(proposer));
-            ballots.addAll(rejected);
-          }
-        });
+    lostBallots.forEach((proposer, rejected) -> {
+      if (rejected.size() >= MIN_LOST_ROUNDS && preemptors.contains(proposer)) {
+        losers.add(names.apply(proposer));
+        ballots.addAll(rejected);
+      }
+    });
     if (losers.size() < 2
         || lastPreemptingPrepare == null
         || lastRejection == null

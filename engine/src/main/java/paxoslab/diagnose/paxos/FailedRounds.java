@@ -168,9 +168,8 @@ public final class FailedRounds {
         .filter(other -> other.proposer == promised.proposer && other.ballot != promised.ballot)
         .flatMap(other -> other.accept.exchanges.stream())
         .map(Exchange::send)
-        .filter(
-            send ->
-                send.id() > promised.firstRequest().id() && send.id() < next.firstRequest().id())
+        .filter(send ->
+            send.id() > promised.firstRequest().id() && send.id() < next.firstRequest().id())
         .findFirst();
   }
 

@@ -41,10 +41,9 @@ public final class FloodDetector {
         .stream()
         .max(
             Comparator.<List<Send>>comparingInt(List::size).thenComparing(sent -> -last(sent).id()))
-        .map(
-            sent ->
-                diagnoseRivalProposers(events, last(sent), names)
-                    .orElseGet(() -> diagnosis(events, sent, since > 0, names)));
+        .map(sent ->
+            diagnoseRivalProposers(events, last(sent), names)
+                .orElseGet(() -> diagnosis(events, sent, since > 0, names)));
   }
 
   private static Send last(List<Send> sent) {

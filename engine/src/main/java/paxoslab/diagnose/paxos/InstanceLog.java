@@ -166,9 +166,8 @@ public final class InstanceLog {
   List<BallotAttempt> attemptsOf(int proposer) {
     int restart = restarts.getOrDefault(proposer, TraceEvent.NONE);
     return attempts.stream()
-        .filter(
-            attempt ->
-                attempt.proposer == proposer && attempt.latestPhase().lastRequest().id() > restart)
+        .filter(attempt ->
+            attempt.proposer == proposer && attempt.latestPhase().lastRequest().id() > restart)
         .toList();
   }
 
@@ -200,10 +199,9 @@ public final class InstanceLog {
         .flatMap(phase -> phase.exchanges.stream())
         .filter(exchange -> exchange.send().to() == rejection.send().to())
         // Consider every reply, because a duplicated request may be answered twice, differently.
-        .flatMap(
-            exchange ->
-                run.eventsOfRequest(exchange.send(), TraceEvent.Reply.class)
-                    .map(reply -> new Exchange(exchange.send(), reply, /* replyArrival= */ null)))
+        .flatMap(exchange ->
+            run.eventsOfRequest(exchange.send(), TraceEvent.Reply.class)
+                .map(reply -> new Exchange(exchange.send(), reply, /* replyArrival= */ null)))
         .filter(exchange -> BallotAttempt.isVote(exchange.reply()))
         .filter(exchange -> exchange.answeredAt() < rejection.answeredAt());
   }

@@ -34,9 +34,8 @@ public final class MissingChoose {
   /** The first CHOSEN status of each peer whose requests can reach this one. */
   private Stream<Result> informedPeers(int peer) {
     return log.chosen.values().stream()
-        .filter(
-            known ->
-                log.faults.networkObstacle(known.peer(), peer, /* isRequest= */ true).isEmpty());
+        .filter(known ->
+            log.faults.networkObstacle(known.peer(), peer, /* isRequest= */ true).isEmpty());
   }
 
   private List<Send> choosesTo(int peer) {

@@ -109,11 +109,10 @@ final class RivalProposers {
   /** The event that the peer was handling when it began to wait for this one, or NONE. */
   private int previousTrigger(int trigger) {
     return run.event(trigger)
-        .flatMap(
-            event ->
-                event instanceof TraceEvent.DeliverReply || event instanceof TraceEvent.Timeout
-                    ? run.request(event)
-                    : Optional.of(event))
+        .flatMap(event ->
+            event instanceof TraceEvent.DeliverReply || event instanceof TraceEvent.Timeout
+                ? run.request(event)
+                : Optional.of(event))
         .map(TraceEvent::cause)
         .orElse(TraceEvent.NONE);
   }
@@ -121,11 +120,10 @@ final class RivalProposers {
   /** The largest subset of these proposers that are active at the same time. */
   private static List<Proposer> largestOverlap(Map<Integer, Proposer> proposersByStart) {
     return proposersByStart.values().stream()
-        .map(
-            proposer ->
-                proposersByStart.values().stream()
-                    .filter(other -> other.isActiveAt(proposer.first()))
-                    .toList())
+        .map(proposer ->
+            proposersByStart.values().stream()
+                .filter(other -> other.isActiveAt(proposer.first()))
+                .toList())
         .max(Comparator.comparingInt(List::size))
         .orElse(List.of());
   }

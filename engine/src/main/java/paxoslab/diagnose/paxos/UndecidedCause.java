@@ -119,15 +119,12 @@ public record UndecidedCause(InstanceLog log) {
     }
     long timesSent =
         rounds.stream()
-            .flatMap(
-                round ->
-                    Stream.concat(
-                        round.prepare.exchanges.stream(), round.accept.exchanges.stream()))
+            .flatMap(round ->
+                Stream.concat(round.prepare.exchanges.stream(), round.accept.exchanges.stream()))
             .map(BallotAttempt.Exchange::send)
-            .filter(
-                send ->
-                    send.to() == phase.lastRequest().to()
-                        && send.msg().equals(phase.lastRequest().msg()))
+            .filter(send ->
+                send.to() == phase.lastRequest().to()
+                    && send.msg().equals(phase.lastRequest().msg()))
             .count();
     if (timesSent >= FailedRounds.MIN_SIMILAR_ROUNDS) {
       String text = "%s has sent %s the same request %d times%s. It last sent %s";

@@ -65,10 +65,9 @@ public record DiskLeak(Header header, List<TraceEvent> events) {
     } else {
       node.first(Disk.class, write -> Objects.equals(write.name(), example.name()))
           .filter(write -> write.id() < example.id())
-          .ifPresent(
-              write ->
-                  account.show(
-                      write, node.name + " first writes " + name, "first wrote " + name, null));
+          .ifPresent(write ->
+              account.show(
+                  write, node.name + " first writes " + name, "first wrote " + name, null));
     }
     return account
         .applyTo(violation, violation.peer(), example.at())

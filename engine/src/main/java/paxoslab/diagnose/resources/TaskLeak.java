@@ -173,12 +173,11 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
     if (origin.peer() >= header.peers()) {
       String client = node.index.name(origin.peer());
       return node.completion(origin)
-          .map(
-              result ->
-                  new End(
-                      result,
-                      "%s's %s has completed".formatted(client, result.op()),
-                      "operation completed"));
+          .map(result ->
+              new End(
+                  result,
+                  "%s's %s has completed".formatted(client, result.op()),
+                  "operation completed"));
     } else if (request == null || !(start instanceof Deliver)) {
       return Optional.empty();
     } else if (task.handler()) {
@@ -197,10 +196,9 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
     String decided = Account.format("%s knows the decision of instance %d", node.name, seq);
     return node.forgetting(seq)
         .map(min -> new End(min, forgotten, "min() rose to " + min.number()))
-        .or(
-            () ->
-                node.first(Result.class, status -> status.isChosen() && status.seq() == seq)
-                    .map(status -> new End(status, decided, "decided")));
+        .or(() ->
+            node.first(Result.class, status -> status.isChosen() && status.seq() == seq)
+                .map(status -> new End(status, decided, "decided")));
   }
 
   private static Optional<End> nextDone(NodeHistory node, TraceEvent start) {
@@ -208,9 +206,7 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
             Call.class,
             call ->
                 call.op().equals("done") && call.id() > start.id() && call.cause() != start.id())
-        .map(
-            done ->
-                new End(
-                    done, node.describe(done) + " has been called since it began", "a later done"));
+        .map(done ->
+            new End(done, node.describe(done) + " has been called since it began", "a later done"));
   }
 }

@@ -130,13 +130,12 @@ public final class ValueLeak {
     RunIndex.eventsOfType(events, Result.class)
         .filter(result -> seq == TraceEvent.NONE && result.isStores() && hasText(result.value()))
         .findFirst()
-        .ifPresent(
-            read ->
-                account.show(
-                    read,
-                    "%s's %s returns the value".formatted(node.index.name(read.peer()), read.op()),
-                    "read the value",
-                    null));
+        .ifPresent(read ->
+            account.show(
+                read,
+                "%s's %s returns the value".formatted(node.index.name(read.peer()), read.op()),
+                "read the value",
+                null));
   }
 
   private void showEndOfPurpose() {
@@ -237,13 +236,12 @@ public final class ValueLeak {
         node.name, seq, quotedText());
     showArrival();
     endOfText()
-        .ifPresent(
-            put ->
-                account.show(
-                    put,
-                    "A later put replaces the value, but min() never passes its instance",
-                    "replaced the value",
-                    null));
+        .ifPresent(put ->
+            account.show(
+                put,
+                "A later put replaces the value, but min() never passes its instance",
+                "replaced the value",
+                null));
     Finding leak =
         account.applyTo(violation, violation.peer(), null).at(violation.at(), violation.peer());
     return Account.withCause(leak, diagnosis)

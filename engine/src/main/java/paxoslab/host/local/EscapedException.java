@@ -90,11 +90,8 @@ final class EscapedException {
         .flatMap(t -> CAUSES.entrySet().stream().filter(type -> type.getKey().isInstance(t)))
         .map(type -> type.getValue().id())
         .findFirst()
-        .orElseGet(
-            () ->
-                causes(thrown).anyMatch(EscapedException::isBadRange)
-                    ? Cause.BAD_INDEX.id()
-                    : null);
+        .orElseGet(() ->
+            causes(thrown).anyMatch(EscapedException::isBadRange) ? Cause.BAD_INDEX.id() : null);
   }
 
   /** {@code subList} throws another type if its range ends before it begins. */

@@ -25,10 +25,8 @@ final class MemoryCensus {
     ReferencePath.forEachObject(roots, census::count);
     Effect.Holder holder =
         ReferencePath.find(roots, object -> object == census.largest)
-            .map(
-                path ->
-                    path.holder(
-                        node.code, lineFinder, /* preferAdding= */ true, /* inPeer= */ false))
+            .map(path ->
+                path.holder(node.code, lineFinder, /* preferAdding= */ true, /* inPeer= */ false))
             .orElse(null);
     return new Effect.MemorySize(census.size, census.largestLength, holder);
   }

@@ -115,15 +115,14 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
   /** The student's frames on the current thread, innermost first. */
   List<StackTraceElement> stack(int most) {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .takeWhile(f -> !isAnotherTasks(f.getClassName()))
-                    .filter(f -> f.getClassName().startsWith(own))
-                    .filter(f -> f.getLineNumber() != RecordMethods.GENERATED_LINE)
-                    .limit(most)
-                    .map(StackWalker.StackFrame::toStackTraceElement)
-                    .toList());
+        .walk(frames ->
+            frames
+                .takeWhile(f -> !isAnotherTasks(f.getClassName()))
+                .filter(f -> f.getClassName().startsWith(own))
+                .filter(f -> f.getLineNumber() != RecordMethods.GENERATED_LINE)
+                .limit(most)
+                .map(StackWalker.StackFrame::toStackTraceElement)
+                .toList());
   }
 
   /** True if the code that calls the guard on the current thread is the student's. */
@@ -134,12 +133,11 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
   /** The code that calls the guard on the current thread; empty unless it is the student's. */
   Optional<StackTraceElement> callerOfGuard() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .dropWhile(f -> !f.getClassName().equals(Guard.class.getName()))
-                    .skip(1)
-                    .findFirst())
+        .walk(frames ->
+            frames
+                .dropWhile(f -> !f.getClassName().equals(Guard.class.getName()))
+                .skip(1)
+                .findFirst())
         .map(StackWalker.StackFrame::toStackTraceElement)
         .filter(this::isStudents);
   }
@@ -147,14 +145,11 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
   /** True if a static initializer of the student's runs on the current thread. */
   boolean isInitializing() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .takeWhile(f -> !isAnotherTasks(f.getClassName()))
-                    .anyMatch(
-                        f ->
-                            f.getMethodName().equals("<clinit>")
-                                && f.getClassName().startsWith(own)));
+        .walk(frames ->
+            frames
+                .takeWhile(f -> !isAnotherTasks(f.getClassName()))
+                .anyMatch(
+                    f -> f.getMethodName().equals("<clinit>") && f.getClassName().startsWith(own)));
   }
 
   /** "PaxosPeer.java:41". */

@@ -76,14 +76,13 @@ final class TaskQueue {
     return alive.stream()
         .filter(task -> task.waitsFor != null)
         .sorted(Comparator.comparingLong(task -> task.waitNumber))
-        .map(
-            task ->
-                new WaitingTask(
-                    task.isHandler(),
-                    task.waitsFor == TaskTracer.Wait.FUTURE,
-                    task.history.line,
-                    task.history.since,
-                    task.history.life()))
+        .map(task ->
+            new WaitingTask(
+                task.isHandler(),
+                task.waitsFor == TaskTracer.Wait.FUTURE,
+                task.history.line,
+                task.history.since,
+                task.history.life()))
         .toList();
   }
 

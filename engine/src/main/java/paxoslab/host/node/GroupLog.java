@@ -103,11 +103,10 @@ final class GroupLog implements Paxos, StateMachine<List<Object>, Boolean, List<
 
   private void submit(List<Object> command) {
     if (pendingCommands.add(command)) {
-      env.spawn(
-          () -> {
-            log.submit(command);
-            pendingCommands.remove(command);
-          });
+      env.spawn(() -> {
+        log.submit(command);
+        pendingCommands.remove(command);
+      });
     }
   }
 

@@ -76,12 +76,11 @@ final class LogClient {
       String server = route(peer);
       RpcFuture<R> reply = env.call(server, request);
       ((TaskFuture<?>) reply)
-          .onDone(
-              () -> {
-                if (!reply.isCompletedExceptionally()) {
-                  lastReplier = server;
-                }
-              });
+          .onDone(() -> {
+            if (!reply.isCompletedExceptionally()) {
+              lastReplier = server;
+            }
+          });
       return reply;
     }
 

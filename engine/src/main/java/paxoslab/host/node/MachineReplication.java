@@ -60,12 +60,11 @@ final class MachineReplication implements LabGroup.Replication {
       idleSince = env.now();
     } else if (env.now().minus(idleSince).compareTo(MAX_IDLE_TIME) >= 0) {
       reading = true;
-      env.spawn(
-          () -> {
-            var unused = entries.submit("");
-            reading = false;
-            idleSince = env.now();
-          });
+      env.spawn(() -> {
+        var unused = entries.submit("");
+        reading = false;
+        idleSince = env.now();
+      });
     }
   }
 

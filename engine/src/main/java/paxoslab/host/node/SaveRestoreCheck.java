@@ -252,13 +252,12 @@ public final class SaveRestoreCheck {
 
     private static String describeCommands(List<AppliedCommand> steps) {
       return steps.stream()
-          .map(
-              step ->
-                  switch (step.arrival()) {
-                    case FIRST -> ValueDifference.format(step.command());
-                    case RETRY -> "that command again";
-                    case STALE -> "a stale duplicate of " + ValueDifference.format(step.command());
-                  })
+          .map(step ->
+              switch (step.arrival()) {
+                case FIRST -> ValueDifference.format(step.command());
+                case RETRY -> "that command again";
+                case STALE -> "a stale duplicate of " + ValueDifference.format(step.command());
+              })
           .collect(Collectors.joining(" and "));
     }
 

@@ -214,13 +214,11 @@ final class AimedCycles {
     double crashProbability = random.onceIn(2) ? 0.5 : 0.1;
     long downtime = random.onceIn(2) ? 1 : 300 * MILLI;
     slowSyncs(maxSyncTime);
-    network.addRule(
-        (m, choices) -> {
-          boolean crash =
-              choices.happens(
-                  "crash-unsynced", m, repliesUnsynced(m, group) ? crashProbability : 0);
-          return crash ? new Verdict.Crash(downtime) : Verdict.PASS;
-        });
+    network.addRule((m, choices) -> {
+      boolean crash =
+          choices.happens("crash-unsynced", m, repliesUnsynced(m, group) ? crashProbability : 0);
+      return crash ? new Verdict.Crash(downtime) : Verdict.PASS;
+    });
     network.addRule(Rule.duplicate(/* probability= */ 0.5, /* withinMicros= */ maxSyncTime / 4));
     workload.compete(random.fork());
     network.runUntil(workload::isIdle, random.between(20 * MILLI, SECOND));
@@ -254,11 +252,10 @@ final class AimedCycles {
     } else if (!random.onceIn(4)) {
       faults.isolate(leader, group, random.fork());
     }
-    network.addRule(
-        (m, choices) -> {
-          boolean lost = m.reply() == losesReplies && Messages.name(m.request()).equals(type);
-          return choices.happensIf("drop-type", m, lost) ? Verdict.DROP : Verdict.PASS;
-        });
+    network.addRule((m, choices) -> {
+      boolean lost = m.reply() == losesReplies && Messages.name(m.request()).equals(type);
+      return choices.happensIf("drop-type", m, lost) ? Verdict.DROP : Verdict.PASS;
+    });
     if (random.onceIn(2)) {
       workload.compete(random.fork());
     }

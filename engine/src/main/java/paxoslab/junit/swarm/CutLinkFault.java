@@ -48,11 +48,10 @@ final class CutLinkFault {
     network.runUntil(workload::isIdle, OPERATION_TIME);
 
     long duplicatesDue = world.now() + DUPLICATE_DELAY;
-    network.addRule(
-        (m, choices) ->
-            choices.happensIf("duplicate-late", m, !m.reply())
-                ? new Verdict.Duplicate(DUPLICATE_DELAY)
-                : Verdict.PASS);
+    network.addRule((m, choices) ->
+        choices.happensIf("duplicate-late", m, !m.reply())
+            ? new Verdict.Duplicate(DUPLICATE_DELAY)
+            : Verdict.PASS);
     // These reads are duplicated, and also let the readers find the leader.
     readers.forEach(reader -> workload.read(reader, random.fork()));
     network.runUntil(workload::isIdle, OPERATION_TIME);

@@ -31,14 +31,13 @@ record HeldSlotCycle(SwarmNetwork network, SwarmFaults faults, SwarmWorkload wor
       List<Integer> participants = random.sample(clients, 3);
       int reader = participants.get(2);
       // The writers reach only this server, and the reader reaches only the others.
-      network.addRule(
-          (m, choices) -> {
-            boolean isClientRequest = clients.contains(m.from()) && group.contains(m.to());
-            boolean isAllowedRoute = m.from() == reader ? m.to() != server : m.to() == server;
-            return choices.happensIf("drop-route", m, isClientRequest && !isAllowedRoute)
-                ? Verdict.DROP
-                : Verdict.PASS;
-          });
+      network.addRule((m, choices) -> {
+        boolean isClientRequest = clients.contains(m.from()) && group.contains(m.to());
+        boolean isAllowedRoute = m.from() == reader ? m.to() != server : m.to() == server;
+        return choices.happensIf("drop-route", m, isClientRequest && !isAllowedRoute)
+            ? Verdict.DROP
+            : Verdict.PASS;
+      });
       participants.forEach(client -> workload.read(client, random.fork()));
       network.runUntil(
           () -> participants.subList(0, 2).stream().allMatch(workload::isIdle), FIND_SERVER_TIME);
@@ -58,21 +57,20 @@ record HeldSlotCycle(SwarmNetwork network, SwarmFaults faults, SwarmWorkload wor
   private void holdFirstWrite(int server, int firstWriter, int secondWriter, SwarmRandom random) {
     long proposedBy = network.world().now() + PROPOSE_TIME;
     Set<Object> blockedSlots = new HashSet<>();
-    network.addRule(
-        (m, choices) -> {
-          if (m.reply() || m.from() != server) {
-            return Verdict.PASS;
-          }
-          // Only Paxos's requests name their instance. In other labs a retry equals the first
-          // request.
-          Object slot = m.seq() >= 0 ? m.seq() : m.request();
-          if (network.world().now() < proposedBy) {
-            blockedSlots.add(slot);
-          }
-          return choices.happensIf("drop-slot", m, blockedSlots.contains(slot))
-              ? Verdict.DROP
-              : Verdict.PASS;
-        });
+    network.addRule((m, choices) -> {
+      if (m.reply() || m.from() != server) {
+        return Verdict.PASS;
+      }
+      // Only Paxos's requests name their instance. In other labs a retry equals the first
+      // request.
+      Object slot = m.seq() >= 0 ? m.seq() : m.request();
+      if (network.world().now() < proposedBy) {
+        blockedSlots.add(slot);
+      }
+      return choices.happensIf("drop-slot", m, blockedSlots.contains(slot))
+          ? Verdict.DROP
+          : Verdict.PASS;
+    });
     workload.write(firstWriter, random.fork());
     network.run(PROPOSE_TIME);
     workload.write(secondWriter, random.fork());

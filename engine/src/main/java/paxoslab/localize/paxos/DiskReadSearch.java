@@ -101,14 +101,13 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
     Optional<Result> min =
         evidenceBeforeRestart(Result.class).filter(result -> result.op().equals("min")).findFirst();
     return min.flatMap(this::findUnwrittenDoneNumber)
-        .or(
-            () ->
-                evidenceBeforeRestart(Disk.class)
-                    .filter(write -> write.op() == TraceEvent.DiskOp.WRITE)
-                    .flatMap(write -> Stream.ofNullable(write.name()))
-                    .findFirst()
-                    .filter(name -> disk.containsKey(name) && holdsLostData(disk.get(name), min))
-                    .map(name -> reads.containsKey(name) ? blameRead(name) : describeUnread(name)));
+        .or(() ->
+            evidenceBeforeRestart(Disk.class)
+                .filter(write -> write.op() == TraceEvent.DiskOp.WRITE)
+                .flatMap(write -> Stream.ofNullable(write.name()))
+                .findFirst()
+                .filter(name -> disk.containsKey(name) && holdsLostData(disk.get(name), min))
+                .map(name -> reads.containsKey(name) ? blameRead(name) : describeUnread(name)));
   }
 
   private int restartTurn() {

@@ -83,17 +83,15 @@ final class LostResultSearch {
   private boolean endsWithResult(List<IsolatedPeer.Turn> turns, Result result) {
     if (result.fate() != null) {
       return peer.statusAfter(turns, result.seq())
-          .filter(
-              status ->
-                  status.fate() == result.fate() && Objects.equals(status.value(), result.value()))
+          .filter(status ->
+              status.fate() == result.fate() && Objects.equals(status.value(), result.value()))
           .isPresent();
     }
     return peer.lastTurnEffects(turns).stream()
-        .anyMatch(
-            effect ->
-                effect instanceof Effect.NumberIs number
-                    && number.op().equals(result.op())
-                    && number.number() == result.number());
+        .anyMatch(effect ->
+            effect instanceof Effect.NumberIs number
+                && number.op().equals(result.op())
+                && number.number() == result.number());
   }
 
   private boolean changesMin(int turn) {
@@ -141,11 +139,10 @@ final class LostResultSearch {
     return result.op().equals("status")
         && index
             .eventsBefore(result.id(), Result.class)
-            .anyMatch(
-                min ->
-                    min.op().equals("min")
-                        && min.peer() == result.peer()
-                        && min.number() > result.seq());
+            .anyMatch(min ->
+                min.op().equals("min")
+                    && min.peer() == result.peer()
+                    && min.number() > result.seq());
   }
 
   /** The earlier result of the same method that this one contradicts. */

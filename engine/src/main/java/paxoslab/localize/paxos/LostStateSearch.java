@@ -354,10 +354,9 @@ public final class LostStateSearch {
         .flatMap(index::request)
         .map(TraceEvent.Send::msg)
         .filter(vote -> Messages.seq(vote) == lower.seq() && Messages.ballot(vote) > lower.n())
-        .map(
-            vote ->
-                "%s's promise fell from %d to %d"
-                    .formatted(index.name(reply.from()), Messages.ballot(vote), lower.n()));
+        .map(vote ->
+            "%s's promise fell from %d to %d"
+                .formatted(index.name(reply.from()), Messages.ballot(vote), lower.n()));
   }
 
   private static String eventReference(int event) {

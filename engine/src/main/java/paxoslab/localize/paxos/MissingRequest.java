@@ -62,15 +62,13 @@ public final class MissingRequest {
    */
   private Optional<String> lineAfterPause(int lastSendingTurn) {
     return IntStream.range(lastSendingTurn + 1, peer.turnCount())
-        .filter(
-            turn ->
-                index
-                    .event(peer.inputOf(turn).event())
-                    .filter(TraceEvent.Timer.class::isInstance)
-                    .flatMap(timer -> index.event(timer.cause()))
-                    .filter(
-                        timeout -> timeout instanceof TraceEvent.Timeout && hasMissingType(timeout))
-                    .isPresent())
+        .filter(turn ->
+            index
+                .event(peer.inputOf(turn).event())
+                .filter(TraceEvent.Timer.class::isInstance)
+                .flatMap(timer -> index.event(timer.cause()))
+                .filter(timeout -> timeout instanceof TraceEvent.Timeout && hasMissingType(timeout))
+                .isPresent())
         .filter(turn -> isIdle(peer.lastTurnEffects(peer.turnsUpTo(turn))))
         .mapToObj(turn -> Optional.ofNullable(peer.lineAfterWait(turn)))
         .flatMap(Optional::stream)
@@ -105,11 +103,10 @@ public final class MissingRequest {
   private boolean mayResume(int turn) {
     return index
         .event(peer.inputOf(turn).event())
-        .filter(
-            event ->
-                event instanceof TraceEvent.Timer
-                    || event instanceof TraceEvent.DeliverReply
-                    || event instanceof TraceEvent.Timeout)
+        .filter(event ->
+            event instanceof TraceEvent.Timer
+                || event instanceof TraceEvent.DeliverReply
+                || event instanceof TraceEvent.Timeout)
         .isPresent();
   }
 
@@ -118,13 +115,12 @@ public final class MissingRequest {
     boolean originallySetsTimer = setsTimer(peer.lastTurnEffects(peer.turnsUpTo(turn)));
     return peer.inversions()
         .invertEachCondition(turn, turn)
-        .filter(
-            trial ->
-                PeerReplay.sendsAnyOf(missingTypes, trial.effects())
-                    || (!originallySetsTimer
-                        && setsTimer(trial.effects())
-                        && PeerReplay.sendsAnyOf(
-                            missingTypes, peer.inversions().fireTimersAfter(trial))))
+        .filter(trial ->
+            PeerReplay.sendsAnyOf(missingTypes, trial.effects())
+                || (!originallySetsTimer
+                    && setsTimer(trial.effects())
+                    && PeerReplay.sendsAnyOf(
+                        missingTypes, peer.inversions().fireTimersAfter(trial))))
         .reduce((earlier, later) -> later)
         .map(trial -> trial.location().at());
   }

@@ -24,11 +24,10 @@ public record ServerReplay(PeerReplay server) {
       String key, List<IsolatedPeer.Turn> turns, Map<Integer, Result> decisions) {
     // The replay creates the environment through a callback, so a list carries it out.
     List<AgreeingPeers> environment = new ArrayList<>();
-    server.replayIn(
-        effects -> {
-          environment.add(new AgreeingPeers(server.node(), effects, turns, key, decisions));
-          return environment.get(0);
-        });
+    server.replayIn(effects -> {
+      environment.add(new AgreeingPeers(server.node(), effects, turns, key, decisions));
+      return environment.get(0);
+    });
     return environment.get(0).answer();
   }
 

@@ -77,13 +77,12 @@ public final class StaleMessage {
     Optional<Send> latest =
         votes.stream().flatMap(vote -> index.request(vote).stream()).max(LATEST_BALLOT);
     return votes.stream()
-        .filter(
-            vote ->
-                index
-                    .request(vote)
-                    .map(Send::msg)
-                    .filter(request -> !isSame(request, latest))
-                    .isPresent())
+        .filter(vote ->
+            index
+                .request(vote)
+                .map(Send::msg)
+                .filter(request -> !isSame(request, latest))
+                .isPresent())
         .map(vote -> peer.turnStartedBy(vote.id()))
         .sorted(Comparator.reverseOrder())
         .toList();
@@ -119,11 +118,9 @@ public final class StaleMessage {
     return turn < 0 || staysLow.test(0)
         ? Optional.empty()
         : Optional.ofNullable(peer.lineThatChanges(turn, staysLow))
-            .map(
-                line ->
-                    run.withRelatedLine(
-                            line, "handled the lower done number, and min() then stays low")
-                        .lineRanAt(finding.at()));
+            .map(line ->
+                run.withRelatedLine(line, "handled the lower done number, and min() then stays low")
+                    .lineRanAt(finding.at()));
   }
 
   /** Blames the line that last raised min, or else the one that received the last done number. */
@@ -143,10 +140,9 @@ public final class StaleMessage {
         lines -> lastOf(minAfterEachTurn(peer.replay(peer.turnsUpTo(riseTurn, lines)))) >= min;
     String line = riseTurn < 0 ? peer.firstLine(turn) : peer.lineThatChanges(turn, hasRisen);
     return Optional.ofNullable(line)
-        .map(
-            place ->
-                run.withRelatedLine(
-                    place, riseTurn < 0 ? "received the last done number" : "last raised min()"))
+        .map(place ->
+            run.withRelatedLine(
+                place, riseTurn < 0 ? "received the last done number" : "last raised min()"))
         .map(found -> turn == arrivalTurn ? found.lineRanAt(finding.at()) : found);
   }
 

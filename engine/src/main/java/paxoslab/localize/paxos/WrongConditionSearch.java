@@ -107,11 +107,10 @@ public final class WrongConditionSearch {
 
   private boolean knowsTheDecision(List<Effect> effects) {
     return effects.stream()
-        .anyMatch(
-            effect ->
-                effect instanceof Effect.StatusIs status
-                    && status.seq() == seq()
-                    && status.value() != null);
+        .anyMatch(effect ->
+            effect instanceof Effect.StatusIs status
+                && status.seq() == seq()
+                && status.value() != null);
   }
 
   // ---- an unjustified request ----
@@ -152,11 +151,10 @@ public final class WrongConditionSearch {
     return responseTurns(Comparator.comparing(this::deliversVote))
         .filter(this::isCountedAsVote)
         .limit(MAX_TURNS)
-        .flatMap(
-            turn ->
-                searchResponseHandler(turn, isCorrect)
-                    .map(line -> describeMiscount(turn, line))
-                    .stream())
+        .flatMap(turn ->
+            searchResponseHandler(turn, isCorrect)
+                .map(line -> describeMiscount(turn, line))
+                .stream())
         .findFirst();
   }
 
@@ -214,22 +212,18 @@ public final class WrongConditionSearch {
   private static Stream<AcceptArgs> acceptsWithSameBallot(
       AcceptArgs original, List<Effect> effects) {
     return effects.stream()
-        .flatMap(
-            effect ->
-                effect instanceof Effect.SendRequest sent
-                        && sent.request() instanceof AcceptArgs accept
-                    ? Stream.of(accept)
-                    : Stream.empty())
+        .flatMap(effect ->
+            effect instanceof Effect.SendRequest sent && sent.request() instanceof AcceptArgs accept
+                ? Stream.of(accept)
+                : Stream.empty())
         .filter(accept -> accept.seq() == original.seq() && accept.n() == original.n());
   }
 
   /** The turns in which the application starts the instance. */
   private List<Integer> startTurns(int lastTurn) {
     return IntStream.rangeClosed(0, lastTurn)
-        .filter(
-            turn ->
-                peer.inputOf(turn).stimulus() instanceof Stimulus.Start start
-                    && start.seq() == seq())
+        .filter(turn ->
+            peer.inputOf(turn).stimulus() instanceof Stimulus.Start start && start.seq() == seq())
         .boxed()
         .toList();
   }
@@ -278,9 +272,8 @@ public final class WrongConditionSearch {
   /** The request whose reply or timeout began a turn. */
   private Optional<Request<?>> requestAnsweredIn(int turn) {
     return triggerOf(turn)
-        .filter(
-            event ->
-                event instanceof TraceEvent.DeliverReply || event instanceof TraceEvent.Timeout)
+        .filter(event ->
+            event instanceof TraceEvent.DeliverReply || event instanceof TraceEvent.Timeout)
         .flatMap(index::request)
         .map(Send::msg);
   }
@@ -373,10 +366,9 @@ public final class WrongConditionSearch {
 
   private static List<Effect> withoutException(List<Effect> effects) {
     return effects.stream()
-        .filter(
-            effect ->
-                !(effect instanceof Effect.Fault fault
-                    && fault.rule().equals(HostRules.EXCEPTION_ESCAPED.id())))
+        .filter(effect ->
+            !(effect instanceof Effect.Fault fault
+                && fault.rule().equals(HostRules.EXCEPTION_ESCAPED.id())))
         .toList();
   }
 

@@ -91,10 +91,8 @@ public final class WrongDecisionSearch {
         .map(choose -> new Stimulus.Deliver(PeerReplay.PROBE_DELIVERY_ID, choose))
         .ifPresent(delivery -> withCrashes.add(new Turn(status.t(), delivery)));
     List<Turn> withoutCrashes = new ArrayList<>(withCrashes);
-    withoutCrashes.removeIf(
-        input ->
-            input.stimulus() instanceof Stimulus.Crash
-                || input.stimulus() instanceof Stimulus.Restart);
+    withoutCrashes.removeIf(input ->
+        input.stimulus() instanceof Stimulus.Crash || input.stimulus() instanceof Stimulus.Restart);
     if (restartTurn < 0
         || !endsWrong(withCrashes)
         || endsWrong(withoutCrashes)

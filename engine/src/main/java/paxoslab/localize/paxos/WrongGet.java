@@ -23,10 +23,9 @@ record WrongGet(ClientOperation operation, StoreOperationIndex store, Reply repl
         .filter(operation -> operation.isComplete() && operation.result().id() == finding.at())
         .filter(StoreChecks::isRead)
         .findFirst()
-        .flatMap(
-            get ->
-                Optional.ofNullable(StoreChecks.completingReply(get))
-                    .map(answer -> new WrongGet(get, store, answer)));
+        .flatMap(get ->
+            Optional.ofNullable(StoreChecks.completingReply(get))
+                .map(answer -> new WrongGet(get, store, answer)));
   }
 
   String key() {

@@ -67,10 +67,9 @@ public final class WrongStoreResult {
         .inversions()
         .lastFixingCondition(turn, turn, keepsRetrying)
         .map(run::withProvedLine)
-        .or(
-            () ->
-                Optional.ofNullable(client.lineThatChanges(turn, returnsWithin))
-                    .map(line -> run.withRelatedLine(line, "returned without a DONE")));
+        .or(() ->
+            Optional.ofNullable(client.lineThatChanges(turn, returnsWithin))
+                .map(line -> run.withRelatedLine(line, "returned without a DONE")));
   }
 
   private static boolean completesOrFails(Effect effect) {

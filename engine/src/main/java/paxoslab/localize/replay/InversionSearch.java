@@ -102,12 +102,10 @@ public final class InversionSearch {
       int turn, int skipped, Predicate<List<IsolatedPeer.Turn>> isCorrect) {
     return fixingChanges(Stimulus.Deny::new, turn, 0, isCorrect)
         .findFirst()
-        .or(
-            () ->
-                fixingChanges(Stimulus.Invert::new, turn, skipped, isCorrect)
-                    .reduce(
-                        (deepest, later) ->
-                            later.stack().size() > deepest.stack().size() ? later : deepest))
+        .or(() ->
+            fixingChanges(Stimulus.Invert::new, turn, skipped, isCorrect)
+                .reduce((deepest, later) ->
+                    later.stack().size() > deepest.stack().size() ? later : deepest))
         .map(Effect.Located::at);
   }
 

@@ -119,11 +119,10 @@ public final class PeerReplay {
     return effects.stream()
         .skip(probeTurn)
         .flatMap(List::stream)
-        .anyMatch(
-            effect ->
-                effect instanceof Effect.SendReply reply
-                    && reply.delivery() == PROBE_DELIVERY_ID
-                    && probe.replyMatcher().test(reply.reply()));
+        .anyMatch(effect ->
+            effect instanceof Effect.SendReply reply
+                && reply.delivery() == PROBE_DELIVERY_ID
+                && probe.replyMatcher().test(reply.reply()));
   }
 
   private static Optional<IsolatedPeer.Turn> endOfLastSync(
@@ -131,10 +130,9 @@ public final class PeerReplay {
     return past.get(past.size() - 1).stream()
         .filter(Effect.DiskSync.class::isInstance)
         .findFirst()
-        .map(
-            sync ->
-                new IsolatedPeer.Turn(
-                    nowMicros, new Stimulus.TimerFired(((Effect.DiskSync) sync).timer())));
+        .map(sync ->
+            new IsolatedPeer.Turn(
+                nowMicros, new Stimulus.TimerFired(((Effect.DiskSync) sync).timer())));
   }
 
   /**
@@ -320,9 +318,7 @@ public final class PeerReplay {
   /** True if the peer sends a request of one of these types. */
   public static boolean sendsAnyOf(List<Class<?>> types, List<Effect> effects) {
     return effects.stream()
-        .anyMatch(
-            effect ->
-                effect instanceof Effect.SendRequest sent
-                    && types.contains(sent.request().getClass()));
+        .anyMatch(effect ->
+            effect instanceof Effect.SendRequest sent && types.contains(sent.request().getClass()));
   }
 }

@@ -47,10 +47,8 @@ public record LabProperties(
       return null;
     }
     return Hints.fromName(name)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "-Dlab.hints=" + name + " is not one of " + Hints.NAMES));
+        .orElseThrow(() ->
+            new IllegalArgumentException("-Dlab.hints=" + name + " is not one of " + Hints.NAMES));
   }
 
   private static Optional<Long> number(String property, long most) {

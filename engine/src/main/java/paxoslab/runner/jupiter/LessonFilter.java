@@ -53,10 +53,8 @@ public final class LessonFilter implements PostDiscoveryFilter {
     return test.getAncestors().stream()
         .flatMap(ancestor -> ancestor.getChildren().stream())
         .flatMap(other -> other.getSource().stream())
-        .anyMatch(
-            other ->
-                other instanceof ClassSource type
-                    && type.getClassName().equals(COURSE_LESSONS_CLASS));
+        .anyMatch(other ->
+            other instanceof ClassSource type && type.getClassName().equals(COURSE_LESSONS_CLASS));
   }
 
   private boolean isRunByCourse(Method method) {

@@ -25,11 +25,10 @@ record ClassRewriter(StudentClasses student, boolean stops) {
   /** Rewrites a class; its tree can't be used afterwards. */
   byte[] rewrite(ClassNode node) {
     node.superName = Redirects.made(node.superName);
-    node.methods.replaceAll(
-        method ->
-            method.instructions.size() == 0
-                ? method
-                : MethodRewriter.rewritten(node, method, student, stops));
+    node.methods.replaceAll(method ->
+        method.instructions.size() == 0
+            ? method
+            : MethodRewriter.rewritten(node, method, student, stops));
     if (hashesByIdentity(node)) {
       addHashCode(node);
     }

@@ -197,11 +197,9 @@ final class ClassScan {
   private boolean isOwnMember(String owner, String name, String descriptor) {
     return student.supertypes(owner).stream()
         .flatMap(type -> student.find(type).stream())
-        .anyMatch(
-            node ->
-                node.methods.stream()
-                        .anyMatch(m -> m.name.equals(name) && m.desc.equals(descriptor))
-                    || node.fields.stream().anyMatch(f -> f.name.equals(name)));
+        .anyMatch(node ->
+            node.methods.stream().anyMatch(m -> m.name.equals(name) && m.desc.equals(descriptor))
+                || node.fields.stream().anyMatch(f -> f.name.equals(name)));
   }
 
   private void refuse(String what, String advice) {

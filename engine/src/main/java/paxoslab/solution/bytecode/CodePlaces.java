@@ -63,9 +63,8 @@ public record CodePlaces(Map<String, byte[]> classes) {
     ClassNode node = Lines.tree(bytes, ClassReader.SKIP_FRAMES);
     return node.methods.stream()
         .filter(method -> method.name.equals(name))
-        .filter(
-            method ->
-                (method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_BRIDGE)) == Opcodes.ACC_PUBLIC)
+        .filter(method ->
+            (method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_BRIDGE)) == Opcodes.ACC_PUBLIC)
         .findFirst()
         .map(method -> Lines.at(Lines.fileOf(node), Lines.first(method)))
         .map(line -> Lines.simpleName(node.name) + "." + name + ", " + line);

@@ -137,9 +137,8 @@ public final class CompiledClasses {
       Map<String, byte[]> steppable =
           rewriteAll(student, new ClassRewriter(student, /* stops= */ true));
       AtomicInteger nextMutationPoint = new AtomicInteger();
-      steppable.replaceAll(
-          (type, bytes) ->
-              MutationPoints.instrument(BranchInstrumenter.instrument(bytes), nextMutationPoint));
+      steppable.replaceAll((type, bytes) ->
+          MutationPoints.instrument(BranchInstrumenter.instrument(bytes), nextMutationPoint));
       return steppable;
     };
   }

@@ -49,9 +49,8 @@ final class JdkSideEffects {
   static boolean takesMutatingMethodReference(MethodInsnNode call) {
     return Lines.previous(call) instanceof InvokeDynamicInsnNode reference
         && Stream.of(reference.bsmArgs)
-            .anyMatch(
-                argument ->
-                    argument instanceof Handle target
-                        && mayChange(target.getOwner(), target.getName()));
+            .anyMatch(argument ->
+                argument instanceof Handle target
+                    && mayChange(target.getOwner(), target.getName()));
   }
 }

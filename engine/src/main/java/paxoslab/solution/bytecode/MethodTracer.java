@@ -268,9 +268,8 @@ final class MethodTracer {
     return isPrimitiveOrString
         && studentClasses.find(field.owner).stream()
             .flatMap(owner -> owner.fields.stream())
-            .anyMatch(
-                declared ->
-                    declared.name.equals(field.name) && (declared.access & Opcodes.ACC_FINAL) != 0);
+            .anyMatch(declared ->
+                declared.name.equals(field.name) && (declared.access & Opcodes.ACC_FINAL) != 0);
   }
 
   private void reportVariable(MethodNode snippet, LocalVariableNode local) {

@@ -117,10 +117,9 @@ final class SourceExpressions {
     int nextIndex = instructions.indexOf(insn) + 1;
     return variables()
         .filter(local -> local.index == slot)
-        .filter(
-            local ->
-                instructions.indexOf(local.start) <= nextIndex
-                    && nextIndex <= instructions.indexOf(local.end))
+        .filter(local ->
+            instructions.indexOf(local.start) <= nextIndex
+                && nextIndex <= instructions.indexOf(local.end))
         .findFirst();
   }
 

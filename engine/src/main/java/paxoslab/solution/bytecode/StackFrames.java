@@ -29,11 +29,10 @@ public final class StackFrames {
     return classes.values().stream()
         .map(bytes -> Lines.tree(bytes, ClassReader.SKIP_FRAMES))
         .filter(type -> Lines.fileOf(type).equals(place.file()))
-        .flatMap(
-            type ->
-                type.methods.stream()
-                    .filter(method -> hasLine(method, line))
-                    .map(method -> frame(type, method, line)))
+        .flatMap(type ->
+            type.methods.stream()
+                .filter(method -> hasLine(method, line))
+                .map(method -> frame(type, method, line)))
         .findFirst();
   }
 

@@ -76,12 +76,9 @@ final class SuspectScan {
             Comparator.comparing(Occurrence::kind)
                 .thenComparing(Occurrence::file)
                 .thenComparing(Occurrence::line))
-        .map(
-            occurrence ->
-                new Suspect(
-                    Lines.at(occurrence.file, occurrence.line),
-                    occurrence.problem,
-                    occurrence.advice))
+        .map(occurrence ->
+            new Suspect(
+                Lines.at(occurrence.file, occurrence.line), occurrence.problem, occurrence.advice))
         .distinct()
         .toList();
   }
@@ -168,12 +165,8 @@ final class SuspectScan {
     }
     String prefix = "the hash code of " + Lines.simpleName(owner) + " includes that of ";
     identityComponent(owner)
-        .ifPresent(
-            component ->
-                add(
-                    Kind.IDENTITY_HASH,
-                    prefix + component + ", which" + DIFFERS,
-                    ADVICE_TO_NUMBER));
+        .ifPresent(component ->
+            add(Kind.IDENTITY_HASH, prefix + component + ", which" + DIFFERS, ADVICE_TO_NUMBER));
   }
 
   /** The name of a record's component whose own hash code differs from run to run. */

@@ -45,14 +45,13 @@ class LearnerChecksTest {
 
     assertThat(run.findings())
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.rule()).isEqualTo("agreement");
-              assertThat(finding.text())
-                  .isEqualTo(
-                      "p0 reports \"b\" as chosen for instance 0, but p0 reported \"a\" before it"
-                          + " crashed.");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.rule()).isEqualTo("agreement");
+          assertThat(finding.text())
+              .isEqualTo(
+                  "p0 reports \"b\" as chosen for instance 0, but p0 reported \"a\" before it"
+                      + " crashed.");
+        });
   }
 
   @Test

@@ -36,16 +36,15 @@ class StoreChecksTest {
 
     assertThat(findings())
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.rule()).isEqualTo("kv-once");
-              assertThat(finding.at()).isEqualTo(got);
-              assertThat(finding.evidence()).contains(0, first, second, got);
-              assertThat(finding.text())
-                  .isEqualTo(
-                      "c1's get(k) returned \"(a)(a)\", expected \"(a)\"."
-                          + " It contains c0's append(k, \"(a)\") more than once. c0 sent append(k, \"(a)\") 2 times.");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.rule()).isEqualTo("kv-once");
+          assertThat(finding.at()).isEqualTo(got);
+          assertThat(finding.evidence()).contains(0, first, second, got);
+          assertThat(finding.text())
+              .isEqualTo(
+                  "c1's get(k) returned \"(a)(a)\", expected \"(a)\"."
+                      + " It contains c0's append(k, \"(a)\") more than once. c0 sent append(k, \"(a)\") 2 times.");
+        });
   }
 
   @Test
@@ -65,14 +64,12 @@ class StoreChecksTest {
 
     assertThat(once())
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.text())
-                  .endsWith(
-                      "c0 sent append(k, \"(a)\") 2 times; it was chosen in instances 3 and"
-                          + " 7.");
-              assertThat(finding.evidence()).contains(third, seventh);
-            });
+        .satisfies(finding -> {
+          assertThat(finding.text())
+              .endsWith(
+                  "c0 sent append(k, \"(a)\") 2 times; it was chosen in instances 3 and" + " 7.");
+          assertThat(finding.evidence()).contains(third, seventh);
+        });
   }
 
   @Test
@@ -92,16 +89,15 @@ class StoreChecksTest {
     assertThat(findings()).extracting(Finding::rule).doesNotContain("kv-linearizable");
     assertThat(once())
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.text())
-                  .isEqualTo(
-                      "c1's get(k) returned \"new(a)\", expected \"new\". Executing c0's append(k, \"(a)\")"
-                          + " more than once would give that result. c0 sent append(k, \"(a)\") once, and the network delivered it"
-                          + " 2 times; it was chosen in instances 0 and 2. Before that get,"
-                          + " c0's put(k, \"new\") had completed.");
-              assertThat(finding.evidence()).contains(first, second);
-            });
+        .satisfies(finding -> {
+          assertThat(finding.text())
+              .isEqualTo(
+                  "c1's get(k) returned \"new(a)\", expected \"new\". Executing c0's append(k, \"(a)\")"
+                      + " more than once would give that result. c0 sent append(k, \"(a)\") once, and the network delivered it"
+                      + " 2 times; it was chosen in instances 0 and 2. Before that get,"
+                      + " c0's put(k, \"new\") had completed.");
+          assertThat(finding.evidence()).contains(first, second);
+        });
   }
 
   @Test
@@ -259,16 +255,15 @@ class StoreChecksTest {
 
     assertThat(findings())
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.rule()).isEqualTo("kv-linearizable");
-              assertThat(finding.at()).isEqualTo(got);
-              assertThat(finding.peer()).isEqualTo(C1);
-              assertThat(finding.where()).isEqualTo("KvServer.java:70");
-              assertThat(finding.evidence()).contains(0, 1, reply, got);
-              assertThat(finding.text()).startsWith("c1's get(k) returned \"\", expected \"new\"");
-              assertThat(finding.facts().expected()).containsExactly("\"new\"");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.rule()).isEqualTo("kv-linearizable");
+          assertThat(finding.at()).isEqualTo(got);
+          assertThat(finding.peer()).isEqualTo(C1);
+          assertThat(finding.where()).isEqualTo("KvServer.java:70");
+          assertThat(finding.evidence()).contains(0, 1, reply, got);
+          assertThat(finding.text()).startsWith("c1's get(k) returned \"\", expected \"new\"");
+          assertThat(finding.facts().expected()).containsExactly("\"new\"");
+        });
   }
 
   @Test
@@ -327,11 +322,10 @@ class StoreChecksTest {
 
     assertThat(findings(crowd))
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.severity()).isEqualTo(Severity.ADVICE);
-              assertThat(finding.text()).contains("it is unknown whether");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.severity()).isEqualTo(Severity.ADVICE);
+          assertThat(finding.text()).contains("it is unknown whether");
+        });
   }
 
   @Test
@@ -382,16 +376,15 @@ class StoreChecksTest {
 
     assertThat(all(2))
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.rule()).isEqualTo("kv-answered");
-              assertThat(finding.at()).isEqualTo(end);
-              assertThat(finding.evidence()).containsExactly(call, end);
-              assertThat(finding.text())
-                  .isEqualTo(
-                      "c0's put(k, \"x\") completed although its client had received no DONE: it"
-                          + " had sent no request.");
-            });
+        .satisfies(finding -> {
+          assertThat(finding.rule()).isEqualTo("kv-answered");
+          assertThat(finding.at()).isEqualTo(end);
+          assertThat(finding.evidence()).containsExactly(call, end);
+          assertThat(finding.text())
+              .isEqualTo(
+                  "c0's put(k, \"x\") completed although its client had received no DONE: it"
+                      + " had sent no request.");
+        });
   }
 
   @Test

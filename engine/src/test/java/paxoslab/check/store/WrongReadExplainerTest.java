@@ -280,12 +280,11 @@ class WrongReadExplainerTest {
     assertThat(checked().findings())
         .filteredOn(finding -> finding.rule().startsWith("kv-"))
         .singleElement()
-        .satisfies(
-            finding -> {
-              assertThat(finding.text()).matches("(c\\d's )?get\\(k\\) returned .*").contains(text);
-              assertThat(finding.cause()).isEqualTo(cause);
-              assertThat(finding.where()).isEqualTo(where);
-            });
+        .satisfies(finding -> {
+          assertThat(finding.text()).matches("(c\\d's )?get\\(k\\) returned .*").contains(text);
+          assertThat(finding.cause()).isEqualTo(cause);
+          assertThat(finding.where()).isEqualTo(where);
+        });
   }
 
   /** An append that a server agrees on, applies and acknowledges. */

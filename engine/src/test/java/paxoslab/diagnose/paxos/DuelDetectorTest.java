@@ -31,14 +31,12 @@ class DuelDetectorTest {
     }
 
     assertThat(DuelDetector.detect(events, 0, 0, p -> "p" + p))
-        .hasValueSatisfying(
-            why -> {
-              assertThat(why.text())
-                  .startsWith(
-                      "p0 and p1 keep preempting each other (a livelock). 20 of their ballots");
-              assertThat(why.cause()).isEqualTo(Cause.DUEL);
-              assertThat(why.peer()).isZero();
-            });
+        .hasValueSatisfying(why -> {
+          assertThat(why.text())
+              .startsWith("p0 and p1 keep preempting each other (a livelock). 20 of their ballots");
+          assertThat(why.cause()).isEqualTo(Cause.DUEL);
+          assertThat(why.peer()).isZero();
+        });
     assertThat(DuelDetector.detect(events, 1, 0, p -> "p" + p)).as("another instance").isEmpty();
 
     assertThat(DuelDetector.detect(events, 0, 60_000_000, p -> "p" + p))

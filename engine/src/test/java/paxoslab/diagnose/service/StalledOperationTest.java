@@ -99,27 +99,27 @@ class StalledOperationTest {
   @CsvSource(
       textBlock =
           """
-    # lab, fault, earlier calls, repeated calls, cause, node
-    '', kill, U0, L1, REQUESTS_LOST, 3
-    '', kill, U0, L1 L2, REQUESTS_LOST, 3
-    '', kill, L0, L0 L1 L2, ,
-    '', 0 3 | 1 2, L1, U0, ,
-    '', 0 | 1 2, L1, U0, REQUESTS_LOST, 3
-    '', 0 | 1 2, L1, R0, REQUESTS_LOST, 3
-    '', 0 | 1 2, L1, U0 L1 L2, ,
-    '', , D0, R0, DONE_IGNORED, 3
-    '', , R0, R0, SERVER_REFUSES, 0
-    '', , R0, U2, SERVER_SILENT, 2
-    any, , R1, R1, REQUESTS_LOST, 3
-    any, 0 | 1 2, L1, R0, REQUESTS_LOST, 3
-    any, , R0, S1, SERVER_REFUSES, 1
-    any, , R0, R0 R1 R2, SERVER_REFUSES, 0
-    any, , R0, R0 S1 R2, SERVER_REFUSES, 1
-    any, , R0, R0 P1 P2, SERVER_REFUSES, 0
-    any, , R0, R0 U1 R2, SERVER_SILENT, 1
-    any, , R0, R0 T1 R2, SERVER_SILENT, 1
-    any, , R0 R0, L0 L1 L2, ,
-    """)
+          # lab, fault, earlier calls, repeated calls, cause, node
+          '', kill, U0, L1, REQUESTS_LOST, 3
+          '', kill, U0, L1 L2, REQUESTS_LOST, 3
+          '', kill, L0, L0 L1 L2, ,
+          '', 0 3 | 1 2, L1, U0, ,
+          '', 0 | 1 2, L1, U0, REQUESTS_LOST, 3
+          '', 0 | 1 2, L1, R0, REQUESTS_LOST, 3
+          '', 0 | 1 2, L1, U0 L1 L2, ,
+          '', , D0, R0, DONE_IGNORED, 3
+          '', , R0, R0, SERVER_REFUSES, 0
+          '', , R0, U2, SERVER_SILENT, 2
+          any, , R1, R1, REQUESTS_LOST, 3
+          any, 0 | 1 2, L1, R0, REQUESTS_LOST, 3
+          any, , R0, S1, SERVER_REFUSES, 1
+          any, , R0, R0 R1 R2, SERVER_REFUSES, 0
+          any, , R0, R0 S1 R2, SERVER_REFUSES, 1
+          any, , R0, R0 P1 P2, SERVER_REFUSES, 0
+          any, , R0, R0 U1 R2, SERVER_SILENT, 1
+          any, , R0, R0 T1 R2, SERVER_SILENT, 1
+          any, , R0 R0, L0 L1 L2, ,
+          """)
   void blamesTheNodeThatHoldsTheOperationUp(
       String lab, String fault, String earlier, String repeated, Cause cause, Integer node) {
     header = header(lab, "s0", "s1", "s2", "c0");

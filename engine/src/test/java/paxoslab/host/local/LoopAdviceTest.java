@@ -34,9 +34,8 @@ class LoopAdviceTest {
 
       assertThat(effects.stream().filter(Effect.Fault.class::isInstance))
           .singleElement()
-          .satisfies(
-              fault ->
-                  assertThat(((Effect.Fault) fault).text()).contains("exit condition", advice));
+          .satisfies(fault ->
+              assertThat(((Effect.Fault) fault).text()).contains("exit condition", advice));
       stage.stop(List.of(host));
     }
   }

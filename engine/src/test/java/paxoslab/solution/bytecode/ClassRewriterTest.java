@@ -482,11 +482,10 @@ class ClassRewriterTest {
     assertThat(f.localVariables).extracting(v -> v.name).contains("n", "i", "local");
     assertThat(node.sourceFile).isEqualTo("Code.java");
     assertThatThrownBy(() -> Peers.load(CODE).call("f", 3))
-        .satisfies(
-            e -> {
-              assertThat(e.getStackTrace()[0].getFileName()).isEqualTo("Code.java");
-              assertThat(e.getStackTrace()[0].getLineNumber()).isEqualTo(5);
-            });
+        .satisfies(e -> {
+          assertThat(e.getStackTrace()[0].getFileName()).isEqualTo("Code.java");
+          assertThat(e.getStackTrace()[0].getLineNumber()).isEqualTo(5);
+        });
   }
 
   private static final String CODE =

@@ -180,28 +180,28 @@ class HarmlessConstantsTest {
       delimiter = '|',
       textBlock =
           """
-    new EnumMap<>(Map.of(E.A, EnumSet.of(E.B))) | ((Map<?, ?>) HELD).entrySet().iterator().next() | true
-    new TreeMap<>(Map.of("a", new int[] {1}))   | ((Map<?, ?>) HELD).values().size()              | true
-    new HashMap<>(Map.of("a", new int[] {1}))   | ((int[]) ((Map<?, ?>) HELD).get("a"))[0]++      | false
-    new HashSet<>(Set.of(new Box()))            | HELD.hashCode()                                 | true
-    new Box()                                   | ((Box) HELD).count++                            | false
-    new Object[] {new AtomicInteger()}          | ((Object[]) HELD).length                        | false
-    """)
+          new EnumMap<>(Map.of(E.A, EnumSet.of(E.B))) | ((Map<?, ?>) HELD).entrySet().iterator().next() | true
+          new TreeMap<>(Map.of("a", new int[] {1}))   | ((Map<?, ?>) HELD).values().size()              | true
+          new HashMap<>(Map.of("a", new int[] {1}))   | ((int[]) ((Map<?, ?>) HELD).get("a"))[0]++      | false
+          new HashSet<>(Set.of(new Box()))            | HELD.hashCode()                                 | true
+          new Box()                                   | ((Box) HELD).count++                            | false
+          new Object[] {new AtomicInteger()}          | ((Object[]) HELD).length                        | false
+          """)
   void classesWithUnprovedStateAreReusedOnlyIfItIsKnownToBeUnchanged(
       String state, String use, boolean isReused) {
     Solution solution =
         Peers.solution(
             """
-    enum E { A, B }
-    class Box { int count; }
-    class NeverUsed {}
-    class Holder { NeverUsed field; }
-    class Code {
-      static final Object HELD = %s;
-      static Object held() { return HELD; }
-      static Object use() { new Holder(); Object HELD = held(); return %s; }
-    }
-    """
+            enum E { A, B }
+            class Box { int count; }
+            class NeverUsed {}
+            class Holder { NeverUsed field; }
+            class Code {
+              static final Object HELD = %s;
+              static Object held() { return HELD; }
+              static Object use() { new Holder(); Object HELD = held(); return %s; }
+            }
+            """
                 .formatted(state, use));
     Peers.Loaded earlier = Peers.load(solution);
     earlier.call("use");

@@ -53,11 +53,10 @@ public record BallotProgress(Timeline run, int send) {
   private Set<Integer> acceptors(Phase phase, boolean granted) {
     return Votes.of(run).inPhase(instance(), ballot(), phase).stream()
         .filter(vote -> vote.granted() == granted && vote.proposer() == proposer())
-        .filter(
-            vote ->
-                phase == Phase.ACCEPT
-                    || vote.inferred()
-                    || run.arrows().leaving(vote.index()).anyMatch(Arrow::isHeard))
+        .filter(vote ->
+            phase == Phase.ACCEPT
+                || vote.inferred()
+                || run.arrows().leaving(vote.index()).anyMatch(Arrow::isHeard))
         .map(Vote::acceptor)
         .collect(Collectors.toSet());
   }
@@ -70,10 +69,9 @@ public record BallotProgress(Timeline run, int send) {
   public boolean isOutbid() {
     Set<Integer> acceptors = voters(Phase.ACCEPT);
     return run.peerLanes().stream()
-            .filter(
-                peer ->
-                    acceptors.contains(peer)
-                        || Acceptors.of(run).at(run.size() - 1, instance(), peer).np() <= ballot())
+            .filter(peer ->
+                acceptors.contains(peer)
+                    || Acceptors.of(run).at(run.size() - 1, instance(), peer).np() <= ballot())
             .count()
         < Votes.of(run).quorum();
   }

@@ -105,9 +105,8 @@ final class MessageChoices {
       this.faults = timeline.faultsAfter(lastEvent);
       this.openMessages =
           timeline.arrows().stream()
-              .filter(
-                  arrow ->
-                      arrow.isUnderWay(lastEvent) || (!isManual && isSentAndLostInThisStep(arrow)))
+              .filter(arrow ->
+                  arrow.isUnderWay(lastEvent) || (!isManual && isSentAndLostInThisStep(arrow)))
               .filter(this::isChangeable)
               .toList();
     }
@@ -213,9 +212,8 @@ final class MessageChoices {
       String spoken = MessagePhrases.describeAloud(arrow, timeline);
       int sendId = keys(arrow).event();
       List<WhatIfChange> changes = new ArrayList<>();
-      fates.forEach(
-          (kind, edits) ->
-              changes.add(new WhatIfChange(kind, text, spoken, sendId, lastEvent, edits)));
+      fates.forEach((kind, edits) ->
+          changes.add(new WhatIfChange(kind, text, spoken, sendId, lastEvent, edits)));
       int ballot = timeline.matter().ballot(arrow.start());
       boolean isIrrelevantReply =
           MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK

@@ -69,10 +69,9 @@ final class MessageFateCaptions {
     }
     return omittedCopy()
         .map(message -> describeArrival(message) + ".")
-        .or(
-            () ->
-                path.retransmission()
-                    .map(retry -> run.laneName(retry.from()) + " sends its request again."));
+        .or(() ->
+            path.retransmission()
+                .map(retry -> run.laneName(retry.from()) + " sends its request again."));
   }
 
   /**

@@ -20,10 +20,9 @@ public record NamedMessage(int note, InFlightMessage message) {
   public static List<NamedMessage> allIn(Timeline lecture, Branch original) {
     List<NamedMessage> named = new ArrayList<>();
     eventIdsByNote(lecture)
-        .forEach(
-            (note, eventId) ->
-                findMessage(eventId, original)
-                    .ifPresent(message -> named.add(new NamedMessage(note, message))));
+        .forEach((note, eventId) ->
+            findMessage(eventId, original)
+                .ifPresent(message -> named.add(new NamedMessage(note, message))));
     return named;
   }
 
@@ -35,13 +34,12 @@ public record NamedMessage(int note, InFlightMessage message) {
     Map<Integer, Integer> events = new TreeMap<>();
     LectureStops.of(lecture)
         .withBookmarks()
-        .forEach(
-            (index, note) -> {
-              Integer eventId = note.whatIf();
-              if (eventId != null) {
-                events.put(index, eventId);
-              }
-            });
+        .forEach((index, note) -> {
+          Integer eventId = note.whatIf();
+          if (eventId != null) {
+            events.put(index, eventId);
+          }
+        });
     return events;
   }
 

@@ -61,12 +61,10 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
   Optional<String> describeIgnoredValue() {
     return Proposers.of(run)
         .ignoredReport(index)
-        .map(
-            highest ->
-                ValueLabel.format(highest.va(), Wording.LABEL_VALUE, run) + " at " + highest.na())
-        .map(
-            reported ->
-                run.laneName(proposer()) + " hears of " + reported + ", but proposes " + value());
+        .map(highest ->
+            ValueLabel.format(highest.va(), Wording.LABEL_VALUE, run) + " at " + highest.na())
+        .map(reported ->
+            run.laneName(proposer()) + " hears of " + reported + ", but proposes " + value());
   }
 
   int proposer() {
@@ -80,10 +78,9 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
   /** The name of the last peer whose promise has reported the value. */
   private Optional<String> reporter() {
     return reports.stream()
-        .filter(
-            arrow ->
-                run.carries(arrow.start()) instanceof PrepareReply reply
-                    && accept.v().equals(reply.va()))
+        .filter(arrow ->
+            run.carries(arrow.start()) instanceof PrepareReply reply
+                && accept.v().equals(reply.va()))
         .reduce((earlier, later) -> later)
         .map(promise -> run.laneName(promise.from()));
   }

@@ -129,13 +129,12 @@ public record RunSummary(
         .forEach(step -> captions.put(step.index(), step.caption()));
     other.steps.stream()
         .filter(step -> step.index() < divergence)
-        .forEach(
-            step ->
-                captions.put(
-                    step.index(),
-                    isLecture
-                        ? step.caption()
-                        : Sentence.of(new Captions(run).at(step.index())).text()));
+        .forEach(step ->
+            captions.put(
+                step.index(),
+                isLecture
+                    ? step.caption()
+                    : Sentence.of(new Captions(run).at(step.index())).text()));
     int earliestBug = isLecture ? other.steps.get(0).index() + 1 : 0;
     List<Integer> firstBuggyStep =
         other.buggyEvents.stream()

@@ -131,9 +131,8 @@ public final class TwoClusters {
               ? ManualRunCaptions.describeEvent(buggy, divergence)
               : difference.left()); // Its description of the buggy run, which has no event there.
     }
-    captions.replaceAll(
-        (i, caption) ->
-            Proposal.at(i, buggy).flatMap(Proposal::describeIgnoredValue).orElse(caption));
+    captions.replaceAll((i, caption) ->
+        Proposal.at(i, buggy).flatMap(Proposal::describeIgnoredValue).orElse(caption));
     RunSummary.addDecisions(captions, buggy, divergence);
 
     String title = "Without the rule";
@@ -194,11 +193,10 @@ public final class TwoClusters {
   public Optional<String> describeNextStep(Branch run) {
     Branch from = lastOnSchedule(run);
     return scheduledStepAfter(from)
-        .map(
-            step ->
-                findChange(from, step)
-                    .map(change -> change.text(change.spoken()))
-                    .orElseGet(() -> ManualRunCaptions.describeAloud(LiveStep.parse(step))));
+        .map(step ->
+            findChange(from, step)
+                .map(change -> change.text(change.spoken()))
+                .orElseGet(() -> ManualRunCaptions.describeAloud(LiveStep.parse(step))));
   }
 
   /** The position in the prepared schedule, such as {@code Next, step 3 of 8}. */

@@ -161,11 +161,10 @@ public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSumm
     // If the last step is a broadcast, include the proposer's handling of its own request.
     BitSet ownRequests =
         run.arrows()
-            .events(
-                arrow ->
-                    arrow.loopback()
-                        && arrow.kind() == Arrow.Kind.REQUEST
-                        && run.column(arrow.start()) == run.column(last));
+            .events(arrow ->
+                arrow.loopback()
+                    && arrow.kind() == Arrow.Kind.REQUEST
+                    && run.column(arrow.start()) == run.column(last));
     return run.lastOfStep(Math.max(last, ownRequests.length() - 1));
   }
 

@@ -188,11 +188,10 @@ final class WhatIfWording {
   private static boolean reachesPhase2(int proposer, PrepareArgs prepare, Timeline run) {
     return run.arrows().stream()
         .filter(message -> message.from() == proposer)
-        .anyMatch(
-            message ->
-                run.carries(message.start()) instanceof AcceptArgs accept
-                    && accept.seq() == prepare.seq()
-                    && accept.n() == prepare.n());
+        .anyMatch(message ->
+            run.carries(message.start()) instanceof AcceptArgs accept
+                && accept.seq() == prepare.seq()
+                && accept.n() == prepare.n());
   }
 
   private String compareGoals() {

@@ -19,17 +19,15 @@ record CitedMessages(Timeline run, PlaybackMoment now, List<Integer> events, int
   /** The cited messages, followed by the others that are in flight or end in the current step. */
   List<Flight> flights() {
     List<Flight> others = new ArrayList<>(RunAnimation.of(run).flights(now));
-    others.removeIf(
-        flight ->
-            !flight.isInFlight(now)
-                && !flight.endsUnreceived()
-                && flight.arrow().end() < run.firstOfStep(now.index()));
+    others.removeIf(flight ->
+        !flight.isInFlight(now)
+            && !flight.endsUnreceived()
+            && flight.arrow().end() < run.firstOfStep(now.index()));
     // The servers' state includes a message that has just arrived, so it must not seem in flight.
-    others.replaceAll(
-        flight ->
-            flight.isInFlight(now) || flight.endsUnreceived()
-                ? flight
-                : Flight.past(flight.arrow()).withRoutine(flight.routine()));
+    others.replaceAll(flight ->
+        flight.isInFlight(now) || flight.endsUnreceived()
+            ? flight
+            : Flight.past(flight.arrow()).withRoutine(flight.routine()));
     List<Flight> flights = new ArrayList<>();
     for (Arrow arrow :
         events.stream().flatMap(index -> run.arrows().at(index).stream()).distinct().toList()) {
@@ -42,11 +40,10 @@ record CitedMessages(Timeline run, PlaybackMoment now, List<Integer> events, int
       flights.add(flight.withRoutine(false));
     }
     // Omit earlier routine replies, which have no label and would be a puzzle on a still slide.
-    others.removeIf(
-        flight ->
-            flight.routine()
-                && flight.arrow().kind() == Arrow.Kind.REPLY
-                && flight.arrow().start() != now.index());
+    others.removeIf(flight ->
+        flight.routine()
+            && flight.arrow().kind() == Arrow.Kind.REPLY
+            && flight.arrow().start() != now.index());
     // Other messages would distract from the numbered ones.
     if (numberedCount == 0) {
       flights.addAll(deemphasizeDelayed(others, now));

@@ -235,10 +235,8 @@ public final class ClusterDrawing {
 
     Drawing drawing = new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
     return selectedMessage(messages, overlay)
-        .map(
-            message ->
-                MessageCard.drawOver(
-                    drawing, message, captionHeight * scale, frame.theme(), measure))
+        .map(message ->
+            MessageCard.drawOver(drawing, message, captionHeight * scale, frame.theme(), measure))
         .orElse(drawing);
   }
 

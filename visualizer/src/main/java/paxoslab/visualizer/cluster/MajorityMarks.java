@@ -119,9 +119,8 @@ final class MajorityMarks {
 
   private boolean isStillHighestPromise(Majority promises, int index) {
     return promises.members().stream()
-        .allMatch(
-            member ->
-                Acceptors.of(run).at(index, promises.position(), member).np() <= promises.ballot());
+        .allMatch(member ->
+            Acceptors.of(run).at(index, promises.position(), member).np() <= promises.ballot());
   }
 
   /**
@@ -164,9 +163,8 @@ final class MajorityMarks {
   List<Majority> conflictingMajorities(int lane, int position) {
     boolean conflict = shown.size() == 2 && choosesSecondValue(shown.get(1), shown.get(0));
     return shown.stream()
-        .filter(
-            majority ->
-                conflict && majority.position() == position && majority.members().contains(lane))
+        .filter(majority ->
+            conflict && majority.position() == position && majority.members().contains(lane))
         .toList();
   }
 

@@ -198,11 +198,10 @@ public final class RunAnimation {
   /** The waits that are in progress. */
   List<Wait> waits(PlaybackMoment now) {
     return firstEventByWait.keySet().stream()
-        .filter(
-            wait ->
-                wait.start <= now.micros()
-                    && now.micros() < wait.end
-                    && firstEventByWait.getOrDefault(wait, -1) <= now.index())
+        .filter(wait ->
+            wait.start <= now.micros()
+                && now.micros() < wait.end
+                && firstEventByWait.getOrDefault(wait, -1) <= now.index())
         .toList();
   }
 

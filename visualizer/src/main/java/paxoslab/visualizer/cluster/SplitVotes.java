@@ -42,15 +42,14 @@ final class SplitVotes {
       }
     }
     Map<Integer, String> headlines = new HashMap<>();
-    lastEventByTerm.forEach(
-        (term, end) -> {
-          Set<String> names = candidatesByTerm.getOrDefault(term, Set.of());
-          if (names.size() > 1 && !termsWithLeader.contains(term)) {
-            String text = "Split vote in %s %d: none of %s has a majority";
-            String wordForTerm = Roles.of(run).epochName();
-            headlines.put(end, text.formatted(wordForTerm, term, String.join(", ", names)));
-          }
-        });
+    lastEventByTerm.forEach((term, end) -> {
+      Set<String> names = candidatesByTerm.getOrDefault(term, Set.of());
+      if (names.size() > 1 && !termsWithLeader.contains(term)) {
+        String text = "Split vote in %s %d: none of %s has a majority";
+        String wordForTerm = Roles.of(run).epochName();
+        headlines.put(end, text.formatted(wordForTerm, term, String.join(", ", names)));
+      }
+    });
     return headlines;
   }
 }

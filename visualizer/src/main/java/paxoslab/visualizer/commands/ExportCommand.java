@@ -227,22 +227,20 @@ final class ExportCommand implements Callable<Integer> {
     Hints level =
         hints != null ? hints : PreparedRun.hints(run.trace().header(), ProjectRoot.ofProcess());
     ViolationText violation = ViolationText.of(run, code, level).orElse(null);
-    return write(
-        percent -> {
-          new ClusterExporter(run, violation, options).write(kind, to, percent);
-          return Optional.empty();
-        });
+    return write(percent -> {
+      new ClusterExporter(run, violation, options).write(kind, to, percent);
+      return Optional.empty();
+    });
   }
 
   private int write(RunExporter run, RunSources code, ExportKind kind) {
-    return write(
-        percent -> {
-          if (!story) {
-            return run.write(code, kind, to, percent);
-          }
-          WholeFile.write(to, ViolationPage.render(run.timeline(), code));
-          return Optional.empty();
-        });
+    return write(percent -> {
+      if (!story) {
+        return run.write(code, kind, to, percent);
+      }
+      WholeFile.write(to, ViolationPage.render(run.timeline(), code));
+      return Optional.empty();
+    });
   }
 
   /** Writes the file, reports its progress in percent, and returns a line on what it left out. */

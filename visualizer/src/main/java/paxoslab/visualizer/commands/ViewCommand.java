@@ -152,11 +152,9 @@ final class ViewCommand implements Callable<Integer> {
     toolkit.setLevel(Level.SEVERE);
     // On a signal, JavaFX stops its renderer, and prints a stack trace if a frame was being drawn.
     Thread silenceErrors =
-        new Thread(
-            () ->
-                System.setErr(
-                    new PrintStream(
-                        OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)));
+        new Thread(() ->
+            System.setErr(
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)));
     Runtime.getRuntime().addShutdownHook(silenceErrors);
     launch(arguments(run));
     return 0;

@@ -309,11 +309,10 @@ final class ArrowLabels extends DiagramPainter {
         && IntStream.rangeClosed(timeline.firstOfStep(start), timeline.lastOfStep(start))
             .filter(i -> isInDiagram(i) && !hasEventLabel(i))
             .mapToObj(timeline::event)
-            .anyMatch(
-                event ->
-                    event instanceof TraceEvent.Result result
-                        && result.isChosen()
-                        && announces(start, result));
+            .anyMatch(event ->
+                event instanceof TraceEvent.Result result
+                    && result.isChosen()
+                    && announces(start, result));
   }
 
   /** True if a message announces the learned value. A buggy peer may announce a different one. */

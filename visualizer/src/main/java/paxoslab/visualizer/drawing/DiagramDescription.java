@@ -61,9 +61,8 @@ record DiagramDescription(Plan plan) {
                 .toList()));
     plan.topic().stream()
         .sorted()
-        .filter(
-            index ->
-                !plan.isHidden(index) && plan.curtain().reveals(index) && !plan.content().asks())
+        .filter(index ->
+            !plan.isHidden(index) && plan.curtain().reveals(index) && !plan.content().asks())
         .forEach(index -> sentences.add("Marked: " + new Captions(run).clause(index)));
     return String.join(". ", sentences) + ".";
   }

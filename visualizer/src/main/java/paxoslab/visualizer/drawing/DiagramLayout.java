@@ -103,15 +103,11 @@ public final class DiagramLayout {
   public Optional<ArrowHit> arrowAt(double x, double y) {
     Point at = new Point(x, y);
     return routes.stream()
-        .filter(
-            route ->
-                x >= left()
-                    && x <= right()
-                    && route.distance(at) <= MAX_ARROW_DISTANCE * view.scale())
+        .filter(route ->
+            x >= left() && x <= right() && route.distance(at) <= MAX_ARROW_DISTANCE * view.scale())
         .min(Comparator.comparingDouble(route -> route.distance(at)))
-        .map(
-            route ->
-                new ArrowHit(Math.max(route.arrow().start(), route.arrow().end()), route.points()));
+        .map(route ->
+            new ArrowHit(Math.max(route.arrow().start(), route.arrow().end()), route.points()));
   }
 
   /** The Paxos instance whose cell in a store's log lies at a point. */

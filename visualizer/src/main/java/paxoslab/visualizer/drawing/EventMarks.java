@@ -234,10 +234,9 @@ final class EventMarks extends DiagramPainter {
     // The current step may be drawn only by one of its later events.
     int[] revealed =
         IntStream.of(events)
-            .filter(
-                index ->
-                    plan.isVisible(index)
-                        || (current >= 0 && timeline.column(index) == timeline.column(current)))
+            .filter(index ->
+                plan.isVisible(index)
+                    || (current >= 0 && timeline.column(index) == timeline.column(current)))
             .toArray();
     Box area = view.area();
     double top = area.bottom() + (plan.hasObject() ? sketch.px(DiagramSizes.VALUE_ROW_HEIGHT) : 0);
@@ -374,20 +373,18 @@ final class EventMarks extends DiagramPainter {
                   .mapToObj(timeline::event)
                   .filter(EventMarks::chosen)
                   .findFirst()
-                  .filter(
-                      first ->
-                          first.id() < r.id()
-                              && Objects.equals(((TraceEvent.Result) first).value(), r.value()))
+                  .filter(first ->
+                      first.id() < r.id()
+                          && Objects.equals(((TraceEvent.Result) first).value(), r.value()))
                   .isPresent();
       boolean isFramed =
           !named
               && !evidence.contains(i)
               && new VoteMarks(plan)
                   .inSight().stream()
-                      .anyMatch(
-                          vote ->
-                              Votes.of(timeline).hasChosen(vote, i)
-                                  && Objects.equals(vote.value(), r.value()))
+                      .anyMatch(vote ->
+                          Votes.of(timeline).hasChosen(vote, i)
+                              && Objects.equals(vote.value(), r.value()))
               && Votes.of(timeline).choices(r.seq()).size() == 1;
       return timeline.matter().isJustLearned(i) && (repeats || isFramed)
           ? ""

@@ -105,9 +105,8 @@ final class GroupCrashMarks extends DiagramPainter {
         servers.computeIfAbsent(from, any -> new LinkedHashSet<>()).add(timeline.laneName(lane));
       }
     }
-    servers.forEach(
-        (at, names) ->
-            curtain.drawFrom(firstCrashes.getOrDefault(at, 0), () -> drawCrash(at, names)));
+    servers.forEach((at, names) ->
+        curtain.drawFrom(firstCrashes.getOrDefault(at, 0), () -> drawCrash(at, names)));
   }
 
   private void drawCrash(Point at, Set<String> servers) {

@@ -164,9 +164,8 @@ final class Headline extends DiagramPainter {
       boolean isPartOfBug =
           curtain.isOpen()
               && shownViolation()
-                  .filter(
-                      violation ->
-                          ProofPoint.wrongStepFilter(violation, timeline).test(point.index()))
+                  .filter(violation ->
+                      ProofPoint.wrongStepFilter(violation, timeline).test(point.index()))
                   .isPresent();
       int discInk = isPartOfBug ? theme.violation() : theme.text();
       header.disc(numberCentre, String.valueOf(point.number()), DISC_RADIUS, discInk);

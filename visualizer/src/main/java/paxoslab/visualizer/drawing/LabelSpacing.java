@@ -44,9 +44,8 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   Viewport widen(Viewport view, @Nullable BitSet shown) {
     List<TimelineOperation> operations =
         Operations.of(timeline).all().stream()
-            .filter(
-                operation ->
-                    !operation.isPending() && (shown == null || shown.get(operation.call())))
+            .filter(operation ->
+                !operation.isPending() && (shown == null || shown.get(operation.call())))
             .toList();
     if (Protocol.of(timeline).drawsVoteBoxes()
         || view.dense()

@@ -569,10 +569,9 @@ record Plan(
         .filter(found -> timeline.indexOf(found.at()) == index && index >= 0)
         .filter(found -> found.peer() == timeline.lane(index))
         .map(found -> timeline.event(index))
-        .filter(
-            event ->
-                event instanceof TraceEvent.Send
-                    || (event instanceof TraceEvent.Disk disk && disk.name() != null))
+        .filter(event ->
+            event instanceof TraceEvent.Send
+                || (event instanceof TraceEvent.Disk disk && disk.name() != null))
         .isPresent();
   }
 

@@ -191,11 +191,10 @@ public record Route(Arrow arrow, List<Point> points) {
     return IntStream.range(0, ASIDE)
         .mapToObj(k -> end().plus((k % 2 == 0 ? -k : k + 1) * stride / 2, 0))
         .filter(end -> end.x() > start().x() && end.x() <= latest)
-        .filter(
-            end ->
-                plan.view().axis().pauses().stream()
-                    .mapToDouble(plan.view()::x)
-                    .noneMatch(sign -> end().x() <= sign && sign < end.x()))
+        .filter(end ->
+            plan.view().axis().pauses().stream()
+                .mapToDouble(plan.view()::x)
+                .noneMatch(sign -> end().x() <= sign && sign < end.x()))
         .sorted(Comparator.comparing(end -> end.x() > timely))
         .map(end -> new Route(arrow, List.of(start(), end)))
         .toList();

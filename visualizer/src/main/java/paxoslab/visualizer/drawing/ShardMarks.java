@@ -80,13 +80,9 @@ final class ShardMarks extends DiagramPainter {
     // Draw the lines of correct effects first, so that they pass behind the bands.
     shards.effects().stream()
         .filter(effect -> isVisible(effect) && curtain.reveals(effect.index()) && !isRed(effect))
-        .forEach(
-            effect ->
-                sketch.line(
-                    barAt(effect),
-                    effectAt(effect),
-                    1.5,
-                    fadeIfFuture(effect.index(), theme.muted())));
+        .forEach(effect ->
+            sketch.line(
+                barAt(effect), effectAt(effect), 1.5, fadeIfFuture(effect.index(), theme.muted())));
     for (String object : shards.objects()) {
       centreLines(shards.shardOf(object), group -> rows.y(object, group)).forEach(this::drawBand);
     }
@@ -290,11 +286,10 @@ final class ShardMarks extends DiagramPainter {
     double radius = sketch.px(DiagramSizes.DISC_RADIUS);
     DoubleStream discs =
         plan.evidence().keySet().stream()
-            .filter(
-                index ->
-                    plan.hasDisc(index)
-                        && timeline.lane(index) >= 0
-                        && rows.hasRow(timeline.lane(index)))
+            .filter(index ->
+                plan.hasDisc(index)
+                    && timeline.lane(index) >= 0
+                    && rows.hasRow(timeline.lane(index)))
             .map(index -> view.at(index, timeline.lane(index)))
             .filter(disc -> Math.abs(disc.y() - y) < radius + font.size() / 2)
             .mapToDouble(Point::x)

@@ -73,20 +73,19 @@ final class StepMarks extends DiagramPainter {
             .add(line);
       }
     }
-    linesByLabel.forEach(
-        (label, lines) ->
-            label.texts.stream()
-                .skip(1)
-                .forEach(
-                    labels.on(
-                            lines,
-                            label.texts.get(0),
-                            sketch.font(label.current ? 15 : 14, label.current),
-                            label.ink,
-                            label.current
-                                ? Labels.CURRENT
-                                : (double) label.requestColumn / timeline.columnCount())
-                        ::orElse));
+    linesByLabel.forEach((label, lines) ->
+        label.texts.stream()
+            .skip(1)
+            .forEach(
+                labels.on(
+                        lines,
+                        label.texts.get(0),
+                        sketch.font(label.current ? 15 : 14, label.current),
+                        label.ink,
+                        label.current
+                            ? Labels.CURRENT
+                            : (double) label.requestColumn / timeline.columnCount())
+                    ::orElse));
   }
 
   /** A label and its shorter forms. A duplicate says so until a caption does. */

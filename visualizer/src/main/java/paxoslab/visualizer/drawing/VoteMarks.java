@@ -131,14 +131,13 @@ final class VoteMarks extends DiagramPainter {
         .filter(index -> timeline.carries(index) instanceof AcceptArgs)
         .map(Proposers.of(timeline)::firstAccept)
         .distinct()
-        .filter(
-            accept ->
-                plan.isInKeptStep(accept)
-                    && view.shows(accept)
-                    && Proposers.of(timeline).adopts(accept)
-                    && (!plan.isReplay()
-                        || areInSameStep(accept, plan.present())
-                        || currentMessages.stream().anyMatch(sent -> sent.start() == accept)))
+        .filter(accept ->
+            plan.isInKeptStep(accept)
+                && view.shows(accept)
+                && Proposers.of(timeline).adopts(accept)
+                && (!plan.isReplay()
+                    || areInSameStep(accept, plan.present())
+                    || currentMessages.stream().anyMatch(sent -> sent.start() == accept)))
         .forEach(accept -> curtain.drawIf(plan.isVisible(accept), () -> labelAdoption(accept)));
   }
 
@@ -198,10 +197,9 @@ final class VoteMarks extends DiagramPainter {
       return false;
     } else if (vote.inferred()) {
       return messages.stream()
-          .anyMatch(
-              message ->
-                  timeline.matter().ballot(message.start()) == vote.ballot()
-                      && message.phase() == vote.phase());
+          .anyMatch(message ->
+              timeline.matter().ballot(message.start()) == vote.ballot()
+                  && message.phase() == vote.phase());
     }
     return plan.isCurrent(vote.index())
         || curtain.isCurrent(vote.index())
@@ -253,9 +251,8 @@ final class VoteMarks extends DiagramPainter {
   double axisStart() {
     double diamond = earlierLearners().isEmpty() ? 0 : BallotAxis.DIAMOND_ROOM;
     return carried()
-        .mapToDouble(
-            vote ->
-                bounds(vote).right() + (votes.hasChosen(vote, timeline.size()) ? sketch.px(3) : 0))
+        .mapToDouble(vote ->
+            bounds(vote).right() + (votes.hasChosen(vote, timeline.size()) ? sketch.px(3) : 0))
         .map(right -> right + (diamond + BallotAxis.CARRIED_MARGIN) * view.boxScale())
         .reduce(view.area().x(), Math::max);
   }

@@ -270,11 +270,8 @@ final class WhatIfArrowLabels extends DiagramPainter {
     layout.steps().commits().forEach(index -> labelStep(index, "commits", 3 * EFFECT_RANK));
     Stream<Arrow> drawn = timeline.arrows().stream().filter(arrow -> plan.isKept(arrow.start()));
     drawn
-        .filter(
-            arrow ->
-                !arrow.loopback()
-                    && !arrow.isOfClient(timeline)
-                    && arrow.refusal(timeline).isPresent())
+        .filter(arrow ->
+            !arrow.loopback() && !arrow.isOfClient(timeline) && arrow.refusal(timeline).isPresent())
         .forEach(arrow -> labelStep(arrow.end(), "rejects", EFFECT_RANK));
   }
 

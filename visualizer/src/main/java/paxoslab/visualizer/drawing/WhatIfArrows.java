@@ -92,11 +92,10 @@ final class WhatIfArrows extends DiagramPainter {
     List<Arrow> arrows =
         timeline.arrows().stream()
             .filter(drawn)
-            .filter(
-                arrow ->
-                    !protocol.drawsVoteBoxes()
-                        || plan.hasWhatIfArrow(arrow)
-                        || (isDrawn(arrow.end()) && isScrolledOut(arrow)))
+            .filter(arrow ->
+                !protocol.drawsVoteBoxes()
+                    || plan.hasWhatIfArrow(arrow)
+                    || (isDrawn(arrow.end()) && isScrolledOut(arrow)))
             .toList();
     for (Arrow arrow :
         arrows.stream().filter(arrow -> arrow.start() != layout.pendingSend()).toList()) {

@@ -68,10 +68,9 @@ public record EventRange(int from, int until) {
                 Findings.mainViolation(timeline.trace()).stream(),
                 timeline.trace().findings().stream())
             .filter(candidate -> focusId == TraceEvent.NONE || candidate.at() == focusId)
-            .filter(
-                candidate ->
-                    violationIndex(timeline, candidate) >= first
-                        && violationIndex(timeline, candidate) < end)
+            .filter(candidate ->
+                violationIndex(timeline, candidate) >= first
+                    && violationIndex(timeline, candidate) < end)
             .findFirst();
     if (finding.isPresent()) {
       int last = violationIndex(timeline, finding.get());
@@ -117,10 +116,9 @@ public record EventRange(int from, int until) {
 
     /** Tells the file's readers which events it has, if some didn't fit. */
     Optional<String> omission(Timeline run) {
-      return truncatedTo.map(
-          any ->
-              "Single events outside %d to %d are left out."
-                  .formatted(run.event(first).id(), run.event(end - 1).id()));
+      return truncatedTo.map(any ->
+          "Single events outside %d to %d are left out."
+              .formatted(run.event(first).id(), run.event(end - 1).id()));
     }
 
     List<Integer> indexes() {

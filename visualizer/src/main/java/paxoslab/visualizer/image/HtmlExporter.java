@@ -229,14 +229,12 @@ record HtmlExporter(
     Map<Integer, Integer> proof = new TreeMap<>();
     Evidence.of(timeline)
         .steps()
-        .forEach(
-            (proofNumber, eventIndex) -> {
-              Integer frame =
-                  frames.frameByStep.get(exportedSteps.steps().firstStepFrom(eventIndex));
-              if (frame != null) {
-                proof.put(proofNumber, frame);
-              }
-            });
+        .forEach((proofNumber, eventIndex) -> {
+          Integer frame = frames.frameByStep.get(exportedSteps.steps().firstStepFrom(eventIndex));
+          if (frame != null) {
+            proof.put(proofNumber, frame);
+          }
+        });
     return proof;
   }
 }

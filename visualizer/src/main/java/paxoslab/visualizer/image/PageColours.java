@@ -85,10 +85,8 @@ final class PageColours {
   /** Declares one theme's colours. The rotation converts ARGB to the RGBA of CSS. */
   private String cssVariables(Function<ColourPair, Integer> themeColour) {
     return usedPairs.stream()
-        .map(
-            pair ->
-                "--i%s:#%08x"
-                    .formatted(pair.name(), Integer.rotateLeft(themeColour.apply(pair), 8)))
+        .map(pair ->
+            "--i%s:#%08x".formatted(pair.name(), Integer.rotateLeft(themeColour.apply(pair), 8)))
         .collect(Collectors.joining(";"));
   }
 }

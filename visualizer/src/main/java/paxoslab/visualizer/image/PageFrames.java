@@ -132,11 +132,8 @@ final class PageFrames {
   void add(List<Integer> stepNumbers, List<Integer> eventIndexes, IntConsumer percent) {
     Map<Integer, List<Integer>> stepsByEvent = new TreeMap<>();
     eventIndexes.forEach(index -> stepsByEvent.put(index, new ArrayList<>()));
-    stepNumbers.forEach(
-        number ->
-            stepsByEvent
-                .computeIfAbsent(steps.index(number), key -> new ArrayList<>())
-                .add(number));
+    stepNumbers.forEach(number ->
+        stepsByEvent.computeIfAbsent(steps.index(number), key -> new ArrayList<>()).add(number));
     int done = 0;
     for (Map.Entry<Integer, List<Integer>> event : stepsByEvent.entrySet()) {
       int index = event.getKey();

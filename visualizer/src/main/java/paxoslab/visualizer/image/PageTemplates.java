@@ -18,10 +18,8 @@ final class PageTemplates {
   static String fill(String templateName, Map<String, String> valuesByPlaceholder) {
     return PLACEHOLDER
         .matcher(read(templateName))
-        .replaceAll(
-            placeholder ->
-                Matcher.quoteReplacement(
-                    valuesByPlaceholder.getOrDefault(placeholder.group(), "")));
+        .replaceAll(placeholder ->
+            Matcher.quoteReplacement(valuesByPlaceholder.getOrDefault(placeholder.group(), "")));
   }
 
   static String read(String name) {

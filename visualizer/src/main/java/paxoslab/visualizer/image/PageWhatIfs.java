@@ -69,12 +69,9 @@ record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
               WhatIfDiagram.question(lecture, named));
       List<Fate> fates =
           message.fates().stream()
-              .map(
-                  fate ->
-                      new Fate(
-                          fate.shortcutKey(),
-                          tree.original().fateLabel(fate),
-                          outcome(message, fate)))
+              .map(fate ->
+                  new Fate(
+                      fate.shortcutKey(), tree.original().fateLabel(fate), outcome(message, fate)))
               .toList();
       offers.add(new Offer(lecture.event(named.note()).id(), question, fates));
     }

@@ -125,15 +125,14 @@ final class FaultPeriods {
     }
     List<RowItem> items = new ArrayList<>();
     List<Period> holding = new ArrayList<>();
-    beginningAt.forEach(
-        (index, beginning) -> {
-          holding.removeIf(period -> period.end == index);
-          holding.addAll(beginning);
-          if (!holding.isEmpty()) {
-            int end = Objects.requireNonNull(beginningAt.higherKey(index));
-            items.add(item(kind, index, end, labels(holding)));
-          }
-        });
+    beginningAt.forEach((index, beginning) -> {
+      holding.removeIf(period -> period.end == index);
+      holding.addAll(beginning);
+      if (!holding.isEmpty()) {
+        int end = Objects.requireNonNull(beginningAt.higherKey(index));
+        items.add(item(kind, index, end, labels(holding)));
+      }
+    });
     return items;
   }
 
@@ -153,9 +152,8 @@ final class FaultPeriods {
     return period.servers.isEmpty()
         ? period.brief
         : period.servers.stream()
-            .map(
-                side ->
-                    side.stream().sorted().map(String::valueOf).collect(Collectors.joining(space)))
+            .map(side ->
+                side.stream().sorted().map(String::valueOf).collect(Collectors.joining(space)))
             .collect(Collectors.joining(space + "|" + space));
   }
 

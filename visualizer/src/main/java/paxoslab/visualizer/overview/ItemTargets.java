@@ -68,26 +68,24 @@ record ItemTargets(OverviewLayout layout, OverviewRow row, Box area) {
         .forEach(
             item -> replyByX.putIfAbsent(Math.round(layout.axis.x(item.start())), item.start()));
     List<OverviewTarget> targets = new ArrayList<>();
-    replyByX.forEach(
-        (x, reply) -> {
-          double left = x - reach(x, replyByX.lowerKey(x));
-          double right = x + reach(x, replyByX.higherKey(x));
-          // A diagram shows the cross only once the reply is dropped.
-          int event =
-              kind == RowItem.Kind.REPLY
-                  ? reply
-                  : run.arrows().leaving(reply).mapToInt(Arrow::end).max().orElseThrow();
-          String text =
-              "%s: %s, %s"
-                  .formatted(run.laneName(run.lane(reply)), kind.legend, layout.time(reply));
-          targets.add(
-              new OverviewTarget(
-                  new Box(left, top, right - left, bottom - top),
-                  OverviewTarget.Kind.ITEM,
-                  -1,
-                  event,
-                  text));
-        });
+    replyByX.forEach((x, reply) -> {
+      double left = x - reach(x, replyByX.lowerKey(x));
+      double right = x + reach(x, replyByX.higherKey(x));
+      // A diagram shows the cross only once the reply is dropped.
+      int event =
+          kind == RowItem.Kind.REPLY
+              ? reply
+              : run.arrows().leaving(reply).mapToInt(Arrow::end).max().orElseThrow();
+      String text =
+          "%s: %s, %s".formatted(run.laneName(run.lane(reply)), kind.legend, layout.time(reply));
+      targets.add(
+          new OverviewTarget(
+              new Box(left, top, right - left, bottom - top),
+              OverviewTarget.Kind.ITEM,
+              -1,
+              event,
+              text));
+    });
     return targets;
   }
 

@@ -46,11 +46,10 @@ final class NodeRows {
       }
     }
     List<OverviewRow> rows = new ArrayList<>(hasGroups ? ShardRows.of(run) : List.of());
-    itemsByLane.forEach(
-        (lane, items) -> {
-          items.addAll(faults.ofNode(lane));
-          rows.add(new OverviewRow(run.laneName(lane), -1, items, List.of()));
-        });
+    itemsByLane.forEach((lane, items) -> {
+      items.addAll(faults.ofNode(lane));
+      rows.add(new OverviewRow(run.laneName(lane), -1, items, List.of()));
+    });
     return rows;
   }
 

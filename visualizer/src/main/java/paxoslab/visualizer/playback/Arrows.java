@@ -52,9 +52,8 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
         all.add(arrow(timeline.sent(i), i, outcome(i), copies.remove()));
       }
     }
-    inFlight.forEach(
-        (start, copies) ->
-            copies.forEach(copy -> all.add(arrow(start, -1, Outcome.IN_FLIGHT, copy))));
+    inFlight.forEach((start, copies) ->
+        copies.forEach(copy -> all.add(arrow(start, -1, Outcome.IN_FLIGHT, copy))));
     all.sort(Comparator.comparingInt(Arrow::start).thenComparing(Arrow::copy));
     byStart = all.stream().collect(Collectors.groupingBy(Arrow::start));
     for (int i = 0; i < size(); i++) {

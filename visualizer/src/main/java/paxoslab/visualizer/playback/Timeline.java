@@ -377,11 +377,10 @@ public final class Timeline {
         cached(
             List.of(TraceEvent.Restart.class, lane(index)),
             () ->
-                where(
-                    event ->
-                        event instanceof TraceEvent.Restart restart
-                            && !restart.memory()
-                            && restart.peer() == lane(index)));
+                where(event ->
+                    event instanceof TraceEvent.Restart restart
+                        && !restart.memory()
+                        && restart.peer() == lane(index)));
     return restarts.previousSetBit(index);
   }
 

@@ -96,10 +96,9 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
     return switch (next.kind()) {
       case REQUESTS ->
           actions.stream()
-              .allMatch(
-                  action ->
-                      action.kind() == Action.Kind.CHANGE
-                          || Origins.isCrashOrRestart(run.event(action.index())));
+              .allMatch(action ->
+                  action.kind() == Action.Kind.CHANGE
+                      || Origins.isCrashOrRestart(run.event(action.index())));
       case CHANGE ->
           !run.isPaxosAlone()
               && last().kind() != Action.Kind.FAULT

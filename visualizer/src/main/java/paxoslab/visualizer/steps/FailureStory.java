@@ -82,10 +82,9 @@ final class FailureStory {
     List<ProofPoint> points =
         proofPoints.values().stream().sorted(Comparator.comparingInt(ProofPoint::index)).toList();
     Set<Integer> evidence = points.stream().map(ProofPoint::index).collect(Collectors.toSet());
-    pendingActions.removeIf(
-        action ->
-            run.isClient(action.lane())
-                || (action.kind() == Action.Kind.EVENT && !isAtProofPoint(action.index())));
+    pendingActions.removeIf(action ->
+        run.isClient(action.lane())
+            || (action.kind() == Action.Kind.EVENT && !isAtProofPoint(action.index())));
     List<Action> actions =
         new PhaseActions(
                 run,
@@ -97,12 +96,11 @@ final class FailureStory {
             .actions();
     for (ProofPoint point : points) {
       if (actions.stream()
-          .noneMatch(
-              action ->
-                  action.index() >= point.index()
-                      && (action.layer().events().get(point.index())
-                          || action.layer().votes().stream()
-                              .anyMatch(vote -> vote.index() == point.index())))) {
+          .noneMatch(action ->
+              action.index() >= point.index()
+                  && (action.layer().events().get(point.index())
+                      || action.layer().votes().stream()
+                          .anyMatch(vote -> vote.index() == point.index())))) {
         Action event = Action.ofEvent(point.index(), run);
         actions.add(shows(event) ? event : Action.at(Action.Kind.EVENT, point.index(), run));
       }

@@ -100,12 +100,11 @@ final class InstanceParts {
         }
       }
     }
-    deliveries.forEach(
-        (message, round) ->
-            newlyCovered(
-                    new News(Stage.RECEIVED, message.from(), message.to()),
-                    run.matter().instance(round.start()))
-                .forEach(part -> part.add(round)));
+    deliveries.forEach((message, round) ->
+        newlyCovered(
+                new News(Stage.RECEIVED, message.from(), message.to()),
+                run.matter().instance(round.start()))
+            .forEach(part -> part.add(round)));
   }
 
   /** Adds a call of done or a rise of min(), and returns false for any other action. */
@@ -152,10 +151,9 @@ final class InstanceParts {
       part.actions.putAll(faults.subMap(span.getMin(), span.getMax()));
       outside.subMap(span.getMin(), span.getMax()).clear();
     }
-    outside.forEach(
-        (index, fault) ->
-            Objects.requireNonNullElse(byStart.higherEntry(index), byEnd.lastEntry())
-                .getValue()
-                .add(fault));
+    outside.forEach((index, fault) ->
+        Objects.requireNonNullElse(byStart.higherEntry(index), byEnd.lastEntry())
+            .getValue()
+            .add(fault));
   }
 }

@@ -26,13 +26,12 @@ final class LectureSteps implements Steps {
     this.stops = stops;
     stops
         .notes()
-        .forEach(
-            (index, note) -> {
-              if (!note.ask().isEmpty()) {
-                steps.add(new Stop(index, note, /* asks= */ true));
-              }
-              steps.add(new Stop(index, note, /* asks= */ false));
-            });
+        .forEach((index, note) -> {
+          if (!note.ask().isEmpty()) {
+            steps.add(new Stop(index, note, /* asks= */ true));
+          }
+          steps.add(new Stop(index, note, /* asks= */ false));
+        });
   }
 
   @Override

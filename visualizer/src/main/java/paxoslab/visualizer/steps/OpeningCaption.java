@@ -30,11 +30,8 @@ record OpeningCaption(Timeline run) {
     facts.addAll(new FaultCaptions(run).inForce(index));
     String scripted =
         run.trace().events().subList(0, index).stream()
-            .flatMap(
-                event ->
-                    event instanceof TraceEvent.Note note
-                        ? note.scripted().stream()
-                        : Stream.empty())
+            .flatMap(event ->
+                event instanceof TraceEvent.Note note ? note.scripted().stream() : Stream.empty())
             .distinct()
             .collect(Collectors.joining(", "));
     if (!scripted.isEmpty()) {

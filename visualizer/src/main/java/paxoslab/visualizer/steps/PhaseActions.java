@@ -193,11 +193,10 @@ final class PhaseActions {
           exchange.phase() == Phase.DECIDE ? exchange.messages() : List.<Arrow>of()) {
         for (int index : new int[] {message.start(), Math.max(message.start(), message.end())}) {
           LearnedDecision.at(run, index)
-              .ifPresent(
-                  decision ->
-                      announcements
-                          .computeIfAbsent(decision, any -> new TreeMap<>())
-                          .put(index, exchange));
+              .ifPresent(decision ->
+                  announcements
+                      .computeIfAbsent(decision, any -> new TreeMap<>())
+                      .put(index, exchange));
           if (Acceptors.of(run).learns(index) && selected.test(index)) {
             candidates.add(index);
           }
@@ -209,13 +208,10 @@ final class PhaseActions {
           .map(announcements::get)
           .map(sources -> sources.floorEntry(index))
           .filter(source -> isPrompt(source.getKey(), index))
-          .ifPresent(
-              source -> {
-                results
-                    .computeIfAbsent(source.getValue().start(), any -> new ArrayList<>())
-                    .add(index);
-                nodeActions.remove(index);
-              });
+          .ifPresent(source -> {
+            results.computeIfAbsent(source.getValue().start(), any -> new ArrayList<>()).add(index);
+            nodeActions.remove(index);
+          });
     }
   }
 
@@ -274,13 +270,12 @@ final class PhaseActions {
         .sorted()
         .filter(index -> votes.acceptors(proposal, index).size() >= votes.quorum())
         .findFirst()
-        .filter(
-            index ->
-                votes.at(index) != null
-                    ? news.contains(index)
-                    : !exchange.isResend()
-                        && selected.test(index)
-                        && votes.choices().containsKey(index))
+        .filter(index ->
+            votes.at(index) != null
+                ? news.contains(index)
+                : !exchange.isResend()
+                    && selected.test(index)
+                    && votes.choices().containsKey(index))
         .orElse(-1);
   }
 
@@ -347,10 +342,9 @@ final class PhaseActions {
     return !isPrompt(first, later)
         && (!isFirstBurst
             || exchange.votes().stream()
-                .anyMatch(
-                    vote ->
-                        votes.castAt(vote) < later
-                            && votes.overtaking(vote, vote.acceptor(), later).isPresent()));
+                .anyMatch(vote ->
+                    votes.castAt(vote) < later
+                        && votes.overtaking(vote, vote.acceptor(), later).isPresent()));
   }
 
   /** True if a change happens on a lane, or cuts it off from an exchange's sender. */

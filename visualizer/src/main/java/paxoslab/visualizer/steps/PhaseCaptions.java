@@ -197,14 +197,10 @@ final class PhaseCaptions {
                 ballot);
     return proposers
         .source(accept)
-        .map(
-            promise ->
-                "%s adopts %s, because %s accepted it in ballot %d"
-                    .formatted(
-                        sender,
-                        change,
-                        run.laneName(promise.from()),
-                        proposers.report(promise).na()))
+        .map(promise ->
+            "%s adopts %s, because %s accepted it in ballot %d"
+                .formatted(
+                    sender, change, run.laneName(promise.from()), proposers.report(promise).na()))
         .orElse(sender + " proposes " + change);
   }
 

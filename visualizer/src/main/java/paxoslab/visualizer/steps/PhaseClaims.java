@@ -149,10 +149,9 @@ final class PhaseClaims {
     List<Arrow> dropped = dropped().toList();
     boolean hasCrashed =
         IntStream.rangeClosed(exchange.start(), end)
-            .anyMatch(
-                index ->
-                    run.event(index) instanceof TraceEvent.Kill kill
-                        && kill.peer() == exchange.sender());
+            .anyMatch(index ->
+                run.event(index) instanceof TraceEvent.Kill kill
+                    && kill.peer() == exchange.sender());
     // A count would suggest a failure while votes are on their way.
     boolean counts =
         !hasCrashed && isOver() && (since < 0 ? !cast(any -> true).isEmpty() : !dropped.isEmpty());
@@ -224,11 +223,10 @@ final class PhaseClaims {
   private boolean isOver() {
     // A violation's diagram may omit a vote's reply.
     return exchange.votes().stream()
-            .noneMatch(
-                vote ->
-                    vote.granted()
-                        && run.arrows().leaving(vote.index()).anyMatch(this::isAwaited)
-                        && !vote.inferred())
+            .noneMatch(vote ->
+                vote.granted()
+                    && run.arrows().leaving(vote.index()).anyMatch(this::isAwaited)
+                    && !vote.inferred())
         && exchange.messages().stream().noneMatch(this::isAwaited);
   }
 
@@ -267,14 +265,12 @@ final class PhaseClaims {
             .toList();
     List<Arrow> own =
         sent.stream()
-            .filter(
-                message ->
-                    isTold(message.start())
-                        || isTold(message.end())
-                        || named.stream()
-                            .anyMatch(
-                                vote ->
-                                    vote.arrival() == message.end() && isTold(votes.castAt(vote))))
+            .filter(message ->
+                isTold(message.start())
+                    || isTold(message.end())
+                    || named.stream()
+                        .anyMatch(
+                            vote -> vote.arrival() == message.end() && isTold(votes.castAt(vote))))
             .toList();
     return succeeds || own.isEmpty() ? sent : own;
   }

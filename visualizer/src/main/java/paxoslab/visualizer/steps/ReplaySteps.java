@@ -172,9 +172,8 @@ final class ReplaySteps implements Steps {
     return Operations.of(run)
         .at(point.index())
         .filter(operation -> operation.call() == point.index())
-        .map(
-            operation ->
-                run.laneName(operation.client()) + " calls " + operation.text(Wording.LABEL_VALUE))
+        .map(operation ->
+            run.laneName(operation.client()) + " calls " + operation.text(Wording.LABEL_VALUE))
         .map(call -> new ProofPoint(point.number(), point.index(), call))
         .orElse(point);
   }

@@ -76,20 +76,18 @@ record ReplyCaptions(Timeline run) {
     return Operations.of(run)
         .at(request.start())
         .filter(operation -> operation.client() == request.from())
-        .map(
-            operation ->
-                (!operation.isPending() && operation.result() < now
-                        ? "earlier, completed " + operation.text(Wording.LABEL_VALUE)
-                        : operation.op())
-                    + " (request %d)".formatted(requestNumber(request, operation)));
+        .map(operation ->
+            (!operation.isPending() && operation.result() < now
+                    ? "earlier, completed " + operation.text(Wording.LABEL_VALUE)
+                    : operation.op())
+                + " (request %d)".formatted(requestNumber(request, operation)));
   }
 
   /** Counts a client's requests for an operation, up to this one. A broadcast counts once. */
   long requestNumber(Arrow request, TimelineOperation operation) {
     return Operations.of(run).messages(operation).stream()
-        .filter(
-            sent ->
-                sent.from() == request.from() && !sent.copy() && sent.start() <= request.start())
+        .filter(sent ->
+            sent.from() == request.from() && !sent.copy() && sent.start() <= request.start())
         .map(sent -> run.time(sent.start()))
         .distinct()
         .count();
@@ -189,10 +187,8 @@ record ReplyCaptions(Timeline run) {
             .add(vote.from());
       }
     }
-    reports.forEach(
-        (report, lanes) ->
-            text.append(
-                "; %s had accepted %s".formatted(StepCaptions.listNames(lanes, run), report)));
+    reports.forEach((report, lanes) ->
+        text.append("; %s had accepted %s".formatted(StepCaptions.listNames(lanes, run), report)));
     return text.toString();
   }
 

@@ -354,9 +354,8 @@ record StepCaptions(Timeline run) {
     return IntStream.rangeClosed(run.firstOfStep(request.start()), run.lastOfStep(request.start()))
         .boxed()
         .flatMap(run.arrows()::leaving)
-        .filter(
-            other ->
-                !other.loopback() && shown.stream().noneMatch(drawn -> drawn.to() == other.to()))
+        .filter(other ->
+            !other.loopback() && shown.stream().noneMatch(drawn -> drawn.to() == other.to()))
         .filter(other -> MessageLabel.of(other, run).equals(MessageLabel.of(request, run)))
         .toList();
   }
@@ -432,11 +431,8 @@ record StepCaptions(Timeline run) {
             .formatted(results.size() == 1 ? "s" : "", min);
     boolean hasHeardFromAll =
         results.stream()
-            .allMatch(
-                index ->
-                    ForgettingTracker.of(run)
-                        .awaitedPeers(index, run.lane(index), min - 1)
-                        .isEmpty());
+            .allMatch(index ->
+                ForgettingTracker.of(run).awaitedPeers(index, run.lane(index), min - 1).isEmpty());
     return listNames(results.stream().map(run::lane).toList(), run)
         + " "
         + rise
@@ -453,12 +449,11 @@ record StepCaptions(Timeline run) {
                 Collectors.groupingBy(
                     index -> NodeActions.start(index, run), TreeMap::new, Collectors.toList()));
     List<Clause> clauses = new ArrayList<>();
-    byKind.forEach(
-        (kind, starts) ->
-            clauses.add(
-                new Clause(
-                    listNames(starts.stream().map(run::lane).toList(), run),
-                    describeStarts(kind, starts))));
+    byKind.forEach((kind, starts) ->
+        clauses.add(
+            new Clause(
+                listNames(starts.stream().map(run::lane).toList(), run),
+                describeStarts(kind, starts))));
     return clauses.size() == 1
         ? clauses.get(0)
         : Clause.whole(clauses.stream().map(Clause::text).collect(Collectors.joining("; ")));
@@ -544,9 +539,8 @@ record StepCaptions(Timeline run) {
     List<LogHistory.Entry> before = log.at(index - 1, run.lane(index));
     List<LogHistory.Entry> after = log.at(index, run.lane(index));
     return IntStream.range(0, after.size())
-        .filter(
-            slot ->
-                after.get(slot).chosen() && (slot >= before.size() || !before.get(slot).chosen()))
+        .filter(slot ->
+            after.get(slot).chosen() && (slot >= before.size() || !before.get(slot).chosen()))
         .mapToObj(slot -> quoteEntry(after.get(slot).text()))
         .toList();
   }

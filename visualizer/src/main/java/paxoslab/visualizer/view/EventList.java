@@ -178,11 +178,8 @@ final class EventList extends BorderPane {
     List<String> queries = new ArrayList<>(BUILT_IN_FILTERS);
     queries.addAll(settings.filters());
     filterMenu.getItems().clear();
-    queries.forEach(
-        text ->
-            filterMenu
-                .getItems()
-                .add(Styles.verbatimMenuItem(text, () -> searchField.setText(text))));
+    queries.forEach(text ->
+        filterMenu.getItems().add(Styles.verbatimMenuItem(text, () -> searchField.setText(text))));
     MenuItem save =
         Styles.menuItem(
             "Save this filter", () -> settings.addFilter(searchField.getText().strip()));

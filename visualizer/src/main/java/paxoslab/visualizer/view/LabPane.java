@@ -134,12 +134,11 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     setBottom(new VBox(notes, bar));
     focusRing = FocusRing.addTo(this);
     addEventFilter(KeyEvent.KEY_PRESSED, controls::onKey);
-    screens.desk.diagram.setOnMouseClicked(
-        e -> {
-          if (e.isStillSincePress() && e.getButton() != MouseButton.SECONDARY) {
-            controls.clickDiagram(e.getX(), e.getY());
-          }
-        });
+    screens.desk.diagram.setOnMouseClicked(e -> {
+      if (e.isStillSincePress() && e.getButton() != MouseButton.SECONDARY) {
+        controls.clickDiagram(e.getX(), e.getY());
+      }
+    });
 
     controls.files().enableFileDrop();
     layoutBoundsProperty().addListener((o, was, is) -> small());

@@ -79,12 +79,11 @@ public final class LabWindow extends Application {
     ChangeListener<Number> resized = (o, was, is) -> Platform.runLater(restore);
     stage.widthProperty().addListener(resized);
     PauseTransition opening = new PauseTransition(Duration.seconds(1));
-    opening.setOnFinished(
-        e -> {
-          stage.widthProperty().removeListener(resized);
-          stage.setMinWidth(LEAST_WIDTH);
-          stage.setMinHeight(LEAST_HEIGHT);
-        });
+    opening.setOnFinished(e -> {
+      stage.widthProperty().removeListener(resized);
+      stage.setMinWidth(LEAST_WIDTH);
+      stage.setMinHeight(LEAST_HEIGHT);
+    });
     opening.play();
   }
 

@@ -139,11 +139,10 @@ final class LectureController {
   /** Opens the next or the previous run of the course, if this run is part of one. */
   void openAdjacent(MoveDirection direction) {
     Optional<Path> run = direction.isForwards() ? next() : previous();
-    run.ifPresent(
-        path -> {
-          pendingSwitch = new LectureSwitch(path, direction);
-          openTrace.accept(path);
-        });
+    run.ifPresent(path -> {
+      pendingSwitch = new LectureSwitch(path, direction);
+      openTrace.accept(path);
+    });
   }
 
   /**

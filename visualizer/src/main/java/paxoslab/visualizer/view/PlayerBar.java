@@ -67,10 +67,8 @@ final class PlayerBar extends HBox {
     detail = new DetailControl(player);
     getChildren().addAll(first, back, play, next, last, track, place, detail, speed);
     widthProperty()
-        .addListener(
-            (o, was, is) ->
-                List.of(place, speed)
-                    .forEach(extra -> Styles.setShown(extra, getWidth() >= NARROW)));
+        .addListener((o, was, is) ->
+            List.of(place, speed).forEach(extra -> Styles.setShown(extra, getWidth() >= NARROW)));
   }
 
   /** The factor by which playing is faster than usual. */

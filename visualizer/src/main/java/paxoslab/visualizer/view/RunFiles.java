@@ -57,18 +57,16 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
 
   /** Opens a file that is dropped on the window. */
   void enableFileDrop() {
-    window.setOnDragOver(
-        drag -> {
-          if (drag.getDragboard().hasFiles()) {
-            drag.acceptTransferModes(TransferMode.COPY);
-          }
-        });
-    window.setOnDragDropped(
-        drag -> {
-          List<File> files = drag.getDragboard().getFiles();
-          files.stream().findFirst().map(File::toPath).ifPresent(window::open);
-          drag.setDropCompleted(!files.isEmpty());
-        });
+    window.setOnDragOver(drag -> {
+      if (drag.getDragboard().hasFiles()) {
+        drag.acceptTransferModes(TransferMode.COPY);
+      }
+    });
+    window.setOnDragDropped(drag -> {
+      List<File> files = drag.getDragboard().getFiles();
+      files.stream().findFirst().map(File::toPath).ifPresent(window::open);
+      drag.setDropCompleted(!files.isEmpty());
+    });
   }
 
   void export() {

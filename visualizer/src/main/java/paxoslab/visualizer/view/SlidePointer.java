@@ -46,21 +46,19 @@ final class SlidePointer {
       IntConsumer openInstance) {
     this.canvas = canvas;
     this.ring = ring;
-    canvas.setOnMouseMoved(
-        mouse ->
-            canvas.setCursor(
-                messageAt(mouse).isPresent()
-                        || nodeAt(mouse).isPresent()
-                        || instanceAt.apply(point(mouse)).isPresent()
-                    ? Cursor.HAND
-                    : Cursor.DEFAULT));
+    canvas.setOnMouseMoved(mouse ->
+        canvas.setCursor(
+            messageAt(mouse).isPresent()
+                    || nodeAt(mouse).isPresent()
+                    || instanceAt.apply(point(mouse)).isPresent()
+                ? Cursor.HAND
+                : Cursor.DEFAULT));
     canvas.setOnMousePressed(this::press);
-    canvas.setOnMouseClicked(
-        mouse -> {
-          if (mouse.getButton() == MouseButton.PRIMARY) {
-            instanceAt.apply(point(mouse)).ifPresent(openInstance);
-          }
-        });
+    canvas.setOnMouseClicked(mouse -> {
+      if (mouse.getButton() == MouseButton.PRIMARY) {
+        instanceAt.apply(point(mouse)).ifPresent(openInstance);
+      }
+    });
   }
 
   private static Point point(MouseEvent mouse) {

@@ -89,9 +89,8 @@ final class TopBar extends HBox {
             more);
     getStyleClass().addAll("below", "bar", "top-bar");
     widthProperty()
-        .addListener(
-            (property, oldValue, newValue) ->
-                adaptToWidth(newValue.doubleValue() >= MIN_WIDTH_FOR_LABELS, openButton));
+        .addListener((property, oldValue, newValue) ->
+            adaptToWidth(newValue.doubleValue() >= MIN_WIDTH_FOR_LABELS, openButton));
   }
 
   private void showCluster() {
@@ -135,13 +134,12 @@ final class TopBar extends HBox {
             Styles.menuItem("Note on this event (Ctrl+N)", window.notes::openEditor),
             Styles.menuItem("Search the events (/)", screens::openSearch),
             Styles.menuItem("Export as an image or page (Ctrl+E)", controls.files()::export));
-    menu.setOnShowing(
-        e -> {
-          boolean hasViolation =
-              window.showsRun() && !window.run().timeline().findingIndexes().isEmpty();
-          itemsNeedingViolation.forEach(item -> item.setVisible(hasViolation));
-          itemsNeedingRun.forEach(item -> item.setDisable(!window.showsRun()));
-        });
+    menu.setOnShowing(e -> {
+      boolean hasViolation =
+          window.showsRun() && !window.run().timeline().findingIndexes().isEmpty();
+      itemsNeedingViolation.forEach(item -> item.setVisible(hasViolation));
+      itemsNeedingRun.forEach(item -> item.setDisable(!window.showsRun()));
+    });
     if (CourseLectures.teachesPaxos()) {
       menu.getItems().add(Styles.menuItem("Play by hand (L)", controls::resumeInteractiveRun));
       menu.getItems().add(new SeparatorMenuItem());

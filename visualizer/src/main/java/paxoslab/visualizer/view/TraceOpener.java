@@ -146,12 +146,11 @@ final class TraceOpener {
 
   private void onUiThreadUnlessCancelled(OpenRequest request, Runnable work) {
     Executor thread = request.isLong() ? foreground : Runnable::run;
-    thread.execute(
-        () -> {
-          if (currentRequest == request) {
-            work.run();
-          }
-        });
+    thread.execute(() -> {
+      if (currentRequest == request) {
+        work.run();
+      }
+    });
   }
 
   /** Shows the progress, and returns false if reading should stop. */

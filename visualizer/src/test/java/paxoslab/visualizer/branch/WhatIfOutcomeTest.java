@@ -41,10 +41,9 @@ class WhatIfOutcomeTest {
         .flatMap(index -> Runs.changes(original, index).stream())
         .filter(offered -> offered.text().equals(change))
         .findFirst()
-        .map(
-            offered ->
-                WhatIfOutcome.of(
-                    whatIf.branchFrom(original, offered), noted.apply(original), RunSources.NONE))
+        .map(offered ->
+            WhatIfOutcome.of(
+                whatIf.branchFrom(original, offered), noted.apply(original), RunSources.NONE))
         .orElseThrow();
   }
 

@@ -80,10 +80,9 @@ final class ChecksPage {
             .flatMap(List::stream)
             .collect(Collectors.toMap(Entry::rule, entry -> entry));
     return rules().stream()
-        .map(
-            rule ->
-                Optional.ofNullable(entries.get(rule))
-                    .orElseThrow(() -> new AssertionError("no entry for " + rule.id())))
+        .map(rule ->
+            Optional.ofNullable(entries.get(rule))
+                .orElseThrow(() -> new AssertionError("no entry for " + rule.id())))
         .toList();
   }
 

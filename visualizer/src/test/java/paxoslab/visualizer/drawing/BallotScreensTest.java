@@ -87,14 +87,13 @@ class BallotScreensTest {
       assertThat(box.right()).isLessThan(reply.x());
       assertThat(verdict.drawing().marks())
           .as("the tail of event %d", cited)
-          .anyMatch(
-              mark ->
-                  (mark instanceof Mark.Line line
-                          && line.to().equals(reply)
-                          && line.from().x() < box.right())
-                      || (mark instanceof Mark.Path path
-                          && path.points().contains(reply)
-                          && path.points().get(0).x() < box.right()));
+          .anyMatch(mark ->
+              (mark instanceof Mark.Line line
+                      && line.to().equals(reply)
+                      && line.from().x() < box.right())
+                  || (mark instanceof Mark.Path path
+                      && path.points().contains(reply)
+                      && path.points().get(0).x() < box.right()));
     }
     assertThat(steps.get(steps.size() - 2).text().sentence())
         .containsSubsequence("prepare 12", "while", "accept 9");
@@ -170,11 +169,10 @@ class BallotScreensTest {
       for (int index : symbols) {
         if (run.event(index) instanceof TraceEvent.Result min && min.op().equals("min")) {
           assertThat(symbols.stream().map(run::event))
-              .filteredOn(
-                  event ->
-                      event instanceof TraceEvent.Call done
-                          && done.op().equals("done")
-                          && done.seq() + 1 >= min.number())
+              .filteredOn(event ->
+                  event instanceof TraceEvent.Call done
+                      && done.op().equals("done")
+                      && done.seq() + 1 >= min.number())
               .extracting(TraceEvent::peer)
               .containsAll(run.peerLanes());
         }

@@ -38,23 +38,22 @@ final class BoxAudit {
   List<String> problems() {
     layout
         .boxes()
-        .forEach(
-            (vote, place) -> {
-              require(vote.place() <= last, "is drawn too early", vote.index());
-              require(
-                  layout.boxes().values().stream().filter(place.grown(-1)::overlaps).count() == 1,
-                  "overlaps another",
-                  vote.index());
-              if (vote.inferred()) {
-                require(
-                    layout.drawing().marks(Mark.Path.class).stream()
-                        .anyMatch(outline -> outline.dash() > 0 && holds(place, outline.points())),
-                    "isn't marked as inferred",
-                    vote.index());
-              } else {
-                check(vote.index(), place);
-              }
-            });
+        .forEach((vote, place) -> {
+          require(vote.place() <= last, "is drawn too early", vote.index());
+          require(
+              layout.boxes().values().stream().filter(place.grown(-1)::overlaps).count() == 1,
+              "overlaps another",
+              vote.index());
+          if (vote.inferred()) {
+            require(
+                layout.drawing().marks(Mark.Path.class).stream()
+                    .anyMatch(outline -> outline.dash() > 0 && holds(place, outline.points())),
+                "isn't marked as inferred",
+                vote.index());
+          } else {
+            check(vote.index(), place);
+          }
+        });
     return problems;
   }
 
@@ -115,21 +114,19 @@ final class BoxAudit {
       String value = ValueLabel.format(accept.v(), Wording.LABEL_VALUE, run);
       require(
           layout.boxes().entrySet().stream()
-              .anyMatch(
-                  other ->
-                      other.getKey().accepts(accept) && textsIn(other.getValue()).contains(value)),
+              .anyMatch(other ->
+                  other.getKey().accepts(accept) && textsIn(other.getValue()).contains(value)),
           "lacks its value " + value,
           index);
     }
     boolean isFramed =
         layout.drawing().marks(Mark.Box.class).stream()
-            .anyMatch(
-                frame ->
-                    frame.arc() > 0
-                        && new Point(frame.x() + frame.width() / 2, frame.y() + frame.height() / 2)
-                                .distance(middle)
-                            < 0.01
-                        && frame.height() < 2 * place.height());
+            .anyMatch(frame ->
+                frame.arc() > 0
+                    && new Point(frame.x() + frame.width() / 2, frame.y() + frame.height() / 2)
+                            .distance(middle)
+                        < 0.01
+                    && frame.height() < 2 * place.height());
     require(
         !isFramed
             || (request instanceof AcceptArgs

@@ -61,11 +61,10 @@ final class ClaimAudit {
     step.claims().forEach(this::checkClaim);
     if (diagram instanceof Content.Replay) {
       layout.labels().stream()
-          .filter(
-              label ->
-                  label
-                      .text()
-                      .matches("(adopts|prepare|accept|choose|start|done|.*ha(s|ve)(?! a )) .*"))
+          .filter(label ->
+              label
+                  .text()
+                  .matches("(adopts|prepare|accept|choose|start|done|.*ha(s|ve)(?! a )) .*"))
           .forEach(this::checkLabel);
     }
     for (int index : diagram.current().points()) {
@@ -93,12 +92,11 @@ final class ClaimAudit {
     Box span = new Box(label.box().x(), mark.y(), label.box().width(), 1);
     layout
         .boxes()
-        .forEach(
-            (vote, box) ->
-                require(
-                    box.isCutBy(mark, mark) || !box.overlaps(span),
-                    "has a box at " + label.text(),
-                    vote.acceptor()));
+        .forEach((vote, box) ->
+            require(
+                box.isCutBy(mark, mark) || !box.overlaps(span),
+                "has a box at " + label.text(),
+                vote.acceptor()));
   }
 
   private boolean isForgotten(int lane) {
@@ -124,12 +122,11 @@ final class ClaimAudit {
             .orElseThrow();
     boolean asksItself =
         run.arrows().stream()
-            .anyMatch(
-                message ->
-                    message.loopback()
-                        && message.from() == run.lane(send)
-                        && run.carries(send).equals(run.carries(message.start()))
-                        && !isRejected(message));
+            .anyMatch(message ->
+                message.loopback()
+                    && message.from() == run.lane(send)
+                    && run.carries(send).equals(run.carries(message.start()))
+                    && !isRejected(message));
     boolean holds =
         switch (claim.kind()) {
           case COUNTED -> lanes.equals(voters(send, TraceEvent.DeliverReply.class));
@@ -151,9 +148,8 @@ final class ClaimAudit {
           case LEARNED ->
               !passes
                   || claim.events().stream()
-                      .allMatch(
-                          index ->
-                              run.matter().value(send).equals(table(run.lane(index)).chosen()));
+                      .allMatch(index ->
+                          run.matter().value(send).equals(table(run.lane(index)).chosen()));
           default -> true;
         };
     require(holds, "isn't as " + claim.kind() + " claims", run.lane(send));
@@ -170,10 +166,8 @@ final class ClaimAudit {
   /** The peers whose yes to a request has left or arrived so far. */
   private Set<Integer> voters(int send, Class<? extends TraceEvent> kind) {
     return IntStream.rangeClosed(0, step.index())
-        .filter(
-            index ->
-                kind.isInstance(run.event(index))
-                    && Messages.isYes(run.matter().replyMessage(index)))
+        .filter(index ->
+            kind.isInstance(run.event(index)) && Messages.isYes(run.matter().replyMessage(index)))
         .mapToObj(index -> run.matter().requestSend(index).orElseThrow())
         .filter(
             request -> request.from() == run.lane(send) && request.msg().equals(run.carries(send)))
@@ -223,12 +217,10 @@ final class ClaimAudit {
 
   private boolean isFilled(Box box) {
     return layout.drawing().marks(Mark.Area.class).stream()
-        .anyMatch(
-            area ->
-                area.points().size() == 7
-                    && area.ink() != layout.drawing().ground()
-                    && area.points().stream()
-                        .allMatch(point -> box.overlaps(Box.around(point, 1, 1))));
+        .anyMatch(area ->
+            area.points().size() == 7
+                && area.ink() != layout.drawing().ground()
+                && area.points().stream().allMatch(point -> box.overlaps(Box.around(point, 1, 1))));
   }
 
   private void checkEvent(Claim.Kind kind, int index) {
@@ -250,17 +242,15 @@ final class ClaimAudit {
   /** A vote that is drawn in flight, and that its proposer then misses, is later shown as lost. */
   List<Arrow> unshownLosses(Steps steps) {
     return diagram.current().arrows().stream()
-        .filter(
-            reply ->
-                reply.end() > now
-                    && run.event(reply.end()) instanceof TraceEvent.Drop drop
-                    && drop.why() != TraceEvent.Why.LATE
-                    && Messages.isYes(run.carries(reply.start())))
+        .filter(reply ->
+            reply.end() > now
+                && run.event(reply.end()) instanceof TraceEvent.Drop drop
+                && drop.why() != TraceEvent.Why.LATE
+                && Messages.isYes(run.carries(reply.start())))
         .filter(reply -> Proposers.of(run).lacks(reply.start(), reply.end()))
-        .filter(
-            reply ->
-                laterClaims(steps, reply.end())
-                    .noneMatch(claim -> claim.events().contains(reply.end())))
+        .filter(reply ->
+            laterClaims(steps, reply.end())
+                .noneMatch(claim -> claim.events().contains(reply.end())))
         .toList();
   }
 
@@ -335,12 +325,11 @@ final class ClaimAudit {
         .max(Comparator.comparingDouble(box -> box.getValue().x()))
         .map(Map.Entry::getKey)
         .filter(last -> diagram.gaps().stream().noneMatch(gap -> gap.after() > last.place()))
-        .ifPresent(
-            last ->
-                require(
-                    last.ballot() == table(lane).np(),
-                    "has another promise in the table than on its lane",
-                    lane));
+        .ifPresent(last ->
+            require(
+                last.ballot() == table(lane).np(),
+                "has another promise in the table than on its lane",
+                lane));
   }
 
   /** The event at which a peer has last lost its memory; -1 if it never has. */

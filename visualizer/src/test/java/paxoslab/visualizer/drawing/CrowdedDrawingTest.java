@@ -47,9 +47,8 @@ class CrowdedDrawingTest {
     for (int instance : List.of(0, 1)) {
       int asked =
           IntStream.range(0, timeline.size())
-              .filter(
-                  i ->
-                      Votes.of(timeline).at(i) != null && timeline.matter().instance(i) == instance)
+              .filter(i ->
+                  Votes.of(timeline).at(i) != null && timeline.matter().instance(i) == instance)
               .findFirst()
               .orElseThrow();
       WhatIfLayout.Choice choice =

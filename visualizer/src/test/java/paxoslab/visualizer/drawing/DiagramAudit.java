@@ -188,9 +188,8 @@ final class DiagramAudit {
   private void checkBolt(Point at) {
     require(
         indexes()
-            .anyMatch(
-                i ->
-                    run.event(i) instanceof TraceEvent.Kill && placeOfCrash(i).distance(at) < SAME),
+            .anyMatch(i ->
+                run.event(i) instanceof TraceEvent.Kill && placeOfCrash(i).distance(at) < SAME),
         "crash: the bolt near %s is no crash",
         name(indexAt(at.x())));
   }
@@ -311,10 +310,9 @@ final class DiagramAudit {
     require(leadsFrom(node, term) <= last, "leader: '%s' is not true of %s", label.text(), server);
     boolean numbered =
         marks(Mark.Disc.class)
-            .anyMatch(
-                disc ->
-                    disc.radius() == DiagramSizes.DISC_RADIUS
-                        && disc.centre().distance(label.meant()) < SAME);
+            .anyMatch(disc ->
+                disc.radius() == DiagramSizes.DISC_RADIUS
+                    && disc.centre().distance(label.meant()) < SAME);
     for (int lane : view.lanes()) {
       Box ribbon =
           new Box(
@@ -360,12 +358,11 @@ final class DiagramAudit {
         .filter(i -> run.event(i) instanceof TraceEvent.Kill kill && kill.peer() == node)
         // All events before the diagram share one place.
         .filter(i -> view.x(i) > view.x(0))
-        .forEach(
-            i ->
-                require(
-                    view.x(i) < left + SAME || view.x(i) > right - SAME || i > lastDrawn(),
-                    "leader: %s still leads after its crash",
-                    run.laneName(node)));
+        .forEach(i ->
+            require(
+                view.x(i) < left + SAME || view.x(i) > right - SAME || i > lastDrawn(),
+                "leader: %s still leads after its crash",
+                run.laneName(node)));
   }
 
   private int leadsFrom(int node, int term) {
@@ -392,11 +389,10 @@ final class DiagramAudit {
     List<Mark.Line> walls =
         lines.stream()
             .filter(line -> line.from().y() == line.to().y() && line.to().x() > line.from().x())
-            .filter(
-                line ->
-                    line.dash() > 0
-                        ? line.ink() == theme.text()
-                        : line.ink() == wall && line.width() == 4)
+            .filter(line ->
+                line.dash() > 0
+                    ? line.ink() == theme.text()
+                    : line.ink() == wall && line.width() == 4)
             .toList();
     double near = view.columnWidth() / 2 + 16;
     for (Mark.Line side : walls) {
@@ -440,20 +436,18 @@ final class DiagramAudit {
       }
       boolean closed =
           lines.stream()
-              .anyMatch(
-                  end ->
-                      end.from().x() == end.to().x()
-                          && end.ink() == theme.text()
-                          && Box.around(side.to(), 2, 2).isCutBy(end.from(), end.to()));
+              .anyMatch(end ->
+                  end.from().x() == end.to().x()
+                      && end.ink() == theme.text()
+                      && Box.around(side.to(), 2, 2).isCutBy(end.from(), end.to()));
       boolean ends = indexes().anyMatch(i -> facts.endsCuts(i) && isAt(i, right, near));
       require(!closed || ends, "heal: a partition seems to end near %s", name(indexAt(right)));
       indexes()
-          .filter(
-              i ->
-                  run.event(i) instanceof TraceEvent.Heal
-                      && !isUndoneBeforeTheDiagram(i)
-                      && view.x(i) > left + near
-                      && view.x(i) < right - near)
+          .filter(i ->
+              run.event(i) instanceof TraceEvent.Heal
+                  && !isUndoneBeforeTheDiagram(i)
+                  && view.x(i) > left + near
+                  && view.x(i) < right - near)
           .forEach(
               i -> require(isAt(i, right, near), "heal: a wall outlasts the heal at %s", name(i)));
     }
@@ -462,9 +456,8 @@ final class DiagramAudit {
   /** All events before the first drawn one share a place, so only the last change counts there. */
   private boolean isUndoneBeforeTheDiagram(int heal) {
     return indexes()
-        .anyMatch(
-            i ->
-                i > heal && run.event(i) instanceof TraceEvent.Partition && view.x(i) == view.x(0));
+        .anyMatch(i ->
+            i > heal && run.event(i) instanceof TraceEvent.Partition && view.x(i) == view.x(0));
   }
 
   /** An event may stand at a later step of its time, or during a pause at the pause's sign. */
@@ -490,11 +483,10 @@ final class DiagramAudit {
         String number = String.valueOf(card.number());
         boolean drawn =
             marks(Mark.Words.class)
-                .anyMatch(
-                    words ->
-                        words.text().equals(number)
-                            && words.font().bold()
-                            && isInStep(words, card.index()));
+                .anyMatch(words ->
+                    words.text().equals(number)
+                        && words.font().bold()
+                        && isInStep(words, card.index()));
         require(drawn, "card: step %s, '%s', is not drawn", number, card.caption());
       }
       for (MatchResult call : OPERATION.matcher(card.caption()).results().toList()) {
@@ -517,15 +509,13 @@ final class DiagramAudit {
             .anyMatch(box -> box.getValue().overlaps(Box.around(centre, 1, VoteBox.HEIGHT)));
     return isAtBox
         || IntStream.rangeClosed(0, index)
-            .filter(
-                i ->
-                    run.lane(i) >= 0
-                        && (run.column(i) == run.column(index) || i == Origins.trigger(run, index)))
-            .anyMatch(
-                i ->
-                    !view.isFolded(run.lane(i))
-                        && view.at(i, run.lane(i)).distance(centre)
-                            < (run.isPaxosAlone() ? VoteBox.HEIGHT + 2 : DiagramSizes.DISC_RADIUS));
+            .filter(i ->
+                run.lane(i) >= 0
+                    && (run.column(i) == run.column(index) || i == Origins.trigger(run, index)))
+            .anyMatch(i ->
+                !view.isFolded(run.lane(i))
+                    && view.at(i, run.lane(i)).distance(centre)
+                        < (run.isPaxosAlone() ? VoteBox.HEIGHT + 2 : DiagramSizes.DISC_RADIUS));
   }
 
   private boolean isCall(int index, String op, String arguments) {
@@ -535,11 +525,8 @@ final class DiagramAudit {
     List<String> own = new ArrayList<>(facts.texts(index));
     own.add(String.valueOf(call.seq()));
     return Stream.of(arguments.replace("\"", "").split(", "))
-        .allMatch(
-            argument ->
-                argument.contains("…")
-                    ? TraceFacts.isMadeOf(argument, own)
-                    : own.contains(argument));
+        .allMatch(argument ->
+            argument.contains("…") ? TraceFacts.isMadeOf(argument, own) : own.contains(argument));
   }
 
   /** A client that acts at the present event has the bar of its operation, however old. */
@@ -566,11 +553,10 @@ final class DiagramAudit {
     return !view.isFolded(lane)
         && (run.isClient(lane) || view.shows(index))
         && marks(Mark.Box.class)
-            .anyMatch(
-                box ->
-                    box.height() <= DiagramSizes.DISC_RADIUS * view.scale()
-                        && box.arc() > 0
-                        && new Box(box.x(), box.y(), box.width(), box.height()).overlaps(at));
+            .anyMatch(box ->
+                box.height() <= DiagramSizes.DISC_RADIUS * view.scale()
+                    && box.arc() > 0
+                    && new Box(box.x(), box.y(), box.width(), box.height()).overlaps(at));
   }
 
   // ---- places ----

@@ -89,11 +89,10 @@ class DiagramReuseTest {
   /** All but the coordinates, because the playhead creeps on between two drawn steps. */
   private static List<String> content(Drawing drawing) {
     return drawing.marks().stream()
-        .map(
-            mark ->
-                mark instanceof Mark.Words words
-                    ? words.text()
-                    : mark.getClass().getSimpleName() + mark.ink())
+        .map(mark ->
+            mark instanceof Mark.Words words
+                ? words.text()
+                : mark.getClass().getSimpleName() + mark.ink())
         .toList();
   }
 }

@@ -64,14 +64,13 @@ class DiagramTest {
 
   static Stream<Arguments> pictures() {
     return Stream.of(Samples.healthy(), Samples.brokenPromise(), Samples.busy())
-        .flatMap(
-            trace ->
-                Stream.of(
-                        DrawingOptions.of(1280, 720, Theme.DARK),
-                        DrawingOptions.of(1280, 720, Theme.LIGHT),
-                        DrawingOptions.of(1920, 1080, Theme.LIGHT),
-                        DrawingOptions.of(1920, 1080, Theme.DARK))
-                    .map(frame -> Arguments.of(trace, frame)));
+        .flatMap(trace ->
+            Stream.of(
+                    DrawingOptions.of(1280, 720, Theme.DARK),
+                    DrawingOptions.of(1280, 720, Theme.LIGHT),
+                    DrawingOptions.of(1920, 1080, Theme.LIGHT),
+                    DrawingOptions.of(1920, 1080, Theme.DARK))
+                .map(frame -> Arguments.of(trace, frame)));
   }
 
   @Test
@@ -172,11 +171,10 @@ class DiagramTest {
       assertThat(heads)
           .as("zoom %s", zoom)
           .isNotEmpty()
-          .allSatisfy(
-              head -> {
-                double back = (head.points().get(0).x() + head.points().get(2).x()) / 2;
-                assertThat(head.points().get(1).x()).isGreaterThan(back);
-              });
+          .allSatisfy(head -> {
+            double back = (head.points().get(0).x() + head.points().get(2).x()) / 2;
+            assertThat(head.points().get(1).x()).isGreaterThan(back);
+          });
     }
   }
 
@@ -414,11 +412,10 @@ class DiagramTest {
             .filter(words -> words.left().y() < 185)
             .toList();
     assertThat(headline)
-        .allSatisfy(
-            words ->
-                assertThat(words.left().x() + MEASURE.width(words.text(), words.font()))
-                    .as(words.text())
-                    .isLessThanOrEqualTo(frame.width()));
+        .allSatisfy(words ->
+            assertThat(words.left().x() + MEASURE.width(words.text(), words.font()))
+                .as(words.text())
+                .isLessThanOrEqualTo(frame.width()));
     assertThat(headline.stream().map(Mark.Words::text).collect(joining()))
         .contains("p1 broke its promise", "promised ballot 5", "accepted ballot 3");
   }

@@ -155,13 +155,12 @@ class DiagramsMatchTracesTest {
     }
     Views views = new Views(run, new TraceFacts(run.trace()), new Diagram(run, MEASURE), problems);
     Findings.mainViolation(run.trace())
-        .ifPresent(
-            finding ->
-                views.check(
-                    "proof",
-                    run.indexOf(finding),
-                    Content.Run.PROOF,
-                    ProofPoint.listFor(finding, run)));
+        .ifPresent(finding ->
+            views.check(
+                "proof",
+                run.indexOf(finding),
+                Content.Run.PROOF,
+                ProofPoint.listFor(finding, run)));
     int end = Findings.mainViolation(run.trace()).map(run::indexOf).orElse(run.size() - 1);
     for (int present : new int[] {end / 2, end}) {
       views.check("whole run", present, Content.Run.WHOLE, List.of());
@@ -170,27 +169,25 @@ class DiagramsMatchTracesTest {
     // A report's command opens the violating event, which may lie long before a missed deadline.
     Findings.mainViolation(run.trace())
         .filter(finding -> run.indexOf(finding.at()) >= 0)
-        .ifPresent(
-            finding ->
-                views.check(
-                    "large export",
-                    run.indexOf(finding.at()),
-                    Content.Run.PROOF,
-                    ProofPoint.listFor(finding, run),
-                    LARGE));
+        .ifPresent(finding ->
+            views.check(
+                "large export",
+                run.indexOf(finding.at()),
+                Content.Run.PROOF,
+                ProofPoint.listFor(finding, run),
+                LARGE));
     views.checkState(end);
     views.checkObject();
     views.checkMoves();
     LectureStops stops = LectureStops.of(run);
     stops
         .notes()
-        .forEach(
-            (index, note) ->
-                views.check(
-                    "lecture",
-                    LectureStops.lastShownIndex(note, index, false, run),
-                    Content.Lecture.at(note, false, stops, run),
-                    List.of()));
+        .forEach((index, note) ->
+            views.check(
+                "lecture",
+                LectureStops.lastShownIndex(note, index, false, run),
+                Content.Lecture.at(note, false, stops, run),
+                List.of()));
     return problems;
   }
 
@@ -255,10 +252,8 @@ class DiagramsMatchTracesTest {
               new MessageAudit(run, facts, layout).problems(cards),
               new MarginAudit(run, layout, frame.theme(), present).problems())
           .flatMap(Set::stream)
-          .forEach(
-              problem ->
-                  problems.add(
-                      "%s at event %d: %s".formatted(view, run.event(present).id(), problem)));
+          .forEach(problem ->
+              problems.add("%s at event %d: %s".formatted(view, run.event(present).id(), problem)));
     }
   }
 }

@@ -111,10 +111,9 @@ class GroupLanesTest {
         if (hasBar) {
           assertThat(layout.drawing().marks(Mark.Words.class))
               .as(step.text().sentence())
-              .anyMatch(
-                  words ->
-                      words.text().endsWith(Wording.ranges(owned))
-                          && Math.abs(words.left().y() - y) < words.font().size());
+              .anyMatch(words ->
+                  words.text().endsWith(Wording.ranges(owned))
+                      && Math.abs(words.left().y() - y) < words.font().size());
         }
       }
     }

@@ -418,10 +418,8 @@ class LabPictureTest {
     assertThat(words)
         .filteredOn(word -> word.text().matches("term \\d"))
         .hasSizeGreaterThan(3)
-        .allMatch(
-            word ->
-                lanes.stream()
-                    .anyMatch(y -> Math.abs(y - word.left().y()) < word.font().size() / 3));
+        .allMatch(word ->
+            lanes.stream().anyMatch(y -> Math.abs(y - word.left().y()) < word.font().size() / 3));
   }
 
   @Test

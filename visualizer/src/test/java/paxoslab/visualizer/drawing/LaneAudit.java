@@ -79,9 +79,8 @@ final class LaneAudit {
   boolean isStruck(Box box) {
     Point middle = new Point(box.x() + box.width() / 2, box.y() + box.height() / 2);
     return layout.drawing().marks(Mark.Line.class).stream()
-        .anyMatch(
-            line ->
-                line.from().y() > line.to().y()
-                    && line.from().toward(line.to(), 0.5).distance(middle) < 0.01);
+        .anyMatch(line ->
+            line.from().y() > line.to().y()
+                && line.from().toward(line.to(), 0.5).distance(middle) < 0.01);
   }
 }

@@ -39,12 +39,11 @@ class LostMessagesTest {
             .toList();
     assertThat(crosses)
         .isNotEmpty()
-        .allSatisfy(
-            cross ->
-                assertThat(drawing.marks(Mark.Path.class))
-                    .filteredOn(way -> way.points().size() == 2 && touches(way, cross))
-                    .as("messages at %s", cross.centre())
-                    .hasSize(1));
+        .allSatisfy(cross ->
+            assertThat(drawing.marks(Mark.Path.class))
+                .filteredOn(way -> way.points().size() == 2 && touches(way, cross))
+                .as("messages at %s", cross.centre())
+                .hasSize(1));
   }
 
   @Test
@@ -53,9 +52,8 @@ class LostMessagesTest {
     assertThat(slide.routes())
         .filteredOn(route -> route.arrow().isUnderWay(30))
         .isNotEmpty()
-        .allSatisfy(
-            route ->
-                assertThat(route.end().y()).isNotCloseTo(slide.y(1).orElseThrow(), within(12.0)));
+        .allSatisfy(route ->
+            assertThat(route.end().y()).isNotCloseTo(slide.y(1).orElseThrow(), within(12.0)));
   }
 
   @ParameterizedTest

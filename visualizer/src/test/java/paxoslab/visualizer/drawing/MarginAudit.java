@@ -117,9 +117,8 @@ final class MarginAudit {
 
     boolean framed =
         layout.drawing().marks(Mark.Path.class).stream()
-            .anyMatch(
-                p ->
-                    p.width() == 2.5 && p.points().stream().allMatch(at -> at.x() < layout.left()));
+            .anyMatch(p ->
+                p.width() == 2.5 && p.points().stream().allMatch(at -> at.x() < layout.left()));
 
     require(framed == isExplained("thick frame"), "legend: an entry's frame is not as explained");
   }
@@ -245,10 +244,8 @@ final class MarginAudit {
     Matcher leads = LEADS.matcher(label.text());
     boolean numbered =
         layout.drawing().marks(Mark.Disc.class).stream()
-            .anyMatch(
-                d ->
-                    d.radius() >= DiagramSizes.DISC_RADIUS
-                        && d.centre().distance(label.meant()) < 1);
+            .anyMatch(d ->
+                d.radius() >= DiagramSizes.DISC_RADIUS && d.centre().distance(label.meant()) < 1);
     if (numbered || !leads.find()) {
       return;
     }

@@ -159,11 +159,11 @@ class MomentOfEventsTest {
   /** Servers 3 to 5 are group 1, and 6 to 8 are group 2. */
   private static String give(int id, int from, int to, int shard) {
     return """
-        {"id":%d,"t":99000000,"kind":"send","rpc":%<d,"from":%d,"to":%d,\
-        "msg":{"type":"GiveArgs","fields":{"from":{"type":"int","value":%d},\
-        "to":{"type":"int","value":%d},"shards":{"type":"list","items":\
-        [{"type":"Shard","fields":{"number":{"type":"int","value":%d}}}]}}}}\
-        """
+    {"id":%d,"t":99000000,"kind":"send","rpc":%<d,"from":%d,"to":%d,\
+    "msg":{"type":"GiveArgs","fields":{"from":{"type":"int","value":%d},\
+    "to":{"type":"int","value":%d},"shards":{"type":"list","items":\
+    [{"type":"Shard","fields":{"number":{"type":"int","value":%d}}}]}}}}\
+    """
         .formatted(id, from, to, from / 3, to / 3, shard);
   }
 }

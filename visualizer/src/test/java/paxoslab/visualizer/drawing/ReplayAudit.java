@@ -196,12 +196,11 @@ final class ReplayAudit {
       return drawn.get(run.indexOf(send.id()))
           || (send.from() == send.to()
               && drawn.stream()
-                  .anyMatch(
-                      index ->
-                          run.event(index) instanceof TraceEvent.Send other
-                              && other.from() == send.from()
-                              && other.t() == send.t()
-                              && other.msg().equals(send.msg())));
+                  .anyMatch(index ->
+                      run.event(index) instanceof TraceEvent.Send other
+                          && other.from() == send.from()
+                          && other.t() == send.t()
+                          && other.msg().equals(send.msg())));
     }
 
     private void checkDrawn(int index) {

@@ -110,10 +110,9 @@ class ReplayScreensTest {
 
   private static int sumOfWrittenCounts(DiagramLayout layout) {
     return layout.drawing().marks(Mark.Words.class).stream()
-        .filter(
-            words ->
-                words.left().y() > layout.view().area().bottom()
-                    && words.text().matches("[0-9]+ messages? .*"))
+        .filter(words ->
+            words.left().y() > layout.view().area().bottom()
+                && words.text().matches("[0-9]+ messages? .*"))
         .mapToInt(words -> Integer.parseInt(words.text().split(" ", 2)[0]))
         .sum();
   }
@@ -122,12 +121,11 @@ class ReplayScreensTest {
     Object request = run.matter().requestMessage(message.start());
     return layout.routes().stream()
         .map(Route::arrow)
-        .anyMatch(
-            drawn ->
-                drawn.start() == message.start()
-                    || (message.loopback()
-                        && drawn.from() == message.from()
-                        && request.equals(run.carries(drawn.start()))));
+        .anyMatch(drawn ->
+            drawn.start() == message.start()
+                || (message.loopback()
+                    && drawn.from() == message.from()
+                    && request.equals(run.carries(drawn.start()))));
   }
 
   @Test
@@ -164,10 +162,9 @@ class ReplayScreensTest {
     assertThat(steps)
         .filteredOn(step -> run.event(step.index()) instanceof TraceEvent.Kill)
         .isNotEmpty()
-        .allSatisfy(
-            step ->
-                assertThat(texts(step))
-                    .anyMatch(text -> TextAudit.isTime(text, run.time(step.index()))));
+        .allSatisfy(step ->
+            assertThat(texts(step))
+                .anyMatch(text -> TextAudit.isTime(text, run.time(step.index()))));
   }
 
   @Test
@@ -227,11 +224,8 @@ class ReplayScreensTest {
     assertThat(steps)
         .filteredOn(step -> run.event(step.index()) instanceof TraceEvent.Kill)
         .singleElement()
-        .satisfies(
-            crash ->
-                assertThat(crash.text().sentence())
-                    .contains("value/0")
-                    .doesNotContain("acceptor/0"));
+        .satisfies(crash ->
+            assertThat(crash.text().sentence()).contains("value/0").doesNotContain("acceptor/0"));
   }
 
   @Test
@@ -293,10 +287,9 @@ class ReplayScreensTest {
 
     assertThat(layout.routes())
         .isNotEmpty()
-        .allMatch(
-            route ->
-                Math.abs(route.end().y() - layout.y(route.arrow().to()).orElseThrow())
-                    < layout.laneHeight() / 2);
+        .allMatch(route ->
+            Math.abs(route.end().y() - layout.y(route.arrow().to()).orElseThrow())
+                < layout.laneHeight() / 2);
   }
 
   @Test
@@ -331,13 +324,11 @@ class ReplayScreensTest {
     open("I04");
     Step step =
         steps.stream()
-            .filter(
-                any ->
-                    run.peerLanes().stream()
-                        .anyMatch(
-                            lane ->
-                                run.faultsAfter(((Content.Replay) any.diagram()).firstEvent() - 1)
-                                    .isDown(lane)))
+            .filter(any ->
+                run.peerLanes().stream()
+                    .anyMatch(lane ->
+                        run.faultsAfter(((Content.Replay) any.diagram()).firstEvent() - 1)
+                            .isDown(lane)))
             .findFirst()
             .orElseThrow();
 
@@ -495,10 +486,9 @@ class ReplayScreensTest {
     assertThat(steps)
         .filteredOn(step -> step.events().contains(done))
         .first()
-        .satisfies(
-            step ->
-                assertThat(pictures.check(step).view().axis().pauses())
-                    .anyMatch(pause -> pause.after() == done));
+        .satisfies(step ->
+            assertThat(pictures.check(step).view().axis().pauses())
+                .anyMatch(pause -> pause.after() == done));
   }
 
   @Test
@@ -604,15 +594,14 @@ class ReplayScreensTest {
     assertThat(steps)
         .filteredOn(step -> run.event(step.index()) instanceof TraceEvent.Kill)
         .isNotEmpty()
-        .allSatisfy(
-            step -> {
-              DiagramLayout layout = pictures.check(step);
-              Point crash = layout.view().at(step.index(), run.lane(step.index()));
-              assertThat(layout.drawing().marks(Mark.Cross.class))
-                  .noneMatch(cross -> cross.centre().equals(crash));
-              assertThat(layout.drawing().marks(Mark.Ring.class))
-                  .noneMatch(ring -> ring.centre().equals(crash));
-            });
+        .allSatisfy(step -> {
+          DiagramLayout layout = pictures.check(step);
+          Point crash = layout.view().at(step.index(), run.lane(step.index()));
+          assertThat(layout.drawing().marks(Mark.Cross.class))
+              .noneMatch(cross -> cross.centre().equals(crash));
+          assertThat(layout.drawing().marks(Mark.Ring.class))
+              .noneMatch(ring -> ring.centre().equals(crash));
+        });
   }
 
   @ParameterizedTest

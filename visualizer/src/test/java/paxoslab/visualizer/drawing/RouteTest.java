@@ -114,9 +114,8 @@ class RouteTest {
     Drawing drawing = lastStop("09-forgetting", 1920, 1080);
     List<Mark.Box> squares =
         drawing.marks(Mark.Box.class).stream()
-            .filter(
-                box ->
-                    box.width() == box.height() && box.ink() == Theme.LIGHT.text() && box.arc() > 0)
+            .filter(box ->
+                box.width() == box.height() && box.ink() == Theme.LIGHT.text() && box.arc() > 0)
             .toList();
     assertThat(squares).hasSize(4);
     for (Mark.Box square : squares) {

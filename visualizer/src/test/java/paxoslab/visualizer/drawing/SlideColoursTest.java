@@ -61,10 +61,9 @@ class SlideColoursTest {
           illegible(drawing).forEach(problem -> problems.add(where + problem));
           if (run.trace().findings().isEmpty()
               && drawing.marks().stream()
-                  .anyMatch(
-                      mark ->
-                          mark.ink() == theme.violation()
-                              || mark.ink() == theme.words(theme.violation()))) {
+                  .anyMatch(mark ->
+                      mark.ink() == theme.violation()
+                          || mark.ink() == theme.words(theme.violation()))) {
             problems.add(where + "red without a violation");
           }
         }

@@ -72,13 +72,12 @@ final class StepPictureAudit {
                 .containsAll(
                     previous.labels().stream()
                         .filter(finalLabels::contains)
-                        .filter(
-                            label ->
-                                !run.isPaxosAlone()
-                                    || !label
-                                        .text()
-                                        .matches(
-                                            "(#\\d+ )?(prepare|accept|choose|done|(.* )?(has|have)|duplicated)\\b.*"))
+                        .filter(label ->
+                            !run.isPaxosAlone()
+                                || !label
+                                    .text()
+                                    .matches(
+                                        "(#\\d+ )?(prepare|accept|choose|done|(.* )?(has|have)|duplicated)\\b.*"))
                         .filter(label -> !label.text().endsWith("omitted"))
                         .filter(label -> !isReplaced(label, layout))
                         .toList()),
@@ -93,11 +92,10 @@ final class StepPictureAudit {
   /** A label that must be written may take the place of an optional one, for its own step. */
   private static boolean isReplaced(Labels.Written label, DiagramLayout layout) {
     return layout.labels().stream()
-        .anyMatch(
-            other ->
-                (!other.text().equals(label.text())
-                        || other.meant().distance(label.meant()) > 3 * LABEL_GAP)
-                    && other.box().grown(LABEL_GAP).overlaps(label.box()));
+        .anyMatch(other ->
+            (!other.text().equals(label.text())
+                    || other.meant().distance(label.meant()) > 3 * LABEL_GAP)
+                && other.box().grown(LABEL_GAP).overlaps(label.box()));
   }
 
   /** Checks one step by itself, and returns its diagram. */
@@ -201,11 +199,8 @@ final class StepPictureAudit {
     double height = DiagramSizes.BAR_HEIGHT * SLIDE.scale();
     List<Mark.Box> bars =
         layout.drawing().marks(Mark.Box.class).stream()
-            .filter(
-                box ->
-                    box.height() == height
-                        && box.width() > 0
-                        && !operationsAt(box, layout).isEmpty())
+            .filter(box ->
+                box.height() == height && box.width() > 0 && !operationsAt(box, layout).isEmpty())
             .toList();
     for (Mark.Box first : bars) {
       for (Mark.Box second : bars) {
@@ -226,13 +221,11 @@ final class StepPictureAudit {
   private List<Interval> operationsAt(Mark.Box bar, DiagramLayout layout) {
     double inside = bar.x() + Math.min(bar.width() / 2, 2 * BAR_TOLERANCE);
     return operations.stream()
-        .filter(
-            operation ->
-                Math.abs(layout.y(operation.client).orElse(-1) - bar.y() - bar.height() / 2) < 1)
-        .filter(
-            operation ->
-                layout.x(operation.call) - BAR_TOLERANCE <= bar.x() + bar.width() / 2
-                    && inside <= layout.x(operation.result) + BAR_TOLERANCE)
+        .filter(operation ->
+            Math.abs(layout.y(operation.client).orElse(-1) - bar.y() - bar.height() / 2) < 1)
+        .filter(operation ->
+            layout.x(operation.call) - BAR_TOLERANCE <= bar.x() + bar.width() / 2
+                && inside <= layout.x(operation.result) + BAR_TOLERANCE)
         .toList();
   }
 

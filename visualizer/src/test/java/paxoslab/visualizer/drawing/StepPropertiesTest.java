@@ -72,13 +72,12 @@ class StepPropertiesTest {
       LessonRunner runner = new LessonRunner(assignment.solution("reference", ROOT), pool);
       assertAll(
           sample(assignment.lessons(), PER_LAB).stream()
-              .map(
-                  test ->
-                      () -> {
-                        Trace trace = runner.run(test, SEED).trace();
-                        check(trace);
-                        check(cutOff(trace, new Random(SEED).nextInt(trace.events().size())));
-                      }));
+              .map(test ->
+                  () -> {
+                    Trace trace = runner.run(test, SEED).trace();
+                    check(trace);
+                    check(cutOff(trace, new Random(SEED).nextInt(trace.events().size())));
+                  }));
     }
   }
 
@@ -92,13 +91,12 @@ class StepPropertiesTest {
     assertThat(bugs).isNotEmpty();
     assertAll(
         sample(bugs, PER_LAB).stream()
-            .map(
-                bug ->
-                    () -> {
-                      Trace trace = bug.run();
-                      check(trace);
-                      check(cutOff(trace, trace.events().size() / 2));
-                    }));
+            .map(bug ->
+                () -> {
+                  Trace trace = bug.run();
+                  check(trace);
+                  check(cutOff(trace, trace.events().size() / 2));
+                }));
   }
 
   @ParameterizedTest

@@ -41,12 +41,11 @@ final class TextAudit {
           || box.bottom() > drawing.height() + 1) {
         problems.add("text beyond the edge: " + words.text());
       }
-      earlierTexts.forEach(
-          (earlier, text) -> {
-            if (earlier.overlaps(box.grown(-1))) {
-              problems.add("texts overlap: " + text + " | " + words.text());
-            }
-          });
+      earlierTexts.forEach((earlier, text) -> {
+        if (earlier.overlaps(box.grown(-1))) {
+          problems.add("texts overlap: " + text + " | " + words.text());
+        }
+      });
       earlierTexts.put(box, words.text());
     }
     return problems;

@@ -219,24 +219,21 @@ final class TraceFacts {
       String server, int index, Map<Class<? extends Record>, String> declared) {
     List<Integer> terms = new ArrayList<>();
     for (Object part : content(index).toList()) {
-      declared.forEach(
-          (type, template) -> {
-            if (part instanceof Value.Struct struct
-                && struct.type().endsWith(type.getSimpleName())) {
-              List<Value> named =
-                  struct.fields().stream()
-                      .filter(field -> template.contains("{" + field.name() + "}"))
-                      .map(Value.Field::value)
-                      .toList();
-              boolean sends = events.get(index) instanceof TraceEvent.Send;
-              if (named.contains(new Value.Text(server))
-                  || (sends && template.startsWith("leads "))) {
-                named.stream()
-                    .filter(Value.Scalar.class::isInstance)
-                    .forEach(term -> terms.add(Integer.valueOf(term.toString())));
-              }
-            }
-          });
+      declared.forEach((type, template) -> {
+        if (part instanceof Value.Struct struct && struct.type().endsWith(type.getSimpleName())) {
+          List<Value> named =
+              struct.fields().stream()
+                  .filter(field -> template.contains("{" + field.name() + "}"))
+                  .map(Value.Field::value)
+                  .toList();
+          boolean sends = events.get(index) instanceof TraceEvent.Send;
+          if (named.contains(new Value.Text(server)) || (sends && template.startsWith("leads "))) {
+            named.stream()
+                .filter(Value.Scalar.class::isInstance)
+                .forEach(term -> terms.add(Integer.valueOf(term.toString())));
+          }
+        }
+      });
     }
     return terms;
   }

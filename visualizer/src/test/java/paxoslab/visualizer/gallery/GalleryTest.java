@@ -90,15 +90,14 @@ class GalleryTest {
 
   @Test
   void onlyBuggyExhibitsViolateARule() {
-    recorded.forEach(
-        (exhibit, trace) -> {
-          List<String> rules = trace.findings().stream().map(Finding::rule).toList();
-          if (exhibit.hasSeededBug()) {
-            assertThat(rules).as(exhibit.name()).containsExactly(exhibit.violatedRule());
-          } else {
-            assertThat(rules).as(exhibit.name()).isEmpty();
-          }
-        });
+    recorded.forEach((exhibit, trace) -> {
+      List<String> rules = trace.findings().stream().map(Finding::rule).toList();
+      if (exhibit.hasSeededBug()) {
+        assertThat(rules).as(exhibit.name()).containsExactly(exhibit.violatedRule());
+      } else {
+        assertThat(rules).as(exhibit.name()).isEmpty();
+      }
+    });
   }
 
   @Test
@@ -130,11 +129,10 @@ class GalleryTest {
   private String refusal(String... options) {
     picocli.CommandLine gallery = new picocli.CommandLine(new GalleryCommand(directory));
     List<String> said = new ArrayList<>();
-    gallery.setExecutionExceptionHandler(
-        (refusal, line, parsed) -> {
-          said.add(refusal.getMessage());
-          return 2;
-        });
+    gallery.setExecutionExceptionHandler((refusal, line, parsed) -> {
+      said.add(refusal.getMessage());
+      return 2;
+    });
     assertThat(gallery.execute(options)).isEqualTo(2);
     return said.get(0);
   }

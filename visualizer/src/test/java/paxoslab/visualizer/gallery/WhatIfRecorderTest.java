@@ -98,9 +98,8 @@ class WhatIfRecorderTest {
     }
     assertThat(outcomes)
         .anyMatch(outcome -> !outcome.isSameOutcome() || !outcome.remark().isEmpty())
-        .allMatch(
-            outcome ->
-                outcome.branchSummary().hasViolation() == lecture.trace().failure().isPresent());
+        .allMatch(outcome ->
+            outcome.branchSummary().hasViolation() == lecture.trace().failure().isPresent());
     if (!lecture.hasBallots()) {
       assertThat(outcomes.toString()).doesNotContain("ballot", "promise");
     }

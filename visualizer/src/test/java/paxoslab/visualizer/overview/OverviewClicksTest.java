@@ -69,9 +69,8 @@ class OverviewClicksTest {
       assertThat(shown.isOverview()).isFalse();
       assertThat(eventsAtSpot)
           .as("%s in %s", item, row.name())
-          .anyMatch(
-              event ->
-                  event == 0 || shown.events().contains(event) || run.sent(shown.index()) == event);
+          .anyMatch(event ->
+              event == 0 || shown.events().contains(event) || run.sent(shown.index()) == event);
     }
   }
 

@@ -62,10 +62,9 @@ class RunOverviewTest {
             : List.of(own)) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
         files
-            .filter(
-                file ->
-                    file.toString().matches(".*\\.jsonl(\\.gz)?")
-                        && !file.toString().contains(".what-if"))
+            .filter(file ->
+                file.toString().matches(".*\\.jsonl(\\.gz)?")
+                    && !file.toString().contains(".what-if"))
             .sorted()
             .forEach(traces::add);
       }
@@ -247,10 +246,8 @@ class RunOverviewTest {
 
     assertThat(RunOverview.of(run).faults)
         .flatExtracting(OverviewRow::items)
-        .extracting(
-            item ->
-                "%s %s %d-%d"
-                    .formatted(item.kind(), item.labels().get(0), item.start(), item.end()))
+        .extracting(item ->
+            "%s %s %d-%d".formatted(item.kind(), item.labels().get(0), item.start(), item.end()))
         .containsExactly("CRASHED p1 3-5", "PAUSED p1 1-2", "PAUSED p1, p2 2-3", "PAUSED p2 3-4");
   }
 
@@ -288,17 +285,12 @@ class RunOverviewTest {
     assertThat(rows).noneMatch(row -> row.items().isEmpty());
     assertThat(
             rows.stream()
-                .flatMap(
-                    row ->
-                        row.items(Kind.HELD).stream()
-                            .map(
-                                bar ->
-                                    "%s %s from %d to %d"
-                                        .formatted(
-                                            row.name(),
-                                            bar.labels().get(1),
-                                            bar.start(),
-                                            bar.end()))))
+                .flatMap(row ->
+                    row.items(Kind.HELD).stream()
+                        .map(bar ->
+                            "%s %s from %d to %d"
+                                .formatted(
+                                    row.name(), bar.labels().get(1), bar.start(), bar.end()))))
         .containsExactly(
             "g1 0–9 from 0 to 478",
             "g1 5–9 from 478 to 1341",

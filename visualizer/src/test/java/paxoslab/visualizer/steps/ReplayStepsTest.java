@@ -31,27 +31,27 @@ class ReplayStepsTest {
       delimiter = '|',
       textBlock =
           """
-   docs:02-adoption | 23 | p0,2 promises,ballot 3,majority | lost
-   docs:02-adoption | 33 | "first",chosen,ballot 3,p0,p1 | p2
-   docs:02-adoption | 40 | p0,learns,"first" | p1
-   docs:02-adoption | 44 | p0,crash | later
-   docs:02-adoption | 45 | p2,"second" | forgotten
-   docs:02-adoption | 56 | p2,adopts,"first","second",p1,ballot 3 | violation
-   docs:02-adoption | 69 | no violation | lost
-   docs:07-partition | 62 | heal,p0 rejoins | cut
-   docs:09-forgetting | 73 | p2,forget,1,heard | propose
-   docs:14-another-server | 1 | c0,append,s0 | retries
-   docs:14-another-server | 37 | Instance 0,s0,"a",chosen | later
-   docs:14-another-server | 90 | ms later,retries,s1 | all
-   docs:14-another-server | 94 | append,completes | returns
-   docs:14-another-server | 144 | get(k),returns "a" | completes
-   docs:18-early-reply | 57 | p1,restart | resume
-   docs:18-early-reply | 61 | p2 rejoins,p0,cut off | p1
-   labs/raft:03-next-leader | 69 | s1,times out,term 2 | lost
-   labs/raft:03-next-leader | 84 | s1 leads term 2 | times out
-   labs/raft:figure-8b-early-commit | 197 | 891 ms,s0 leads,s1 leads | down
-   labs/raft:figure-8b-early-commit | 359 | s1,"old",s3 | all
-   """)
+          docs:02-adoption | 23 | p0,2 promises,ballot 3,majority | lost
+          docs:02-adoption | 33 | "first",chosen,ballot 3,p0,p1 | p2
+          docs:02-adoption | 40 | p0,learns,"first" | p1
+          docs:02-adoption | 44 | p0,crash | later
+          docs:02-adoption | 45 | p2,"second" | forgotten
+          docs:02-adoption | 56 | p2,adopts,"first","second",p1,ballot 3 | violation
+          docs:02-adoption | 69 | no violation | lost
+          docs:07-partition | 62 | heal,p0 rejoins | cut
+          docs:09-forgetting | 73 | p2,forget,1,heard | propose
+          docs:14-another-server | 1 | c0,append,s0 | retries
+          docs:14-another-server | 37 | Instance 0,s0,"a",chosen | later
+          docs:14-another-server | 90 | ms later,retries,s1 | all
+          docs:14-another-server | 94 | append,completes | returns
+          docs:14-another-server | 144 | get(k),returns "a" | completes
+          docs:18-early-reply | 57 | p1,restart | resume
+          docs:18-early-reply | 61 | p2 rejoins,p0,cut off | p1
+          labs/raft:03-next-leader | 69 | s1,times out,term 2 | lost
+          labs/raft:03-next-leader | 84 | s1 leads term 2 | times out
+          labs/raft:figure-8b-early-commit | 197 | 891 ms,s0 leads,s1 leads | down
+          labs/raft:figure-8b-early-commit | 359 | s1,"old",s3 | all
+          """)
   void aCaptionStatesItsStepsFacts(String run, int event, String facts, String untrue)
       throws IOException {
     Steps steps = steps(run);

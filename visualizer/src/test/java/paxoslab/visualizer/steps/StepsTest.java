@@ -49,12 +49,8 @@ class StepsTest {
     return list(Steps.all(run, RunSources.NONE)).stream()
         .skip(1)
         .map(step -> ((Content.Replay) step.diagram()).current().arrows())
-        .map(
-            arrows ->
-                arrows.stream()
-                    .map(arrow -> MessageLabel.of(arrow, run).kind())
-                    .distinct()
-                    .toList())
+        .map(arrows ->
+            arrows.stream().map(arrow -> MessageLabel.of(arrow, run).kind()).distinct().toList())
         .toList();
   }
 

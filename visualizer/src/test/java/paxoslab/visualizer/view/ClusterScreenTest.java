@@ -115,11 +115,10 @@ class ClusterScreenTest {
 
     press(KeyCode.K, KeyCode.S);
     assertThat(pane.cluster.player().now().micros()).isEqualTo(micros);
-    Toolkit.onScreen(
-        () ->
-            assertThat(pane.lookupAll(".cluster .button"))
-                .isNotEmpty()
-                .allMatch(button -> ((Button) button).getAccessibleText().endsWith(")")));
+    Toolkit.onScreen(() ->
+        assertThat(pane.lookupAll(".cluster .button"))
+            .isNotEmpty()
+            .allMatch(button -> ((Button) button).getAccessibleText().endsWith(")")));
     Path file = directory.resolve("cluster-A-3-1.jsonl");
     Toolkit.await(pane, () -> Files.exists(file) && pane.cluster.runner.currentJob.isDone());
 
@@ -172,18 +171,17 @@ class ClusterScreenTest {
     press(KeyCode.SPACE);
     drag(330, 120, 420, 560);
     Toolkit.await(pane, () -> !pane.cluster.player().isBehind());
-    Toolkit.onScreen(
-        () -> {
-          CanvasView ring = (CanvasView) pane.lookup(".cluster > .picture");
-          ClusterPlayer player = pane.cluster.player();
-          ClusterDrawing drawing =
-              new ClusterDrawing(
-                  player.run().timeline(), player.now(), ring.frame(), CanvasPainter.measure());
-          drawing.drawWithoutCaption(ClusterDrawing.Overlay.of(null));
-          Point link = drawing.targets().centreOf(1).toward(drawing.targets().centreOf(2), 0.5);
-          Toolkit.mouse(ring, MouseEvent.MOUSE_PRESSED, link.x(), link.y());
-          Toolkit.mouse(ring, MouseEvent.MOUSE_RELEASED, link.x(), link.y());
-        });
+    Toolkit.onScreen(() -> {
+      CanvasView ring = (CanvasView) pane.lookup(".cluster > .picture");
+      ClusterPlayer player = pane.cluster.player();
+      ClusterDrawing drawing =
+          new ClusterDrawing(
+              player.run().timeline(), player.now(), ring.frame(), CanvasPainter.measure());
+      drawing.drawWithoutCaption(ClusterDrawing.Overlay.of(null));
+      Point link = drawing.targets().centreOf(1).toward(drawing.targets().centreOf(2), 0.5);
+      Toolkit.mouse(ring, MouseEvent.MOUSE_PRESSED, link.x(), link.y());
+      Toolkit.mouse(ring, MouseEvent.MOUSE_RELEASED, link.x(), link.y());
+    });
     Toolkit.await(pane, () -> !pane.cluster.player().isBehind());
     assertThat(pane.cluster.player().session().orElseThrow().script(Long.MAX_VALUE).steps())
         .extracting(planned -> planned.step().key())
@@ -191,14 +189,13 @@ class ClusterScreenTest {
   }
 
   private void drag(double x, double y, double toX, double toY) throws Exception {
-    Toolkit.onScreen(
-        () -> {
-          Toolkit.layout(pane);
-          Node ring = pane.lookup(".cluster > .picture");
-          Toolkit.mouse(ring, MouseEvent.MOUSE_PRESSED, x, y);
-          Toolkit.mouse(ring, MouseEvent.MOUSE_DRAGGED, toX, toY);
-          Toolkit.mouse(ring, MouseEvent.MOUSE_RELEASED, toX, toY);
-        });
+    Toolkit.onScreen(() -> {
+      Toolkit.layout(pane);
+      Node ring = pane.lookup(".cluster > .picture");
+      Toolkit.mouse(ring, MouseEvent.MOUSE_PRESSED, x, y);
+      Toolkit.mouse(ring, MouseEvent.MOUSE_DRAGGED, toX, toY);
+      Toolkit.mouse(ring, MouseEvent.MOUSE_RELEASED, toX, toY);
+    });
   }
 
   @Test
@@ -233,13 +230,12 @@ class ClusterScreenTest {
     Steps steps = pane.player.cursor().steps();
     assertThat(pane.cluster.player().now().index()).isEqualTo(steps.index(3));
 
-    Toolkit.onScreen(
-        () -> {
-          pane.cluster.player().play();
-          for (int second = 0; second < 2 * steps.size(); second++) {
-            pane.cluster.player().tick(1);
-          }
-        });
+    Toolkit.onScreen(() -> {
+      pane.cluster.player().play();
+      for (int second = 0; second < 2 * steps.size(); second++) {
+        pane.cluster.player().tick(1);
+      }
+    });
     assertThat(pane.cluster.player().isAtViolation()).isTrue();
     assertThat(pane.cluster.player().isPlaying()).isFalse();
   }

@@ -92,35 +92,32 @@ class DebuggerTest {
 
   private void activate(String id, String regex) throws Exception {
     awaitRow(id, regex);
-    Toolkit.onScreen(
-        () -> {
-          List<String> rows = rows(id);
-          list(id)
-              .getFocusModel()
-              .focus(
-                  IntStream.range(0, rows.size())
-                      .filter(i -> rows.get(i).matches(regex))
-                      .findFirst()
-                      .orElseThrow());
-          Toolkit.press(list(id), KeyCode.ENTER);
-        });
+    Toolkit.onScreen(() -> {
+      List<String> rows = rows(id);
+      list(id)
+          .getFocusModel()
+          .focus(
+              IntStream.range(0, rows.size())
+                  .filter(i -> rows.get(i).matches(regex))
+                  .findFirst()
+                  .orElseThrow());
+      Toolkit.press(list(id), KeyCode.ENTER);
+    });
   }
 
   private void click(String button) throws Exception {
-    Toolkit.onScreen(
-        () -> {
-          Toolkit.layout(pane);
-          pane.lookupAll(".debugger-head *").stream()
-              .filter(
-                  node ->
-                      node instanceof ButtonBase control
-                          && control.isVisible()
-                          && control.getText().startsWith(button))
-              .map(ButtonBase.class::cast)
-              .findFirst()
-              .orElseThrow()
-              .fire();
-        });
+    Toolkit.onScreen(() -> {
+      Toolkit.layout(pane);
+      pane.lookupAll(".debugger-head *").stream()
+          .filter(node ->
+              node instanceof ButtonBase control
+                  && control.isVisible()
+                  && control.getText().startsWith(button))
+          .map(ButtonBase.class::cast)
+          .findFirst()
+          .orElseThrow()
+          .fire();
+    });
   }
 
   private String notices() {
@@ -149,10 +146,8 @@ class DebuggerTest {
     Trace store = Runs.of("K01", Runs.reference());
     int call =
         IntStream.range(0, store.events().size())
-            .filter(
-                i ->
-                    store.events().get(i) instanceof TraceEvent.Call candidate
-                        && candidate.isStores())
+            .filter(i ->
+                store.events().get(i) instanceof TraceEvent.Call candidate && candidate.isStores())
             .findFirst()
             .orElseThrow();
     debug(store, call);
@@ -204,10 +199,9 @@ class DebuggerTest {
     Trace store = Runs.of("K01", Runs.reference());
     TraceEvent result =
         store.events().stream()
-            .filter(
-                candidate ->
-                    candidate instanceof TraceEvent.Result
-                        && candidate.peer() >= store.header().peers())
+            .filter(candidate ->
+                candidate instanceof TraceEvent.Result
+                    && candidate.peer() >= store.header().peers())
             .findFirst()
             .orElseThrow();
     debug(failing(store, "kv-linearizable", result), store.events().indexOf(result));
@@ -219,10 +213,8 @@ class DebuggerTest {
   void theFailingStepListsTheFieldsThatWereReadWithoutTheSummariesAboveThem() throws Exception {
     TraceEvent promise =
         PAXOS.events().stream()
-            .filter(
-                candidate ->
-                    candidate instanceof TraceEvent.Reply reply
-                        && reply.msg() instanceof PrepareReply)
+            .filter(candidate ->
+                candidate instanceof TraceEvent.Reply reply && reply.msg() instanceof PrepareReply)
             .findFirst()
             .orElseThrow();
     debug(failing(PAXOS, "promise-kept", promise), PAXOS.events().indexOf(promise));
@@ -237,35 +229,33 @@ class DebuggerTest {
     debug(PAXOS, last(PAXOS, TraceEvent.Reply.class));
     awaitRow("code", "\\d+ .*;  \\S+ = .*");
 
-    Toolkit.onScreen(
-        () -> {
-          pane.resize(700, 720);
-          Toolkit.layout(pane);
-          List<Label> values =
-              list("code").lookupAll(".ran .local").stream()
-                  .filter(Node::isVisible)
-                  .map(Label.class::cast)
-                  .toList();
-          assertThat(values)
-              .isNotEmpty()
-              .allMatch(value -> ((Text) value.lookup(".text")).getText().equals(value.getText()));
-        });
+    Toolkit.onScreen(() -> {
+      pane.resize(700, 720);
+      Toolkit.layout(pane);
+      List<Label> values =
+          list("code").lookupAll(".ran .local").stream()
+              .filter(Node::isVisible)
+              .map(Label.class::cast)
+              .toList();
+      assertThat(values)
+          .isNotEmpty()
+          .allMatch(value -> ((Text) value.lookup(".text")).getText().equals(value.getText()));
+    });
   }
 
   @Test
   void aClickedLineCanBeCopied() throws Exception {
     debug(PAXOS, last(PAXOS, TraceEvent.Reply.class));
     awaitRow("code", "\\d+ .*;.*");
-    Toolkit.onScreen(
-        () -> {
-          ListCell<?> line = (ListCell<?>) list("code").lookup(".ran");
-          String text = String.valueOf(line.getItem());
-          list("code").getSelectionModel().select(line.getIndex());
-          Toolkit.mouse(line, MouseEvent.MOUSE_CLICKED, 50, 5);
-          list("code").requestFocus();
-          CopySupport.copySelectionOr(pane);
-          assertThat(Clipboard.getSystemClipboard().getString()).isEqualTo(text);
-        });
+    Toolkit.onScreen(() -> {
+      ListCell<?> line = (ListCell<?>) list("code").lookup(".ran");
+      String text = String.valueOf(line.getItem());
+      list("code").getSelectionModel().select(line.getIndex());
+      Toolkit.mouse(line, MouseEvent.MOUSE_CLICKED, 50, 5);
+      list("code").requestFocus();
+      CopySupport.copySelectionOr(pane);
+      assertThat(Clipboard.getSystemClipboard().getString()).isEqualTo(text);
+    });
   }
 
   @Test
@@ -304,21 +294,17 @@ class DebuggerTest {
           release.join();
           throw new DebugException(DebugNotice.Kind.NO_CODE, "No code here.");
         };
-    Toolkit.onScreen(
-        () -> {
-          pane =
-              Toolkit.window(
-                  directory,
-                  directory,
-                  run -> WhatIf.of(run, null, SandboxPolicy.of(directory)),
-                  slow);
-          Toolkit.show(pane, PAXOS);
-          pane.player.goTo(2);
-          assertThat(asked).isNotDone();
-          Toolkit.press(pane.getCenter(), KeyCode.D);
-          Toolkit.press(pane.getCenter(), KeyCode.END);
-          assertThat(pane.run().playhead().atEnd()).isTrue();
-        });
+    Toolkit.onScreen(() -> {
+      pane =
+          Toolkit.window(
+              directory, directory, run -> WhatIf.of(run, null, SandboxPolicy.of(directory)), slow);
+      Toolkit.show(pane, PAXOS);
+      pane.player.goTo(2);
+      assertThat(asked).isNotDone();
+      Toolkit.press(pane.getCenter(), KeyCode.D);
+      Toolkit.press(pane.getCenter(), KeyCode.END);
+      assertThat(pane.run().playhead().atEnd()).isTrue();
+    });
     release.complete(null);
     Toolkit.await(pane, () -> notices().equals("No code here."));
   }
@@ -328,12 +314,11 @@ class DebuggerTest {
     Trace failed = naming(Samples.brokenPromise(), "reference", null);
     debug(failed, failed.events().size() - 1);
 
-    Toolkit.onScreen(
-        () -> {
-          Toolkit.layout(pane);
-          double lineHeight = 20;
-          assertThat(list("code").getHeight()).isGreaterThanOrEqualTo(12 * lineHeight);
-          assertThat(pane.screens.desk.diagram.getScene()).isNotNull();
-        });
+    Toolkit.onScreen(() -> {
+      Toolkit.layout(pane);
+      double lineHeight = 20;
+      assertThat(list("code").getHeight()).isGreaterThanOrEqualTo(12 * lineHeight);
+      assertThat(pane.screens.desk.diagram.getScene()).isNotNull();
+    });
   }
 }

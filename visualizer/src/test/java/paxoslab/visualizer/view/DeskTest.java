@@ -117,12 +117,10 @@ class DeskTest {
 
   @Test
   void wordsJoinedByNonBreakingSpacesFitANarrowCard() throws Exception {
-    Toolkit.onScreen(
-        () ->
-            assertThat(
-                    Styles.withNonBreakingSpaces("p3 acknowledged \"latest\" at ballot 12")
-                        .split(" "))
-                .containsExactly("p3", "acknowledged", "\"latest\"", "at", "ballot\u00a012"));
+    Toolkit.onScreen(() ->
+        assertThat(
+                Styles.withNonBreakingSpaces("p3 acknowledged \"latest\" at ballot 12").split(" "))
+            .containsExactly("p3", "acknowledged", "\"latest\"", "at", "ballot\u00a012"));
   }
 
   @Test
@@ -147,13 +145,12 @@ class DeskTest {
 
     Files.writeString(source, "// edited\n", StandardOpenOption.APPEND);
     assertThat(news(pane)).isEqualTo(FileChange.EDITED);
-    Toolkit.onScreen(
-        () -> {
-          assertThat(pane.news.isVisible()).isTrue();
-          Toolkit.pressWithControl(pane.getCenter(), KeyCode.R);
-          assertThat(pane.index()).isEqualTo(3);
-          assertThat(pane.run().code().files().get("PaxosPeer.java")).contains("// edited");
-        });
+    Toolkit.onScreen(() -> {
+      assertThat(pane.news.isVisible()).isTrue();
+      Toolkit.pressWithControl(pane.getCenter(), KeyCode.R);
+      assertThat(pane.index()).isEqualTo(3);
+      assertThat(pane.run().code().files().get("PaxosPeer.java")).contains("// edited");
+    });
     assertThat(news(pane)).isEqualTo(FileChange.NONE);
 
     Files.writeString(directory.resolve("results.json"), "{}");

@@ -43,14 +43,13 @@ class EventListTest {
   @Test
   void enterDuringABackgroundSearchJumpsOnceItFinishes() throws Exception {
     EventList[] list = new EventList[1];
-    Toolkit.onScreen(
-        () -> {
-          list[0] = list();
-          type(list[0], "accepts");
-          pressEnter(list[0]);
-          assertThat(list[0].searchStatus.getText()).isEqualTo("…");
-          assertThat(gone).isEmpty();
-        });
+    Toolkit.onScreen(() -> {
+      list[0] = list();
+      type(list[0], "accepts");
+      pressEnter(list[0]);
+      assertThat(list[0].searchStatus.getText()).isEqualTo("…");
+      assertThat(gone).isEmpty();
+    });
     Integer index = gone.poll(60, TimeUnit.SECONDS);
     assertThat(index).isNotNull();
     assertThat(new Captions(LONG).at(index)).contains("accepts");
@@ -59,16 +58,15 @@ class EventListTest {
 
   @Test
   void aSearchStillNarrowsTheListWhenAnotherRunIsOpened() throws Exception {
-    Toolkit.onScreen(
-        () -> {
-          EventList list = new EventList(gone::add, () -> {}, new Settings(directory));
-          list.show(OpenRun.of(new Timeline(Samples.healthy())));
-          list.openSearch();
-          type(list, "finding");
-          list.show(OpenRun.of(new Timeline(Samples.brokenPromise())));
-          assertThat(list.searchStatus.getText()).isEqualTo("1 event");
-          assertThat(((ListView<?>) list.getCenter()).getItems()).hasSize(1);
-        });
+    Toolkit.onScreen(() -> {
+      EventList list = new EventList(gone::add, () -> {}, new Settings(directory));
+      list.show(OpenRun.of(new Timeline(Samples.healthy())));
+      list.openSearch();
+      type(list, "finding");
+      list.show(OpenRun.of(new Timeline(Samples.brokenPromise())));
+      assertThat(list.searchStatus.getText()).isEqualTo("1 event");
+      assertThat(((ListView<?>) list.getCenter()).getItems()).hasSize(1);
+    });
   }
 
   @Test
@@ -103,14 +101,13 @@ class EventListTest {
   @Test
   void onlyTheLatestQuerysResultIsShown() throws Exception {
     EventList[] list = new EventList[1];
-    Toolkit.onScreen(
-        () -> {
-          list[0] = list();
-          type(list[0], "accepts");
-          pressEnter(list[0]);
-          type(list[0], "finding");
-          pressEnter(list[0]);
-        });
+    Toolkit.onScreen(() -> {
+      list[0] = list();
+      type(list[0], "accepts");
+      pressEnter(list[0]);
+      type(list[0], "finding");
+      pressEnter(list[0]);
+    });
     assertThat(gone.poll(60, TimeUnit.SECONDS))
         .isEqualTo(LONG.indexOf(LONG.trace().findings().get(0)));
     Toolkit.onScreen(() -> assertThat(list[0].searchStatus.getText()).isEqualTo("1 event"));
@@ -121,16 +118,15 @@ class EventListTest {
   void invalidQueryIsReported() throws Exception {
     EventList[] list = new EventList[1];
     BlockingQueue<String> statusTexts = new LinkedBlockingQueue<>();
-    Toolkit.onScreen(
-        () -> {
-          list[0] = list();
-          type(list[0], "n>many");
-          pressEnter(list[0]);
-          list[0]
-              .searchStatus
-              .textProperty()
-              .addListener((property, oldValue, newValue) -> statusTexts.add(newValue));
-        });
+    Toolkit.onScreen(() -> {
+      list[0] = list();
+      type(list[0], "n>many");
+      pressEnter(list[0]);
+      list[0]
+          .searchStatus
+          .textProperty()
+          .addListener((property, oldValue, newValue) -> statusTexts.add(newValue));
+    });
     assertThat(statusTexts.poll(60, TimeUnit.SECONDS)).contains("write n, seq or t");
   }
 }

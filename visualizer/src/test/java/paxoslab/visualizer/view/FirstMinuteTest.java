@@ -333,15 +333,14 @@ class FirstMinuteTest {
           assertThat(pane.lookupAll(".button"))
               .filteredOn(FirstMinuteTest::isSeen)
               .hasSizeGreaterThan(8)
-              .allSatisfy(
-                  node -> {
-                    Bounds at = place(node);
-                    String name = ((Labeled) node).getAccessibleText();
-                    String where = String.format(Locale.ROOT, "%s %s", name, at);
-                    assertThat(at.getMinX()).as(where).isGreaterThanOrEqualTo(0);
-                    assertThat(at.getMaxX()).as(where).isLessThanOrEqualTo(width);
-                    assertThat(at.getMaxY()).as(where).isLessThanOrEqualTo(height);
-                  });
+              .allSatisfy(node -> {
+                Bounds at = place(node);
+                String name = ((Labeled) node).getAccessibleText();
+                String where = String.format(Locale.ROOT, "%s %s", name, at);
+                assertThat(at.getMinX()).as(where).isGreaterThanOrEqualTo(0);
+                assertThat(at.getMaxX()).as(where).isLessThanOrEqualTo(width);
+                assertThat(at.getMaxY()).as(where).isLessThanOrEqualTo(height);
+              });
         });
   }
 

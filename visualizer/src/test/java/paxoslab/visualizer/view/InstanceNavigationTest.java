@@ -37,25 +37,23 @@ class InstanceNavigationTest {
 
   @Test
   void theCountersCountTheStepsOfTheInstance() throws Exception {
-    atThirdStepOfInstance1(
-        pane -> {
-          StepCursor cursor = pane.player.cursor();
-          int steps = cursor.steps().instances().higherKey(cursor.number()) - (cursor.number() - 2);
-          String numbers = "\\D*3\\D+" + steps;
-          assertThat(pane.player.track().label()).matches(numbers + "\\D.*");
+    atThirdStepOfInstance1(pane -> {
+      StepCursor cursor = pane.player.cursor();
+      int steps = cursor.steps().instances().higherKey(cursor.number()) - (cursor.number() - 2);
+      String numbers = "\\D*3\\D+" + steps;
+      assertThat(pane.player.track().label()).matches(numbers + "\\D.*");
 
-          Toolkit.press(pane.screen(), KeyCode.F5);
-          assertThat(((Label) pane.lookup(".place")).getText()).matches(numbers);
-        });
+      Toolkit.press(pane.screen(), KeyCode.F5);
+      assertThat(((Label) pane.lookup(".place")).getText()).matches(numbers);
+    });
   }
 
   @Test
   void downGoesToTheNextInstanceWhileAClosedMenuHasTheFocus() throws Exception {
-    atThirdStepOfInstance1(
-        pane -> {
-          Toolkit.press(pane.lookup(".top-bar .menu-button"), KeyCode.DOWN);
+    atThirdStepOfInstance1(pane -> {
+      Toolkit.press(pane.lookup(".top-bar .menu-button"), KeyCode.DOWN);
 
-          assertThat(instance(pane)).isEqualTo(2);
-        });
+      assertThat(instance(pane)).isEqualTo(2);
+    });
   }
 }

@@ -53,34 +53,30 @@ class LabWindowTest {
   @CsvSource({"1280, 672", "1366, 728", "1080, 1872"})
   void theWindowFitsATightScreenWithItsTitleBar(double width, double height) throws Exception {
     Rectangle2D screen = new Rectangle2D(0, 25, width, height);
-    Toolkit.onScreen(
-        () -> {
-          Stage stage = new Stage();
-          stage.setScene(new Scene(new Pane(), 1280, 720));
-          LabWindow.fitToScreen(stage, screen);
-          assertThat(
-                  new Rectangle2D(stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight()))
-              .matches(screen::contains);
-        });
+    Toolkit.onScreen(() -> {
+      Stage stage = new Stage();
+      stage.setScene(new Scene(new Pane(), 1280, 720));
+      LabWindow.fitToScreen(stage, screen);
+      assertThat(new Rectangle2D(stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight()))
+          .matches(screen::contains);
+    });
   }
 
   @Test
   void aWindowThatShrinksAsItOpensGetsItsSizeBack() throws Exception {
     AtomicReference<Stage> window = new AtomicReference<>();
-    Toolkit.onScreen(
-        () -> {
-          Stage stage = new Stage();
-          window.set(stage);
-          stage.setWidth(1280);
-          stage.setHeight(720);
-          LabWindow.keepSizeWhileOpening(stage);
-          stage.setWidth(200);
-          stage.setHeight(200);
-        });
-    Toolkit.onScreen(
-        () ->
-            assertThat(window.get())
-                .extracting(Stage::getWidth, Stage::getHeight)
-                .containsExactly(1280.0, 720.0));
+    Toolkit.onScreen(() -> {
+      Stage stage = new Stage();
+      window.set(stage);
+      stage.setWidth(1280);
+      stage.setHeight(720);
+      LabWindow.keepSizeWhileOpening(stage);
+      stage.setWidth(200);
+      stage.setHeight(200);
+    });
+    Toolkit.onScreen(() ->
+        assertThat(window.get())
+            .extracting(Stage::getWidth, Stage::getHeight)
+            .containsExactly(1280.0, 720.0));
   }
 }

@@ -235,14 +235,10 @@ class LectureControllerTest {
             assertThat(way instanceof Transition.OfCluster).isEqualTo(lecture.equals(onRing));
             assertThat(
                     run.arrows().stream()
-                        .filter(
-                            arrow ->
-                                arrow.start() > from
-                                    && arrow.end() <= pane.index()
-                                    && arrow.isHeard())
-                        .filter(
-                            arrow ->
-                                !arrow.loopback() && Protocol.of(run).phase(arrow) == Phase.ACCEPT)
+                        .filter(arrow ->
+                            arrow.start() > from && arrow.end() <= pane.index() && arrow.isHeard())
+                        .filter(arrow ->
+                            !arrow.loopback() && Protocol.of(run).phase(arrow) == Phase.ACCEPT)
                         .map(arrow -> Protocol.of(run).label(arrow).text()))
                 .isNotEmpty()
                 .isSubsetOf(seen);
@@ -409,9 +405,8 @@ class LectureControllerTest {
           assertThat(told(pane)).contains(asShown(question.answer()));
           DrawingOptions frame = new DrawingOptions(1280, 500, Theme.DARK, 1.5);
           assertThat(pane.screens.slide.draw(frame).marks(Mark.Path.class))
-              .anyMatch(
-                  arrow ->
-                      arrow.points().size() == 2 && arrow.ink() == Theme.DARK.phase(Phase.FORGET));
+              .anyMatch(arrow ->
+                  arrow.points().size() == 2 && arrow.ink() == Theme.DARK.phase(Phase.FORGET));
         });
   }
 
@@ -453,27 +448,25 @@ class LectureControllerTest {
   @Test
   void whatIfWorksDuringALecture() throws Exception {
     CompletableFuture<LabPane> opened = new CompletableFuture<>();
-    Toolkit.onScreen(
-        () -> {
-          Path root = ProjectRoot.ofProcess();
-          LabPane pane =
-              Toolkit.window(
-                  directory,
-                  Toolkit.GALLERY,
-                  run -> GalleryRuns.whatIf(run, null, SandboxPolicy.of(root)));
-          pane.open(Toolkit.GALLERY.resolve("02-adoption.jsonl"));
-          press(pane, KeyCode.W, "w");
-          opened.complete(pane);
-        });
+    Toolkit.onScreen(() -> {
+      Path root = ProjectRoot.ofProcess();
+      LabPane pane =
+          Toolkit.window(
+              directory,
+              Toolkit.GALLERY,
+              run -> GalleryRuns.whatIf(run, null, SandboxPolicy.of(root)));
+      pane.open(Toolkit.GALLERY.resolve("02-adoption.jsonl"));
+      press(pane, KeyCode.W, "w");
+      opened.complete(pane);
+    });
     LabPane pane = opened.join();
     whatIf(pane).await();
-    Toolkit.onScreen(
-        () -> {
-          assertThat(pane.screens.isPresenting()).as("large, for a class").isTrue();
-          press(pane, KeyCode.W, "w");
-          assertThat(pane.lecture.stops.notes()).as("it goes on").isNotEmpty();
-          assertThat(pane.getScene().getFocusOwner()).isSameAs(pane.screens.slide);
-        });
+    Toolkit.onScreen(() -> {
+      assertThat(pane.screens.isPresenting()).as("large, for a class").isTrue();
+      press(pane, KeyCode.W, "w");
+      assertThat(pane.lecture.stops.notes()).as("it goes on").isNotEmpty();
+      assertThat(pane.getScene().getFocusOwner()).isSameAs(pane.screens.slide);
+    });
   }
 
   @Test

@@ -88,12 +88,11 @@ class PresentingTest {
         });
     LabPane pane = window[0];
     Toolkit.await(pane, pane.cluster::isShown);
-    Toolkit.onScreen(
-        () -> {
-          Toolkit.press(pane.screen(), KeyCode.F5);
-          assertThat(pane.cluster.isShown()).isTrue();
-          assertThat(pane.screens.isPresenting()).isTrue();
-        });
+    Toolkit.onScreen(() -> {
+      Toolkit.press(pane.screen(), KeyCode.F5);
+      assertThat(pane.cluster.isShown()).isTrue();
+      assertThat(pane.screens.isPresenting()).isTrue();
+    });
   }
 
   @Test
@@ -130,10 +129,9 @@ class PresentingTest {
 
           assertThat(pane.screen().lookupAll(".source > .text"))
               .isNotEmpty()
-              .allSatisfy(
-                  text ->
-                      assertThat(text.getLayoutBounds().getHeight())
-                          .isLessThan(2 * ((Text) text).getFont().getSize()));
+              .allSatisfy(text ->
+                  assertThat(text.getLayoutBounds().getHeight())
+                      .isLessThan(2 * ((Text) text).getFont().getSize()));
         });
   }
 
@@ -146,12 +144,11 @@ class PresentingTest {
           pane.lecture
               .stops
               .notes()
-              .forEach(
-                  (index, note) -> {
-                    pane.player.goTo(index);
-                    assertThat(pane.screens.slide.header.whatIfHint.isVisible())
-                        .isEqualTo(note.whatIf() != null);
-                  });
+              .forEach((index, note) -> {
+                pane.player.goTo(index);
+                assertThat(pane.screens.slide.header.whatIfHint.isVisible())
+                    .isEqualTo(note.whatIf() != null);
+              });
         });
   }
 
@@ -189,19 +186,18 @@ class PresentingTest {
         });
     LabPane pane = window[0];
     Toolkit.await(pane, pane.cluster::isShown);
-    Toolkit.onScreen(
-        () -> {
-          assertThat(pane.lookup(".top-bar").isVisible()).isFalse();
-          assertThat(pane.bar.isVisible()).isFalse();
-          double presented = headlineSize(pane);
+    Toolkit.onScreen(() -> {
+      assertThat(pane.lookup(".top-bar").isVisible()).isFalse();
+      assertThat(pane.bar.isVisible()).isFalse();
+      double presented = headlineSize(pane);
 
-          Toolkit.press(pane.screen(), KeyCode.ESCAPE);
-          assertThat(pane.cluster.isShown()).isTrue();
-          assertThat(pane.lookup(".top-bar").isVisible()).isTrue();
-          Toolkit.layout(pane);
-          pane.cluster.changed();
-          assertThat(headlineSize(pane)).isLessThan(presented);
-        });
+      Toolkit.press(pane.screen(), KeyCode.ESCAPE);
+      assertThat(pane.cluster.isShown()).isTrue();
+      assertThat(pane.lookup(".top-bar").isVisible()).isTrue();
+      Toolkit.layout(pane);
+      pane.cluster.changed();
+      assertThat(headlineSize(pane)).isLessThan(presented);
+    });
   }
 
   @Test

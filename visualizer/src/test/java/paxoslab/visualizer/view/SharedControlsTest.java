@@ -68,32 +68,30 @@ class SharedControlsTest {
 
   @Test
   void selectingARowGoesToItsStepEvenAfterASearch() throws Exception {
-    Toolkit.onScreen(
-        () -> {
-          pane.screens.openSearch();
-          Toolkit.press(pane.lookup("#search"), KeyCode.ESCAPE);
-          ListView<?> list = (ListView<?>) pane.lookup(".events > .list-view");
-          assertThat(list.getItems()).hasSize(steps.size());
-          for (int step = 0; step < steps.size(); step++) {
-            list.getSelectionModel().select(step);
-            assertShows(step);
-          }
-        });
+    Toolkit.onScreen(() -> {
+      pane.screens.openSearch();
+      Toolkit.press(pane.lookup("#search"), KeyCode.ESCAPE);
+      ListView<?> list = (ListView<?>) pane.lookup(".events > .list-view");
+      assertThat(list.getItems()).hasSize(steps.size());
+      for (int step = 0; step < steps.size(); step++) {
+        list.getSelectionModel().select(step);
+        assertShows(step);
+      }
+    });
   }
 
   @Test
   void deskViewDiagramDoesNotMoveBetweenSteps() throws Exception {
-    Toolkit.onScreen(
-        () -> {
-          Set<Bounds> places = new HashSet<>();
-          for (int step = 0; step < steps.size(); step++) {
-            pane.player.goToStep(step);
-            Toolkit.layout(pane);
-            Node diagram = pane.screens.desk.diagram;
-            places.add(diagram.localToScene(diagram.getLayoutBounds()));
-          }
-          assertThat(places).hasSize(1);
-        });
+    Toolkit.onScreen(() -> {
+      Set<Bounds> places = new HashSet<>();
+      for (int step = 0; step < steps.size(); step++) {
+        pane.player.goToStep(step);
+        Toolkit.layout(pane);
+        Node diagram = pane.screens.desk.diagram;
+        places.add(diagram.localToScene(diagram.getLayoutBounds()));
+      }
+      assertThat(places).hasSize(1);
+    });
   }
 
   @Test

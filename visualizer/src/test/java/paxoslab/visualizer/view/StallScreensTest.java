@@ -33,13 +33,12 @@ class StallScreensTest {
         .noneMatch(index -> Acceptors.of(run).instance(index) == 0);
 
     CompletableFuture<LabPane> created = new CompletableFuture<>();
-    Toolkit.onScreen(
-        () -> {
-          LabPane pane = Toolkit.window(directory, directory, any -> WhatIf.of(any, solution));
-          Toolkit.show(pane, trace);
-          pane.player.goTo(run.size() - 1);
-          created.complete(pane);
-        });
+    Toolkit.onScreen(() -> {
+      LabPane pane = Toolkit.window(directory, directory, any -> WhatIf.of(any, solution));
+      Toolkit.show(pane, trace);
+      pane.player.goTo(run.size() - 1);
+      created.complete(pane);
+    });
     LabPane pane = created.join();
     WhatIfControllerTest.press(pane, KeyCode.W);
     assertThat(pane.notice.label.getText()).contains("Instance 1");

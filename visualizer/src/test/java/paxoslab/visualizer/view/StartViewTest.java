@@ -48,14 +48,13 @@ class StartViewTest {
 
   private List<String> titles() throws Exception {
     List<String> titles = new ArrayList<>();
-    Toolkit.onScreen(
-        () -> {
-          LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
-          pane.toggleStart();
-          Toolkit.layout(pane);
-          pane.lookupAll(".labs .toggle-button")
-              .forEach(title -> titles.add(((Labeled) title).getText()));
-        });
+    Toolkit.onScreen(() -> {
+      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
+      pane.toggleStart();
+      Toolkit.layout(pane);
+      pane.lookupAll(".labs .toggle-button")
+          .forEach(title -> titles.add(((Labeled) title).getText()));
+    });
     return titles;
   }
 
@@ -72,15 +71,14 @@ class StartViewTest {
 
   @Test
   void clickingALabFocusesItsFirstRun() throws Exception {
-    Toolkit.onScreen(
-        () -> {
-          LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
-          pane.toggleStart();
-          Toolkit.layout(pane);
-          List<Node> labs = List.copyOf(pane.lookupAll(".labs .toggle-button"));
-          ((ToggleButton) labs.get(3)).fire();
-          assertThat(pane.getScene().getFocusOwner().getAccessibleText()).contains("voter");
-        });
+    Toolkit.onScreen(() -> {
+      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
+      pane.toggleStart();
+      Toolkit.layout(pane);
+      List<Node> labs = List.copyOf(pane.lookupAll(".labs .toggle-button"));
+      ((ToggleButton) labs.get(3)).fire();
+      assertThat(pane.getScene().getFocusOwner().getAccessibleText()).contains("voter");
+    });
   }
 
   /** The runs that the selected lab's cards open. */
@@ -96,12 +94,11 @@ class StartViewTest {
     Files.writeString(root.resolve("labs/counter/handout.md"), "# Exactly once\n");
     Files.copy(root.resolve("labs/raft/gallery/forgotten-vote.jsonl"), counter.resolve("a.jsonl"));
     assertThat(titles()).containsSubsequence("Exactly once", "Paxos");
-    Toolkit.onScreen(
-        () -> {
-          LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
-          pane.toggleStart();
-          assertThat(cards(pane)).containsExactly("Open One proposer");
-        });
+    Toolkit.onScreen(() -> {
+      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
+      pane.toggleStart();
+      assertThat(cards(pane)).containsExactly("Open One proposer");
+    });
   }
 
   @Test
@@ -110,12 +107,11 @@ class StartViewTest {
     Files.writeString(
         gallery.resolve("README.md"), "![Other.](00.png)\n\n![The point.](01-one-proposer.png)\n");
     LabPane[] window = new LabPane[1];
-    Toolkit.onScreen(
-        () -> {
-          window[0] = Toolkit.window(root, gallery, run -> null);
-          window[0].toggleStart();
-          Toolkit.layout(window[0]);
-        });
+    Toolkit.onScreen(() -> {
+      window[0] = Toolkit.window(root, gallery, run -> null);
+      window[0].toggleStart();
+      Toolkit.layout(window[0]);
+    });
     Label summary = (Label) window[0].lookup(".page .card .second");
     Toolkit.await(window[0], () -> !summary.getText().endsWith("…"));
 
@@ -128,31 +124,29 @@ class StartViewTest {
     for (int i = 0; i < 4; i++) {
       Files.copy(gallery.resolve("forgotten-vote.jsonl"), gallery.resolve(i + ".jsonl"));
     }
-    Toolkit.onScreen(
-        () -> {
-          LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
-          pane.toggleStart();
-          assertThat(cards(pane)).containsExactly("Open One proposer");
-          Toolkit.select(pane, "Raft");
-          Toolkit.select(pane, "Raft");
-          assertThat(cards(pane)).hasSize(5).allMatch(card -> card.startsWith("Open A voter"));
-          Toolkit.press(pane.lookup(".page .card"), KeyCode.ENTER);
-          assertThat(pane.starts()).isFalse();
-        });
+    Toolkit.onScreen(() -> {
+      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
+      pane.toggleStart();
+      assertThat(cards(pane)).containsExactly("Open One proposer");
+      Toolkit.select(pane, "Raft");
+      Toolkit.select(pane, "Raft");
+      assertThat(cards(pane)).hasSize(5).allMatch(card -> card.startsWith("Open A voter"));
+      Toolkit.press(pane.lookup(".page .card"), KeyCode.ENTER);
+      assertThat(pane.starts()).isFalse();
+    });
   }
 
   @Test
   void selectsTheLabOfTheLastLectureOrElseOfTheFailedTest() throws Exception {
     Files.copy(root.resolve("labs/raft/gallery/forgotten-vote.jsonl"), root.resolve("T20-1.jsonl"));
     Files.writeString(root.resolve("failed.txt"), "raft/T20\t1\tskeleton");
-    Toolkit.onScreen(
-        () -> {
-          LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
-          pane.toggleStart();
-          assertThat(cards(pane)).singleElement().asString().startsWith("Open A voter");
-          pane.open(root.resolve("docs/gallery/01-one-proposer.jsonl"));
-          pane.toggleStart();
-          assertThat(cards(pane)).containsExactly("Open One proposer");
-        });
+    Toolkit.onScreen(() -> {
+      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
+      pane.toggleStart();
+      assertThat(cards(pane)).singleElement().asString().startsWith("Open A voter");
+      pane.open(root.resolve("docs/gallery/01-one-proposer.jsonl"));
+      pane.toggleStart();
+      assertThat(cards(pane)).containsExactly("Open One proposer");
+    });
   }
 }

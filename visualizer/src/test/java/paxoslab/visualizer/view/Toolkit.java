@@ -82,15 +82,14 @@ public final class Toolkit {
   public static void onScreen(Steps steps) throws Exception {
     start();
     CompletableFuture<Void> done = new CompletableFuture<>();
-    Platform.runLater(
-        () -> {
-          try {
-            steps.run();
-            done.complete(null);
-          } catch (Throwable e) {
-            done.completeExceptionally(e);
-          }
-        });
+    Platform.runLater(() -> {
+      try {
+        steps.run();
+        done.complete(null);
+      } catch (Throwable e) {
+        done.completeExceptionally(e);
+      }
+    });
     done.get(60, TimeUnit.SECONDS);
   }
 
@@ -134,12 +133,11 @@ public final class Toolkit {
 
   /** Does something in a new window that keeps its files in a directory. */
   static void inWindow(Path directory, WindowSteps steps) throws Exception {
-    onScreen(
-        () -> {
-          WhatIfController.WhatIfFactory opener =
-              run -> WhatIf.of(run, null, SandboxPolicy.of(directory));
-          steps.with(window(directory, GALLERY, opener));
-        });
+    onScreen(() -> {
+      WhatIfController.WhatIfFactory opener =
+          run -> WhatIf.of(run, null, SandboxPolicy.of(directory));
+      steps.with(window(directory, GALLERY, opener));
+    });
   }
 
   static void show(LabPane pane, Trace run) {

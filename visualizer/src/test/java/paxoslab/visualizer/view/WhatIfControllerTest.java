@@ -55,11 +55,10 @@ class WhatIfControllerTest {
 
   private LabPane opened(int index) throws Exception {
     LabPane pane = pane(trace -> WhatIf.of(trace, REFERENCE));
-    Toolkit.onScreen(
-        () -> {
-          Toolkit.show(pane, RUN);
-          pane.player.goTo(index);
-        });
+    Toolkit.onScreen(() -> {
+      Toolkit.show(pane, RUN);
+      pane.player.goTo(index);
+    });
     press(pane, KeyCode.W);
     return pane;
   }
@@ -145,11 +144,10 @@ class WhatIfControllerTest {
 
   private static boolean isP0OnTop(LabPane pane, LanesView lanes) throws Exception {
     CompletableFuture<DiagramLayout> layout = new CompletableFuture<>();
-    Toolkit.onScreen(
-        () -> {
-          Toolkit.layout(pane);
-          layout.complete(lanes.diagram().layOut(lanes.frame(), pane.index(), lanes.content()));
-        });
+    Toolkit.onScreen(() -> {
+      Toolkit.layout(pane);
+      layout.complete(lanes.diagram().layOut(lanes.frame(), pane.index(), lanes.content()));
+    });
     return layout.join().y(0).orElseThrow() < layout.join().y(1).orElseThrow();
   }
 
@@ -209,12 +207,11 @@ class WhatIfControllerTest {
   void digitPressedWhileTheWhatIfLoadsIsAppliedAfterwards() throws Exception {
     LabPane pane =
         pane(trace -> GalleryRuns.whatIf(trace, null, SandboxPolicy.of(ProjectRoot.ofProcess())));
-    Toolkit.onScreen(
-        () -> {
-          pane.opener.open(Toolkit.GALLERY.resolve("01-one-proposer.jsonl"), 17);
-          Toolkit.press(pane.getCenter(), KeyCode.W);
-          Toolkit.press(pane.getCenter(), KeyCode.DIGIT2);
-        });
+    Toolkit.onScreen(() -> {
+      pane.opener.open(Toolkit.GALLERY.resolve("01-one-proposer.jsonl"), 17);
+      Toolkit.press(pane.getCenter(), KeyCode.W);
+      Toolkit.press(pane.getCenter(), KeyCode.DIGIT2);
+    });
     for (int turn = 0; turn < 4; turn++) {
       whatIf(pane).await();
       Toolkit.onScreen(() -> {});
@@ -253,11 +250,10 @@ class WhatIfControllerTest {
               .trace();
     }
     LabPane pane = pane(trace -> WhatIf.of(trace, null, SandboxPolicy.of(root)));
-    Toolkit.onScreen(
-        () -> {
-          Toolkit.show(pane, recorded);
-          pane.player.goTo(1);
-        });
+    Toolkit.onScreen(() -> {
+      Toolkit.show(pane, recorded);
+      pane.player.goTo(1);
+    });
 
     press(pane, KeyCode.W);
     press(pane, KeyCode.DIGIT2);
@@ -270,10 +266,9 @@ class WhatIfControllerTest {
     LabPane pane = opened(1);
     // Advance until the selected message is the next to arrive.
     while (whatIf(pane).shown().optionsAt(pane.index()).waiting().stream()
-        .noneMatch(
-            message ->
-                message.fates().get(0).isUnchanged()
-                    && whatIf(pane).heading().contains(message.text()))) {
+        .noneMatch(message ->
+            message.fates().get(0).isUnchanged()
+                && whatIf(pane).heading().contains(message.text()))) {
       press(pane, KeyCode.RIGHT);
     }
     int before = pane.index();
@@ -290,15 +285,14 @@ class WhatIfControllerTest {
     LabPane pane = opened(1);
     press(pane, KeyCode.DIGIT3);
     Path file = directory.resolve("branch.jsonl");
-    Toolkit.onScreen(
-        () -> {
-          whatIf(pane).save(directory.resolve("branch.txt"));
-          assertThat(pane.notice.label.getText()).contains("use a name that ends in .jsonl");
-          whatIf(pane).save(file);
-          assertThat(pane.notice.label.getText())
-              .startsWith("saved " + file + "; ")
-              .endsWith("lab replay reruns it");
-        });
+    Toolkit.onScreen(() -> {
+      whatIf(pane).save(directory.resolve("branch.txt"));
+      assertThat(pane.notice.label.getText()).contains("use a name that ends in .jsonl");
+      whatIf(pane).save(file);
+      assertThat(pane.notice.label.getText())
+          .startsWith("saved " + file + "; ")
+          .endsWith("lab replay reruns it");
+    });
     Trace read = TraceReader.read(file).trace();
     assertThat(TraceDiff.first(read, pane.run().timeline().trace())).isEmpty();
     assertThat(WhatIf.of(read, REFERENCE).original().trace().choices()).isEqualTo(read.choices());
@@ -324,37 +318,34 @@ class WhatIfControllerTest {
   void loadingAWhatIfDoesNotBlockAndOpeningAnotherTraceDiscardsIt() throws Exception {
     CountDownLatch go = new CountDownLatch(1);
     LabPane pane =
-        pane(
-            trace -> {
-              try {
-                go.await(60, TimeUnit.SECONDS);
-              } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-              }
-              return WhatIf.of(trace, REFERENCE);
-            });
+        pane(trace -> {
+          try {
+            go.await(60, TimeUnit.SECONDS);
+          } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+          }
+          return WhatIf.of(trace, REFERENCE);
+        });
     Path other = directory.resolve("other.jsonl");
     TraceWriter.write(other, Samples.healthy());
-    Toolkit.onScreen(
-        () -> {
-          Toolkit.show(pane, RUN);
-          Toolkit.press(pane.getCenter(), KeyCode.W);
-          assertThat(pane.notice.label.getText()).startsWith("What if: replaying the run");
-          Toolkit.press(pane.getCenter(), KeyCode.RIGHT);
-          assertThat(pane.player.cursor().number()).isEqualTo(1);
-          Toolkit.press(pane.getCenter(), KeyCode.W);
-          assertThat(pane.notice.label.getText())
-              .as("nothing is refused")
-              .startsWith("What if: replaying the run");
-          pane.open(other);
-          go.countDown();
-        });
+    Toolkit.onScreen(() -> {
+      Toolkit.show(pane, RUN);
+      Toolkit.press(pane.getCenter(), KeyCode.W);
+      assertThat(pane.notice.label.getText()).startsWith("What if: replaying the run");
+      Toolkit.press(pane.getCenter(), KeyCode.RIGHT);
+      assertThat(pane.player.cursor().number()).isEqualTo(1);
+      Toolkit.press(pane.getCenter(), KeyCode.W);
+      assertThat(pane.notice.label.getText())
+          .as("nothing is refused")
+          .startsWith("What if: replaying the run");
+      pane.open(other);
+      go.countDown();
+    });
     whatIf(pane).await();
-    Toolkit.onScreen(
-        () -> {
-          assertThat(pane.screens.showsWhatIf()).isFalse();
-          assertThat(pane.notice.label.getText()).isEmpty();
-        });
+    Toolkit.onScreen(() -> {
+      assertThat(pane.screens.showsWhatIf()).isFalse();
+      assertThat(pane.notice.label.getText()).isEmpty();
+    });
   }
 
   @Test

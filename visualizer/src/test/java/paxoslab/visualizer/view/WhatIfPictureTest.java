@@ -127,11 +127,10 @@ class WhatIfPictureTest {
   }
 
   private static List<String> steps(LabPane pane) throws Exception {
-    return onScreen(
-        () ->
-            whatIf(pane).steps().lookupAll(".choice > VBox > .label").stream()
-                .map(label -> ((Label) label).getText().replace('\u00a0', ' '))
-                .toList());
+    return onScreen(() ->
+        whatIf(pane).steps().lookupAll(".choice > VBox > .label").stream()
+            .map(label -> ((Label) label).getText().replace('\u00a0', ' '))
+            .toList());
   }
 
   @Test

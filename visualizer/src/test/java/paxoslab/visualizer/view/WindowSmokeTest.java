@@ -46,16 +46,15 @@ class WindowSmokeTest {
     TraceWriter.write(trace, Samples.brokenPromise());
     Toolkit.onScreen(() -> {});
     stage = FxToolkit.registerStage(Stage::new);
-    FxToolkit.setupFixture(
-        () -> {
-          WhatIfController.WhatIfFactory opener =
-              run -> WhatIf.of(run, null, SandboxPolicy.of(directory));
-          pane = Toolkit.window(directory, Toolkit.GALLERY, opener);
-          stage.setScene(Toolkit.ownScene(pane));
-          stage.show();
-          pane.opener.open(trace, 0);
-          stage.toFront();
-        });
+    FxToolkit.setupFixture(() -> {
+      WhatIfController.WhatIfFactory opener =
+          run -> WhatIf.of(run, null, SandboxPolicy.of(directory));
+      pane = Toolkit.window(directory, Toolkit.GALLERY, opener);
+      stage.setScene(Toolkit.ownScene(pane));
+      stage.show();
+      pane.opener.open(trace, 0);
+      stage.toFront();
+    });
     WaitForAsyncUtils.waitForFxEvents();
   }
 
@@ -88,9 +87,8 @@ class WindowSmokeTest {
   void draggingTheSliderMovesThePlayhead() {
     Node strip =
         robot
-            .lookup(
-                n ->
-                    n instanceof CanvasView && "The steps of the run".equals(n.getAccessibleText()))
+            .lookup(n ->
+                n instanceof CanvasView && "The steps of the run".equals(n.getAccessibleText()))
             .query();
     Bounds place = onScreen(() -> strip.localToScreen(strip.getBoundsInLocal()));
     double y = place.getCenterY();

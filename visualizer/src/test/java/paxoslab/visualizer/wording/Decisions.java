@@ -121,15 +121,14 @@ public final class Decisions {
     UnaryOperator<List<Finding.Step>> steps =
         some ->
             some.stream()
-                .map(
-                    s ->
-                        new Finding.Step(
-                            s.event(),
-                            words.apply(s.text()),
-                            words.apply(s.label()),
-                            s.blamed(),
-                            s.clue(),
-                            s.line()))
+                .map(s ->
+                    new Finding.Step(
+                        s.event(),
+                        words.apply(s.text()),
+                        words.apply(s.label()),
+                        s.blamed(),
+                        s.clue(),
+                        s.line()))
                 .toList();
     Summary parts = finding.summary();
     return finding
@@ -170,9 +169,8 @@ public final class Decisions {
               .marks();
       Stream<String> shapes =
           marks.stream()
-              .map(
-                  mark ->
-                      mark instanceof Mark.Words words ? words.left().toString() : mark.toString());
+              .map(mark ->
+                  mark instanceof Mark.Words words ? words.left().toString() : mark.toString());
       all.put(
           name + (proof ? " proof's" : " run's") + " shapes",
           shapes.collect(Collectors.joining("\n")));

@@ -51,12 +51,11 @@ final class ScramblingClassLoader extends ClassLoader {
     }
     Random random = new Random(31L * seed + text.hashCode());
     return WORD.matcher(text)
-        .replaceAll(
-            word -> {
-              StringBuilder other = new StringBuilder();
-              word.group().chars().forEach(c -> other.append(similarLetter((char) c, random)));
-              return Matcher.quoteReplacement(other.toString());
-            });
+        .replaceAll(word -> {
+          StringBuilder other = new StringBuilder();
+          word.group().chars().forEach(c -> other.append(similarLetter((char) c, random)));
+          return Matcher.quoteReplacement(other.toString());
+        });
   }
 
   private static char similarLetter(char letter, Random random) {

@@ -76,11 +76,10 @@ class WordingDecidesNothingTest {
         .isNotNull()
         .isNotEqualTo(plain.remove(Decisions.HEADLINE));
     assertThat(scrambled.keySet()).isEqualTo(plain.keySet());
-    plain.forEach(
-        (what, decided) ->
-            assertThat(String.valueOf(scrambled.get(what)).lines())
-                .as(what)
-                .containsExactlyElementsOf(decided.lines().toList()));
+    plain.forEach((what, decided) ->
+        assertThat(String.valueOf(scrambled.get(what)).lines())
+            .as(what)
+            .containsExactlyElementsOf(decided.lines().toList()));
   }
 
   private static Map<?, ?> scrambled(String method, Object... arguments)

@@ -278,15 +278,14 @@ public final class ClusterPlayer {
       show(stepPlayback.move(forwards));
       return;
     }
-    whenComputed(
-        () -> {
-          NavigableSet<Double> stops = headlineTimes();
-          stops.addAll(run.motion().stops());
-          playing = false;
-          Double stop = forwards ? stops.higher(now.micros()) : stops.lower(now.micros());
-          double fallback = forwards ? now.micros() + QUIET_STEP_MICROS : 0;
-          goTo(stop == null ? fallback : stop);
-        });
+    whenComputed(() -> {
+      NavigableSet<Double> stops = headlineTimes();
+      stops.addAll(run.motion().stops());
+      playing = false;
+      Double stop = forwards ? stops.higher(now.micros()) : stops.lower(now.micros());
+      double fallback = forwards ? now.micros() + QUIET_STEP_MICROS : 0;
+      goTo(stop == null ? fallback : stop);
+    });
   }
 
   /**
@@ -370,16 +369,15 @@ public final class ClusterPlayer {
    * it discarded.
    */
   public void undo() {
-    whenComputed(
-        () -> {
-          if (!undoStack.isEmpty()) {
-            UndoPoint last = undoStack.pop();
-            playing = false;
-            validUntil = last.micros();
-            watchedUntil = last.watchedUntil();
-            switchTo(last.session(), last.micros());
-          }
-        });
+    whenComputed(() -> {
+      if (!undoStack.isEmpty()) {
+        UndoPoint last = undoStack.pop();
+        playing = false;
+        validUntil = last.micros();
+        watchedUntil = last.watchedUntil();
+        switchTo(last.session(), last.micros());
+      }
+    });
   }
 
   private void switchTo(LiveSession next, double micros) {

@@ -47,11 +47,10 @@ public final class FieldReader {
       isReading = true;
       ClusterPlayer.Host host = player.host();
       host.background()
-          .execute(
-              () -> {
-                RunFields result = read(run);
-                host.foreground().execute(() -> finishReading(run, result));
-              });
+          .execute(() -> {
+            RunFields result = read(run);
+            host.foreground().execute(() -> finishReading(run, result));
+          });
     }
     return fields;
   }

@@ -255,13 +255,12 @@ public record Reenactment(
   private static Set<SentMessage> messagesSentUpTo(Timeline run, int lastEvent) {
     return run.arrows().stream()
         .filter(arrow -> arrow.start() <= lastEvent)
-        .map(
-            arrow ->
-                new SentMessage(
-                    run.time(arrow.start()),
-                    arrow.from(),
-                    arrow.to(),
-                    String.valueOf(run.carries(arrow.start()))))
+        .map(arrow ->
+            new SentMessage(
+                run.time(arrow.start()),
+                arrow.from(),
+                arrow.to(),
+                String.valueOf(run.carries(arrow.start()))))
         .collect(Collectors.toSet());
   }
 

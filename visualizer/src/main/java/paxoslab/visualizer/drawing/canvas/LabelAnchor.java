@@ -127,13 +127,11 @@ sealed interface LabelAnchor {
       Stream<Spot> atEnds =
           lines.stream()
               .limit(mayGoToEnds ? 1 : 0)
-              .flatMap(
-                  line ->
-                      Stream.of(
-                          new AtPoint(
-                              line.points().get(0), area.px(END_RADIUS), LabelSide.LEFT, List.of()),
-                          new AtPoint(
-                              line.end(), area.px(END_RADIUS), LabelSide.BESIDE, List.of())))
+              .flatMap(line ->
+                  Stream.of(
+                      new AtPoint(
+                          line.points().get(0), area.px(END_RADIUS), LabelSide.LEFT, List.of()),
+                      new AtPoint(line.end(), area.px(END_RADIUS), LabelSide.BESIDE, List.of())))
               .flatMap(end -> end.spots(size, area));
       return Stream.concat(Stream.concat(along(longEnough, ON_LINE, size, area), beside), atEnds);
     }
@@ -180,13 +178,12 @@ sealed interface LabelAnchor {
           .filter(x -> ribbon.isDown() || isClear(start.x() + x, size.width() / 2 - step))
           .boxed()
           .flatMap(x -> Stream.of(start.plus(x, -offset), start.plus(x, offset)))
-          .map(
-              at ->
-                  new Spot(
-                      toPage(at),
-                      toPage(new Point(Math.max(start.x(), at.x()), start.y())),
-                      /* line= */ null,
-                      /* covers= */ false));
+          .map(at ->
+              new Spot(
+                  toPage(at),
+                  toPage(new Point(Math.max(start.x(), at.x()), start.y())),
+                  /* line= */ null,
+                  /* covers= */ false));
     }
 
     @Override
@@ -214,14 +211,13 @@ sealed interface LabelAnchor {
    */
   private static Stream<Spot> along(List<Polyline> lines, int side, Box size, Area area) {
     return IntStream.range(0, LINE_FRACTIONS.size() * lines.size())
-        .mapToObj(
-            i ->
-                along(
-                    lines.get(i % lines.size()),
-                    LINE_FRACTIONS.get(i / lines.size()),
-                    side,
-                    size,
-                    area));
+        .mapToObj(i ->
+            along(
+                lines.get(i % lines.size()),
+                LINE_FRACTIONS.get(i / lines.size()),
+                side,
+                size,
+                area));
   }
 
   private static Spot along(Polyline line, double fraction, int side, Box size, Area area) {

@@ -139,12 +139,11 @@ final class LabelPlacer {
         .forEach(index -> takeClear(index, label(index)));
     input.required().stream()
         .filter(index -> placements.stream().noneMatch(placed -> placed.index() == index))
-        .forEach(
-            index -> {
-              if (!takeOverLanes(index)) {
-                force(index);
-              }
-            });
+        .forEach(index -> {
+          if (!takeOverLanes(index)) {
+            force(index);
+          }
+        });
     return placements;
   }
 
@@ -204,18 +203,16 @@ final class LabelPlacer {
     List<Box> fixed = new ArrayList<>(reserved(label(index)).toList());
     placements.stream().filter(this::isEssential).forEach(placed -> fixed.add(placed.box()));
     Stream.concat(label(index).texts(), label(index).texts().map(Label::smaller))
-        .flatMap(
-            label ->
-                places(index, label)
-                    .filter(place -> fixed.stream().noneMatch(place.box()::overlaps))
-                    .min(Comparator.comparingInt(this::cost))
-                    .stream())
+        .flatMap(label ->
+            places(index, label)
+                .filter(place -> fixed.stream().noneMatch(place.box()::overlaps))
+                .min(Comparator.comparingInt(this::cost))
+                .stream())
         .findFirst()
-        .ifPresent(
-            place -> {
-              placements.removeIf(other -> !isEssential(other) && touch(place, other));
-              placements.add(place);
-            });
+        .ifPresent(place -> {
+          placements.removeIf(other -> !isEssential(other) && touch(place, other));
+          placements.add(place);
+        });
   }
 
   private boolean isEssential(Placement placed) {

@@ -98,9 +98,8 @@ public sealed interface Content {
         // Without its arrival, a slide's message would seem to be in flight on all later slides.
         events.or(
             run.arrows()
-                .events(
-                    arrow ->
-                        cited.contains(arrow.start()) && !arrow.copy() && arrow.end() <= last));
+                .events(arrow ->
+                    cited.contains(arrow.start()) && !arrow.copy() && arrow.end() <= last));
       }
       if (note == null || (note.marks().isEmpty() && stops.hasViolation(note, run))) {
         return new Lecture(events, cited, /* marks= */ null, /* numbered= */ true, asks);

@@ -123,10 +123,9 @@ public final class ProofContents {
     return message.loopback()
         && request >= 0
         && arrows.stream()
-            .anyMatch(
-                drawn ->
-                    drawn.from() == message.from()
-                        && run.time(drawn.start()) == run.time(request)
-                        && Objects.equals(run.carries(drawn.start()), run.carries(request)));
+            .anyMatch(drawn ->
+                drawn.from() == message.from()
+                    && run.time(drawn.start()) == run.time(request)
+                    && Objects.equals(run.carries(drawn.start()), run.carries(request)));
   }
 }

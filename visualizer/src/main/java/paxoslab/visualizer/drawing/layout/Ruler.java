@@ -54,16 +54,14 @@ public record Ruler(Sketch sketch, Timeline run, Box row, IntToDoubleFunction ev
   private boolean misdates(int index, int[] events) {
     double tick = eventX.applyAsDouble(index);
     return IntStream.of(events)
-        .anyMatch(
-            other -> {
-              double distance = Math.abs(eventX.applyAsDouble(other) - tick);
-              boolean hasDot =
-                  run.event(other) instanceof TraceEvent.Send && distance < sketch.px(4);
-              return hasDot
-                  ? !text(other).equals(text(index))
-                  : distance < sketch.px(10)
-                      && Math.abs(run.time(other) - run.time(index)) >= Pause.MIN_MICROS;
-            });
+        .anyMatch(other -> {
+          double distance = Math.abs(eventX.applyAsDouble(other) - tick);
+          boolean hasDot = run.event(other) instanceof TraceEvent.Send && distance < sketch.px(4);
+          return hasDot
+              ? !text(other).equals(text(index))
+              : distance < sketch.px(10)
+                  && Math.abs(run.time(other) - run.time(index)) >= Pause.MIN_MICROS;
+        });
   }
 
   private double left(int index, Font font) {

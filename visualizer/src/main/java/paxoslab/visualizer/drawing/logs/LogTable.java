@@ -170,9 +170,8 @@ public final class LogTable {
   /** A snapshot is one cell, which also covers the ellipses of its entries. */
   private Optional<Box> snapshotPlace(int lane, double y) {
     return Optional.ofNullable(columns.lowerEntry(protocol.snapshotLength(index, lane)))
-        .map(
-            last ->
-                new Box(left, y - rowHeight / 2, last.getValue() + cellWidth - left, rowHeight));
+        .map(last ->
+            new Box(left, y - rowHeight / 2, last.getValue() + cellWidth - left, rowHeight));
   }
 
   /** The position of the cell at a point, if that lies in the row whose middle is at {@code y}. */

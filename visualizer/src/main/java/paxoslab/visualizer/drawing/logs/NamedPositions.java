@@ -80,10 +80,9 @@ public final class NamedPositions {
   private static IntStream withText(Timeline run, int index, String text) {
     return run.peerLanes().stream()
         .map(lane -> ServerTable.ofReplication(run).log().at(index, lane))
-        .flatMapToInt(
-            log ->
-                IntStream.range(0, log.size())
-                    .filter(at -> !text.isEmpty() && log.get(at).text().equals(text)));
+        .flatMapToInt(log ->
+            IntStream.range(0, log.size())
+                .filter(at -> !text.isEmpty() && log.get(at).text().equals(text)));
   }
 
   /** A Multi-Paxos slot that no server knows to be chosen explains why later ones don't execute. */
@@ -93,10 +92,9 @@ public final class NamedPositions {
     int length =
         run.peerLanes().stream().mapToInt(lane -> log.at(index, lane).size()).max().orElse(0);
     return IntStream.range(0, log.hasSlots() ? length : 0)
-        .filter(
-            slot ->
-                run.peerLanes().stream()
-                    .noneMatch(lane -> protocol.logCell(index, lane, slot).decided()))
+        .filter(slot ->
+            run.peerLanes().stream()
+                .noneMatch(lane -> protocol.logCell(index, lane, slot).decided()))
         .findFirst();
   }
 }

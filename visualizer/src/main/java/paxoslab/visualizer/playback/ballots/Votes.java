@@ -198,9 +198,8 @@ public final class Votes {
   /** The names of the majority that chooses a value at an event; empty if none does. */
   public Optional<String> choosers(int index) {
     return Optional.ofNullable(choicesByEvent.get(index))
-        .map(
-            majority ->
-                Phrases.joinWithAnd(majority.members().stream().map(run::laneName).toList()));
+        .map(majority ->
+            Phrases.joinWithAnd(majority.members().stream().map(run::laneName).toList()));
   }
 
   /** The peers that are known at an event to have accepted a proposal. */

@@ -41,14 +41,13 @@ final class EventAnchors {
     static Optional<Anchor> parse(String text) {
       return Optional.of(TEXT.matcher(text))
           .filter(Matcher::matches)
-          .map(
-              parts ->
-                  new Anchor(
-                      Integer.parseInt(parts.group(1)),
-                      Long.parseLong(parts.group(2)),
-                      Long.parseLong(parts.group(3), 16),
-                      Integer.parseInt(parts.group(4)),
-                      Integer.parseInt(parts.group(5))))
+          .map(parts ->
+              new Anchor(
+                  Integer.parseInt(parts.group(1)),
+                  Long.parseLong(parts.group(2)),
+                  Long.parseLong(parts.group(3), 16),
+                  Integer.parseInt(parts.group(4)),
+                  Integer.parseInt(parts.group(5))))
           .filter(anchor -> anchor.position < anchor.count);
     }
 

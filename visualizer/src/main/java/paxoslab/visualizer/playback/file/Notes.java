@@ -116,11 +116,10 @@ public final class Notes {
     uncertainIds.addAll(shipped == null ? anchors.keySet() : lineByEventId.keySet());
     uncertainIds.removeAll(matchByOldId.keySet());
     anchors.putAll(matchByOldId);
-    notes.replaceAll(
-        (id, note) ->
-            note.withEventIds(
-                note.marks().stream().map(newId).toList(),
-                Optional.ofNullable(note.whatIf()).map(newId).orElse(null)));
+    notes.replaceAll((id, note) ->
+        note.withEventIds(
+            note.marks().stream().map(newId).toList(),
+            Optional.ofNullable(note.whatIf()).map(newId).orElse(null)));
     renumber(notes, newId);
     renumber(anchors, newId);
     renumber(lineByEventId, newId);

@@ -56,11 +56,10 @@ public record ProofPoint(int number, int index, String caption) {
   public static @Nullable ProofPoint cause(List<ProofPoint> points, Finding finding, Timeline run) {
     int lineEvent = new EventLines(run).blamedEventIndex(finding);
     return points.stream()
-        .filter(
-            point ->
-                lineEvent >= 0
-                    && point.number() > 0
-                    && run.column(point.index()) >= run.column(lineEvent))
+        .filter(point ->
+            lineEvent >= 0
+                && point.number() > 0
+                && run.column(point.index()) >= run.column(lineEvent))
         .findFirst()
         .orElse(points.isEmpty() ? null : points.get(points.size() - 1));
   }

@@ -177,11 +177,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
     Optional<TimelineOperation> called =
         Operations.of(timeline).at(index).filter(operation -> operation.call() == index);
     return called
-        .map(
-            operation ->
-                timeline.laneName(operation.client())
-                    + " calls "
-                    + operation.text(MAX_VALUE_LENGTH))
+        .map(operation ->
+            timeline.laneName(operation.client()) + " calls " + operation.text(MAX_VALUE_LENGTH))
         .orElseGet(
             () -> new FindingText(finding, timeline).forDiagram(new Captions(timeline).at(index)));
   }

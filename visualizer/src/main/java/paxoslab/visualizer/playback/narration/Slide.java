@@ -106,14 +106,13 @@ public record Slide(
   /** The slide for a violation with its proof, or the event's caption if there is no violation. */
   public static Slide of(Timeline run, int index, Optional<Finding> violation) {
     return violation
-        .map(
-            finding ->
-                new Slide(
-                    Evidence.of(finding, run).verdict(),
-                    Kind.STATEMENT,
-                    finding,
-                    ProofPoint.listFor(finding, run),
-                    0))
+        .map(finding ->
+            new Slide(
+                Evidence.of(finding, run).verdict(),
+                Kind.STATEMENT,
+                finding,
+                ProofPoint.listFor(finding, run),
+                0))
         .orElseGet(() -> of(new Captions(run).at(index)));
   }
 

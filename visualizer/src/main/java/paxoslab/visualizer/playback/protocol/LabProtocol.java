@@ -207,11 +207,10 @@ final class LabProtocol extends Protocol {
     // A batch has one command on each line.
     return entry
         .lines()
-        .map(
-            line ->
-                Optional.ofNullable(requestsByCommand().get(line))
-                    .map(requested -> requested.operation().text(MAX_VALUE_LENGTH))
-                    .orElseGet(() -> ValueText.withoutEnumTypes(line)))
+        .map(line ->
+            Optional.ofNullable(requestsByCommand().get(line))
+                .map(requested -> requested.operation().text(MAX_VALUE_LENGTH))
+                .orElseGet(() -> ValueText.withoutEnumTypes(line)))
         .collect(Collectors.joining(", "));
   }
 

@@ -102,11 +102,10 @@ record LabRelevance(Timeline timeline) implements Relevance {
     int lastViolation = timeline.findingIndexes().stream().reduce(-1, Math::max);
     List<Arrow> messages =
         Operations.of(timeline).messages(operation).stream()
-            .filter(
-                arrow ->
-                    arrow.start() > operation.call()
-                        && arrow.end() >= 0
-                        && arrow.end() <= lastViolation)
+            .filter(arrow ->
+                arrow.start() > operation.call()
+                    && arrow.end() >= 0
+                    && arrow.end() <= lastViolation)
             .toList();
     return messages.size() > MAX_MESSAGES_PER_OPERATION
         ? IntStream.empty()
@@ -127,10 +126,8 @@ record LabRelevance(Timeline timeline) implements Relevance {
       timeline.arrows().crossing(callIndex, i).stream()
           .filter(reply -> reply.kind() == Arrow.Kind.REPLY && reply.to() == timeline.lane(i))
           .filter(reply -> reply.isHeard() && reply.start() > callIndex && reply.end() < i)
-          .filter(
-              arrow ->
-                  drawnEvents.get(arrow.start())
-                      || timeline.column(arrow.end()) == timeline.column(i))
+          .filter(arrow ->
+              drawnEvents.get(arrow.start()) || timeline.column(arrow.end()) == timeline.column(i))
           .forEach(reply -> arrivals.add(reply.end()));
     }
     return arrivals;

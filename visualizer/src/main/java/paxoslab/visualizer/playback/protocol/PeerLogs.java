@@ -130,9 +130,8 @@ final class PeerLogs {
     return decisionsByOperation.getOrDefault(operations.get(0).operation(), List.of()).stream()
         .filter(earlier -> earlier.index <= index && earlier.instance < instance)
         .findFirst()
-        .map(
-            earlier ->
-                new Cell(cell.text(), cell.epoch(), cell.status(), "repeats #" + earlier.instance))
+        .map(earlier ->
+            new Cell(cell.text(), cell.epoch(), cell.status(), "repeats #" + earlier.instance))
         .orElse(cell);
   }
 

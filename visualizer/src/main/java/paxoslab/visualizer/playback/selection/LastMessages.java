@@ -60,16 +60,12 @@ final class LastMessages {
     List<Arrow> requests =
         run.arrows().stream()
             .filter(
-                isRelevantBetweenNodes.and(
-                    arrow ->
-                        arrow.kind() == Arrow.Kind.REQUEST
-                            && Math.max(arrow.start(), arrow.end()) <= end))
+                isRelevantBetweenNodes.and(arrow ->
+                    arrow.kind() == Arrow.Kind.REQUEST
+                        && Math.max(arrow.start(), arrow.end()) <= end))
             .filter(arrow -> !relevance.isHidden(arrow))
-            .filter(
-                arrow ->
-                    clients.isEmpty()
-                        || !run.isClient(arrow.from())
-                        || clients.contains(arrow.from()))
+            .filter(arrow ->
+                clients.isEmpty() || !run.isClient(arrow.from()) || clients.contains(arrow.from()))
             .toList();
     var last = Set.copyOf(lastRequests(requests, run));
     events.or(run.arrows().withReplies(last::contains).get(0, end + 1));
@@ -91,11 +87,10 @@ final class LastMessages {
       relevance.decisions().get(0, end + 1).stream()
           .filter(i -> run.lane(i) == finding.peer())
           .max()
-          .ifPresent(
-              decided -> {
-                events.set(decided);
-                run.arrows().ending(decided).forEach(arrow -> arrow.addTo(events));
-              });
+          .ifPresent(decided -> {
+            events.set(decided);
+            run.arrows().ending(decided).forEach(arrow -> arrow.addTo(events));
+          });
     }
     return ProofEvents.withRequests(events, run);
   }

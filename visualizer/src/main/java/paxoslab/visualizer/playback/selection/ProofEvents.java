@@ -229,9 +229,8 @@ final class ProofEvents {
       List<Arrow> copies =
           run.arrows()
               .leaving(requestSend)
-              .filter(
-                  arrow ->
-                      arrow.outcome() == Arrow.Outcome.DELIVERED && arrow.end() < reply.start())
+              .filter(arrow ->
+                  arrow.outcome() == Arrow.Outcome.DELIVERED && arrow.end() < reply.start())
               .toList();
       // If the request was duplicated, prefer the copy that triggered this reply.
       int handledArrival = copies.size() > 1 ? Origins.trigger(run, reply.start()) : -1;

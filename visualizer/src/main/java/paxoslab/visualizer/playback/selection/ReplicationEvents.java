@@ -154,12 +154,11 @@ record ReplicationEvents(Timeline timeline) {
     if (!ServerTable.of(timeline).log().isEmpty()) {
       return new BitSet();
     }
-    return roundTrips(
-        arrow ->
-            arrow.phase() == Phase.OTHER
-                && !timeline.isClient(arrow.to())
-                && !arrow.loopback()
-                && answersClient(arrow.end(), shown));
+    return roundTrips(arrow ->
+        arrow.phase() == Phase.OTHER
+            && !timeline.isClient(arrow.to())
+            && !arrow.loopback()
+            && answersClient(arrow.end(), shown));
   }
 
   /** The send and delivery events of the matching delivered replies and of their requests. */
@@ -167,9 +166,8 @@ record ReplicationEvents(Timeline timeline) {
     BitSet events =
         timeline
             .arrows()
-            .events(
-                arrow ->
-                    arrow.kind() == Arrow.Kind.REPLY && isDelivered(arrow) && filter.test(arrow));
+            .events(arrow ->
+                arrow.kind() == Arrow.Kind.REPLY && isDelivered(arrow) && filter.test(arrow));
     // A reply's cause is the arrival of its request; an arrival has none.
     int[] handled = events.stream().map(timeline::cause).filter(i -> i >= 0).toArray();
     IntStream.of(handled).forEach(events::set);

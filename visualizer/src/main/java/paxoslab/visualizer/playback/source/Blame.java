@@ -80,12 +80,11 @@ public record Blame(
           firstLine.file(), firstLine.line(), Snippet.callbackEnd(code, firstLine));
     }
     return Snippet.enclosingMethod(code, firstLine)
-        .map(
-            method ->
-                withLineRange(
-                    firstLine.file().replaceFirst("java$", "") + method.name(),
-                    method.first(),
-                    lastLineNumber))
+        .map(method ->
+            withLineRange(
+                firstLine.file().replaceFirst("java$", "") + method.name(),
+                method.first(),
+                lastLineNumber))
         .orElse(this);
   }
 

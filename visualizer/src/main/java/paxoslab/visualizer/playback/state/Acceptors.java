@@ -113,10 +113,9 @@ public final class Acceptors {
   /** The peers that know an instance's value after an event. */
   public List<Integer> learners(int index, int instance) {
     return timeline.peerLanes().stream()
-        .filter(
-            lane ->
-                at(index, instance, lane).chosen() != null
-                    && !ForgettingTracker.of(timeline).isBelowMin(index, lane, instance))
+        .filter(lane ->
+            at(index, instance, lane).chosen() != null
+                && !ForgettingTracker.of(timeline).isBelowMin(index, lane, instance))
         .toList();
   }
 
@@ -227,10 +226,9 @@ public final class Acceptors {
             || (before.na() >= 0 && isDishonest(timeline.event(promise.index()), timeline));
     boolean hasLostState =
         timeline.trace().findings().stream()
-            .anyMatch(
-                finding ->
-                    finding.peer() == promise.acceptor()
-                        && Cause.STATE_LOST.id().equals(finding.cause()));
+            .anyMatch(finding ->
+                finding.peer() == promise.acceptor()
+                    && Cause.STATE_LOST.id().equals(finding.cause()));
     return hides && !hasLostState ? before : before.accepted(report.na(), report.va());
   }
 

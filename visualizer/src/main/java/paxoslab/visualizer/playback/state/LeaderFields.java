@@ -146,24 +146,19 @@ final class LeaderFields {
     if (template != null && template.leader(record, sender) instanceof Value.Text leaderName) {
       boolean isLeader = leaderName.text().equals(server);
       return Records.intField(record, template.epochField())
-          .filter(
-              epoch ->
-                  epoch > known.epoch() || (epoch == known.epoch() && !leaderName.text().isEmpty()))
-          .map(
-              epoch ->
-                  isLeader
-                      ? template.leaderRole(epoch)
-                      : Role.follower(template.epochName(), epoch));
+          .filter(epoch ->
+              epoch > known.epoch() || (epoch == known.epoch() && !leaderName.text().isEmpty()))
+          .map(epoch ->
+              isLeader ? template.leaderRole(epoch) : Role.follower(template.epochName(), epoch));
     }
     // Any other record may also reveal a later epoch, in a field such as "term".
     return templates.values().stream()
         .flatMap(Optional::stream)
         .map(LeaderTemplate::epochName)
-        .flatMap(
-            epochName ->
-                Records.intField(record, epochName)
-                    .map(epoch -> Role.follower(epochName, epoch))
-                    .stream())
+        .flatMap(epochName ->
+            Records.intField(record, epochName)
+                .map(epoch -> Role.follower(epochName, epoch))
+                .stream())
         .findFirst()
         .filter(role -> role.epoch() > known.epoch());
   }

@@ -226,10 +226,9 @@ final class LogInference {
    */
   private Optional<Integer> snapshotLength(@Nullable Value written) {
     return Records.findNested(written, Value.Struct.class)
-        .map(
-            record ->
-                Records.intField(
-                    record, snapshotFields.getOrDefault(Value.shortType(record.type()), "")))
+        .map(record ->
+            Records.intField(
+                record, snapshotFields.getOrDefault(Value.shortType(record.type()), "")))
         .flatMap(Optional::stream)
         .filter(count -> count <= Math.max(LogHistory.MAX_ENTRIES, timeline.size()))
         .max(Integer::compare);

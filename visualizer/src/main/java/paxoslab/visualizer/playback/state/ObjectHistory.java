@@ -144,12 +144,10 @@ public record ObjectHistory(String name, List<Version> values) {
     return Operations.of(timeline)
         .at(timeline.indexOf(finding.at()))
         .filter(wrong -> !wrong.isPending())
-        .flatMap(
-            wrong ->
-                ViolationObjects.blamedOperation(finding, timeline)
-                    .filter(repeated -> !repeated.equals(wrong))
-                    .flatMap(
-                        repeated -> new SerialReplay(timeline).findRepetition(repeated, wrong)));
+        .flatMap(wrong ->
+            ViolationObjects.blamedOperation(finding, timeline)
+                .filter(repeated -> !repeated.equals(wrong))
+                .flatMap(repeated -> new SerialReplay(timeline).findRepetition(repeated, wrong)));
   }
 
   /** The value with which an operation took effect a second time; empty if there is none. */
@@ -184,10 +182,9 @@ public record ObjectHistory(String name, List<Version> values) {
     SerialReplay replay = new SerialReplay(timeline);
     return Operations.of(timeline).onKey(name).stream()
         .filter(operation -> !operation.isRead() && !operation.isPending())
-        .allMatch(
-            operation ->
-                replay.effectIndex(operation) >= 0
-                    && replay.effectIndex(operation) <= operation.result());
+        .allMatch(operation ->
+            replay.effectIndex(operation) >= 0
+                && replay.effectIndex(operation) <= operation.result());
   }
 
   /** True if no two operations on the object overlap, so that it can have no other values. */

@@ -37,9 +37,8 @@ record ProposalMatcher(
             : Stream.of(value);
     List<RequestedOperation> batch =
         parts
-            .flatMap(
-                part ->
-                    part instanceof Value.Sequence list ? list.items().stream() : Stream.empty())
+            .flatMap(part ->
+                part instanceof Value.Sequence list ? list.items().stream() : Stream.empty())
             .flatMap(item -> matchById(item, proposal).stream())
             .distinct()
             .toList();

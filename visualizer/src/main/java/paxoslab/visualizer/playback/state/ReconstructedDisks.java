@@ -161,9 +161,8 @@ public final class ReconstructedDisks {
     Records.findNested(old.latest(), Value.Struct.class).forEach(removed::add);
     if (!removed.isEmpty()) {
       at(index, change.peer())
-          .forEach(
-              entry ->
-                  Records.findNested(entry.latest(), Value.Struct.class).forEach(removed::remove));
+          .forEach(entry ->
+              Records.findNested(entry.latest(), Value.Struct.class).forEach(removed::remove));
     }
     return removed;
   }

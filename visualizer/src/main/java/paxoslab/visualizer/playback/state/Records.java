@@ -69,11 +69,8 @@ final class Records {
     } else if (value instanceof Value.Struct record) {
       return RecordLabels.label(record)
           .map(label -> Brief.escaped(label).replaceFirst("^\"([^\"]+)\"$", "$1"))
-          .or(
-              () ->
-                  stringFields(record).stream()
-                      .findFirst()
-                      .map(text -> text.isEmpty() ? "\"\"" : text))
+          .or(() ->
+              stringFields(record).stream().findFirst().map(text -> text.isEmpty() ? "\"\"" : text))
           .orElseGet(() -> Brief.of(record));
     }
     return value instanceof Value.Text string && !string.text().isEmpty()

@@ -117,11 +117,10 @@ record SerialReplay(Timeline timeline) {
   /** The indexes before {@code end} at which a server replies to an operation with success. */
   private IntStream successfulReplies(TimelineOperation operation, int end) {
     return IntStream.range(operation.call(), end)
-        .filter(
-            i ->
-                timeline.answersClient(i)
-                    && timeline.event(i) instanceof TraceEvent.Reply reply
-                    && Replies.isOk(reply.msg()))
+        .filter(i ->
+            timeline.answersClient(i)
+                && timeline.event(i) instanceof TraceEvent.Reply reply
+                && Replies.isOk(reply.msg()))
         .filter(i -> Operations.of(timeline).at(i).equals(Optional.of(operation)));
   }
 

@@ -94,10 +94,8 @@ public final class ServerStores {
     }
     Map<Integer, Integer> first = new TreeMap<>();
     learned.stream()
-        .filter(
-            entry ->
-                entry.operations().stream()
-                    .anyMatch(requested -> requested.operation() == operation))
+        .filter(entry ->
+            entry.operations().stream().anyMatch(requested -> requested.operation() == operation))
         .forEach(entry -> first.merge(entry.instance(), entry.at(), Math::min));
     return first.size() > 1 ? List.copyOf(first.values()) : List.of();
   }

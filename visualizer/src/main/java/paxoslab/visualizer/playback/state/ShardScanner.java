@@ -230,9 +230,8 @@ final class ShardScanner {
   /** True if a client reads this value from the object after the given event. */
   private boolean isReadLater(String object, String value, int index) {
     return Operations.of(timeline).onKey(object).stream()
-        .anyMatch(
-            operation ->
-                operation.isRead() && operation.result() > index && operation.read().equals(value));
+        .anyMatch(operation ->
+            operation.isRead() && operation.result() > index && operation.read().equals(value));
   }
 
   /** Records the first time that one group rejects another's request for a pending operation. */

@@ -55,12 +55,11 @@ record ViolationObjects(String main, List<String> all, Set<TimelineOperation> op
         Findings.mainViolation(timeline.trace())
             .flatMap(finding -> blamedOperation(finding, timeline))
             .map(TimelineOperation::key)
-            .or(
-                () ->
-                    operations.all().stream()
-                        .filter(operation -> isKey(operation.key(), timeline))
-                        .findFirst()
-                        .map(TimelineOperation::key))
+            .or(() ->
+                operations.all().stream()
+                    .filter(operation -> isKey(operation.key(), timeline))
+                    .findFirst()
+                    .map(TimelineOperation::key))
             .or(() -> operations.all().stream().findFirst().map(TimelineOperation::key))
             .orElse("");
     Set<String> all = new LinkedHashSet<>(List.of(main));

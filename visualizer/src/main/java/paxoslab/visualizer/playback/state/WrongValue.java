@@ -52,10 +52,9 @@ public record WrongValue(
           .flatMap(run.run()::reply)
           .filter(reply -> history.groupOf(reply.from()) >= 0 && Replies.isOk(reply.msg()))
           // A client may return a different value than its server replied.
-          .filter(
-              reply ->
-                  reply.msg() instanceof LabReply labReply
-                      && Records.stringFields(labReply.body()).contains(returned.text()))
+          .filter(reply ->
+              reply.msg() instanceof LabReply labReply
+                  && Records.stringFields(labReply.body()).contains(returned.text()))
           .map(reply -> fromReply(reply, result.peer(), returned.text(), run, history));
     }
     return event instanceof TraceEvent.Send send

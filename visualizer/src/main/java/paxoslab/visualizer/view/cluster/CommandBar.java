@@ -98,9 +98,8 @@ final class CommandBar extends StackPane {
     getChildren().addAll(commandRow, requestForm, stubRow);
     getStyleClass().add("above");
     widthProperty()
-        .addListener(
-            (property, oldValue, newValue) ->
-                Styles.setStyleClass(this, "narrow", getWidth() < MIN_WIDTH_FOR_KEY_LABELS));
+        .addListener((property, oldValue, newValue) ->
+            Styles.setStyleClass(this, "narrow", getWidth() < MIN_WIDTH_FOR_KEY_LABELS));
     closeForm();
   }
 
@@ -162,25 +161,23 @@ final class CommandBar extends StackPane {
       player.pause();
       requestField.setText(session().defaultRequest(player.micros()));
       // Defer, so that the key that opened the form isn't typed into the field.
-      Platform.runLater(
-          () -> {
-            requestForm.setVisible(true);
-            commandRow.setVisible(false);
-            requestField.requestFocus();
-          });
+      Platform.runLater(() -> {
+        requestForm.setVisible(true);
+        commandRow.setVisible(false);
+        requestField.requestFocus();
+      });
     }
   }
 
   private void sendTypedRequest() {
-    commands.execute(
-        () -> {
-          String problem = commands.request(requestField.getText());
-          if (problem.isEmpty()) {
-            closeForm();
-            player.play();
-          }
-          return problem;
-        });
+    commands.execute(() -> {
+      String problem = commands.request(requestField.getText());
+      if (problem.isEmpty()) {
+        closeForm();
+        player.play();
+      }
+      return problem;
+    });
   }
 
   private String sendDefaultRequest() {
@@ -191,13 +188,12 @@ final class CommandBar extends StackPane {
    * Selects another server. If a card with a server's fields is open, opens that of the new server.
    */
   private void changeSelection(Runnable selection) {
-    player.whenComputed(
-        () -> {
-          selection.run();
-          if (!cards.isEmpty()) {
-            cards.open(commands.selectedServer());
-          }
-        });
+    player.whenComputed(() -> {
+      selection.run();
+      if (!cards.isEmpty()) {
+        cards.open(commands.selectedServer());
+      }
+    });
   }
 
   /**
@@ -214,11 +210,10 @@ final class CommandBar extends StackPane {
             "C", (canRestart ? "Restart " : "Crash ") + name,
             "I", (commands.network().isolates(server) ? "Reconnect " : "Isolate ") + name,
             "J", "Time out " + name);
-    buttonByKey.forEach(
-        (key, button) -> {
-          button.setText(labels.getOrDefault(key, button.getText()));
-          button.setDisable(!isPossible(key, server));
-        });
+    buttonByKey.forEach((key, button) -> {
+      button.setText(labels.getOrDefault(key, button.getText()));
+      button.setDisable(!isPossible(key, server));
+    });
     stubRow.setVisible(player.isAtStub());
     commandRow.setVisible(!player.isAtStub() && !requestForm.isVisible());
   }

@@ -68,10 +68,9 @@ record RingPlayback(ClusterPlayer player) implements Playback {
         ClusterHeadlines.findAll(run).stream()
             .filter(
                 headline -> headline.fault() && run.time(headline.index()) <= player.watchedUntil())
-            .map(
-                headline ->
-                    new SliderTrack.Sign(
-                        sliderPosition(run.time(headline.index())), SliderTrack.Kind.TICK, 0))
+            .map(headline ->
+                new SliderTrack.Sign(
+                    sliderPosition(run.time(headline.index())), SliderTrack.Kind.TICK, 0))
             .toList();
     double now = player.now().micros();
     return new SliderTrack(

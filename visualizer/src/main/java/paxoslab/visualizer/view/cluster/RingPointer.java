@@ -47,20 +47,18 @@ final class RingPointer {
   }
 
   void listenTo(Node ring) {
-    ring.setOnMousePressed(
-        mouse -> {
-          ring.requestFocus();
-          press(mouse);
-        });
+    ring.setOnMousePressed(mouse -> {
+      ring.requestFocus();
+      press(mouse);
+    });
     ring.setOnMouseDragged(this::drag);
     ring.setOnMouseReleased(mouse -> release());
     ring.setOnScroll(this::scroll);
-    ring.setOnMouseMoved(
-        mouse -> {
-          boolean isTarget =
-              clickActionAt(point(mouse)).or(() -> linkActionAt(point(mouse))).isPresent();
-          ring.setCursor(isTarget ? Cursor.HAND : Cursor.DEFAULT);
-        });
+    ring.setOnMouseMoved(mouse -> {
+      boolean isTarget =
+          clickActionAt(point(mouse)).or(() -> linkActionAt(point(mouse))).isPresent();
+      ring.setCursor(isTarget ? Cursor.HAND : Cursor.DEFAULT);
+    });
   }
 
   /** The line that the user is drawing. */

@@ -69,14 +69,13 @@ final class DebugSession {
   Optional<FailingStep> failingStep() {
     if (!hasSearched) {
       debugger()
-          .ifPresent(
-              openDebugger ->
-                  startUnlessBusy(
-                      openDebugger::failingStep,
-                      found -> {
-                        failingStep = found.orElse(null);
-                        hasSearched = true;
-                      }));
+          .ifPresent(openDebugger ->
+              startUnlessBusy(
+                  openDebugger::failingStep,
+                  found -> {
+                    failingStep = found.orElse(null);
+                    hasSearched = true;
+                  }));
     }
     return Optional.ofNullable(failingStep);
   }
@@ -86,11 +85,10 @@ final class DebugSession {
     Optional<NodeRecording> cached = Optional.ofNullable(recordings.get(node)).map(Reference::get);
     if (cached.isEmpty()) {
       debugger()
-          .ifPresent(
-              openDebugger ->
-                  startUnlessBusy(
-                      () -> NodeRecording.of(openDebugger.record(node)),
-                      recording -> recordings.put(node, new SoftReference<>(recording))));
+          .ifPresent(openDebugger ->
+              startUnlessBusy(
+                  () -> NodeRecording.of(openDebugger.record(node)),
+                  recording -> recordings.put(node, new SoftReference<>(recording))));
     }
     return cached;
   }
@@ -110,11 +108,10 @@ final class DebugSession {
   /** Runs a job in the background, and hands its result to the UI thread. */
   <T> void run(Callable<T> job, Consumer<T> onResult) {
     FutureTask<T> task = new FutureTask<>(job);
-    background.execute(
-        () -> {
-          task.run();
-          Platform.runLater(() -> finish(task, onResult));
-        });
+    background.execute(() -> {
+      task.run();
+      Platform.runLater(() -> finish(task, onResult));
+    });
   }
 
   private <T> void finish(Future<T> done, Consumer<T> onResult) {

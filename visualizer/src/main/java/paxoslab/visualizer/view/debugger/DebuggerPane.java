@@ -120,11 +120,10 @@ public final class DebuggerPane extends SplitPane {
     this.diagram = diagram;
     this.session = newSession();
     TextMeasure measure = CanvasPainter.measure();
-    diagram.setOverlay(
-        (layout, frame) ->
-            watch == null || getScene() == null
-                ? layout.drawing().marks()
-                : watch.marks(run.timeline(), layout, frame, measure));
+    diagram.setOverlay((layout, frame) ->
+        watch == null || getScene() == null
+            ? layout.drawing().marks()
+            : watch.marks(run.timeline(), layout, frame, measure));
     layOutControls();
   }
 
@@ -145,11 +144,10 @@ public final class DebuggerPane extends SplitPane {
     setDividerPosition(0, 0.66);
     // Keep the proportions. By default, resizing takes equally many pixels from each side.
     widthProperty()
-        .addListener(
-            (property, oldValue, newValue) -> {
-              double dividerPosition = getDividerPositions()[0];
-              Platform.runLater(() -> setDividerPosition(0, dividerPosition));
-            });
+        .addListener((property, oldValue, newValue) -> {
+          double dividerPosition = getDividerPositions()[0];
+          Platform.runLater(() -> setDividerPosition(0, dividerPosition));
+        });
     getStyleClass().add("debugger");
   }
 

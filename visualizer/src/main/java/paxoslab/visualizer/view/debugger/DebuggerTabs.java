@@ -22,12 +22,11 @@ final class DebuggerTabs {
     tab.setUserData(list);
     tab.setToggleGroup(group);
     tab.setMinWidth(Region.USE_PREF_SIZE);
-    tab.setOnAction(
-        e -> {
-          tab.setSelected(true);
-          ignoresSuggestions = true;
-          onChanged.run();
-        });
+    tab.setOnAction(e -> {
+      tab.setSelected(true);
+      ignoresSuggestions = true;
+      onChanged.run();
+    });
     return tab;
   }
 

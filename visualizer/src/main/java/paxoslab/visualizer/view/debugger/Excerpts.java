@@ -42,9 +42,8 @@ final class Excerpts {
       }
     }
     List<Excerpt> excerpts = new ArrayList<>();
-    byFile.forEach(
-        (file, lines) ->
-            excerpts.addAll(inFile(file, lines, sources.getOrDefault(file, List.of()))));
+    byFile.forEach((file, lines) ->
+        excerpts.addAll(inFile(file, lines, sources.getOrDefault(file, List.of()))));
     return places.stream()
         .flatMap(place -> excerpts.stream().filter(excerpt -> excerpt.contains(place)))
         .distinct()

@@ -364,10 +364,9 @@ final class LineList extends RowList {
     values.addAll(changeSpans(execution.changes()));
     String style = "detail wraps" + (execution.event() == currentEvent ? " here" : "");
     return Row.of(style, DETAIL_DEPTH, Row.eventName(execution.event()), values, List.of())
-        .withAction(
-            () ->
-                goTo.accept(
-                    new Position(content.position.node(), execution.event(), execution.place())));
+        .withAction(() ->
+            goTo.accept(
+                new Position(content.position.node(), execution.event(), execution.place())));
   }
 
   private static List<Span> changeSpans(List<VariableChange> changes) {

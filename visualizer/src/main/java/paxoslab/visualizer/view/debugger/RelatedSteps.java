@@ -44,11 +44,10 @@ record RelatedSteps(Timeline run, DebugSession session) {
     boolean isViolation =
         run.trace().failure().filter(failure -> failure.at() == event.id()).isPresent();
     return failing()
-        .filter(
-            step ->
-                step.event() == event.id()
-                    || (isViolation
-                        && (step.node() != event.peer() || step.event() == NodeStep.TWIN_CHECK)));
+        .filter(step ->
+            step.event() == event.id()
+                || (isViolation
+                    && (step.node() != event.peer() || step.event() == NodeStep.TWIN_CHECK)));
   }
 
   /** The fields that the failing line read, if this is its step. */
@@ -68,21 +67,19 @@ record RelatedSteps(Timeline run, DebugSession session) {
   private boolean isStalled() {
     return run.trace()
         .failure()
-        .filter(
-            failure ->
-                failure.kind() == Finding.Kind.PROGRESS
-                    || failure.isStall()
-                    || failure.severity() == Severity.BOUND)
+        .filter(failure ->
+            failure.kind() == Finding.Kind.PROGRESS
+                || failure.isStall()
+                || failure.severity() == Severity.BOUND)
         .isPresent();
   }
 
   boolean isFailing(Position position, @Nullable NodeStep step) {
     return failing()
         .filter(failing -> failing.node() == position.node())
-        .filter(
-            failing ->
-                failing.event() == position.event()
-                    || (step != null && step.events().contains(failing.event())))
+        .filter(failing ->
+            failing.event() == position.event()
+                || (step != null && step.events().contains(failing.event())))
         .isPresent();
   }
 
@@ -106,16 +103,13 @@ record RelatedSteps(Timeline run, DebugSession session) {
   Optional<Position> adjacent(Position position, MoveDirection direction) {
     return session
         .recording(position.node())
-        .map(
-            node -> {
-              int currentStepEvent =
-                  node.stepWithLines(position.event())
-                      .map(NodeStep::event)
-                      .orElse(position.event());
-              return direction.isForwards()
-                  ? node.stepEvents().higher(currentStepEvent)
-                  : node.stepEvents().lower(currentStepEvent);
-            })
+        .map(node -> {
+          int currentStepEvent =
+              node.stepWithLines(position.event()).map(NodeStep::event).orElse(position.event());
+          return direction.isForwards()
+              ? node.stepEvents().higher(currentStepEvent)
+              : node.stepEvents().lower(currentStepEvent);
+        })
         .map(event -> new Position(position.node(), event, /* line= */ null));
   }
 }

@@ -117,21 +117,19 @@ public final class LanesView extends CanvasView {
 
   private void installMouseHandlers() {
     setOnMouseMoved(mouse -> onMouseMoved(mouse.getX(), mouse.getY()));
-    setOnMouseExited(
-        e -> {
-          setTooltipText(null);
-          setHoveredArrow(null);
-        });
+    setOnMouseExited(e -> {
+      setTooltipText(null);
+      setHoveredArrow(null);
+    });
     setOnMousePressed(mouse -> lastDragX = mouse.getX());
-    setOnMouseDragged(
-        mouse -> {
-          if (mouse.isSynthesized()) {
-            return; // A finger on a touch screen also sends scroll events.
-          }
-          setCursor(Cursor.CLOSED_HAND);
-          panBy(lastDragX - mouse.getX());
-          lastDragX = mouse.getX();
-        });
+    setOnMouseDragged(mouse -> {
+      if (mouse.isSynthesized()) {
+        return; // A finger on a touch screen also sends scroll events.
+      }
+      setCursor(Cursor.CLOSED_HAND);
+      panBy(lastDragX - mouse.getX());
+      lastDragX = mouse.getX();
+    });
     setOnMouseReleased(e -> setCursor(null));
     setOnScroll(this::scroll);
     setOnZoom(pinch -> zoomBy(pinch.getZoomFactor()));
@@ -302,10 +300,9 @@ public final class LanesView extends CanvasView {
   private boolean isInProof(int index) {
     Timeline timeline = run.timeline();
     return Evidence.violationToShow(timeline, index)
-        .filter(
-            violation ->
-                timeline.indexOf(violation.at()) == index
-                    || EventSelection.of(timeline).forViolation(violation).get(index))
+        .filter(violation ->
+            timeline.indexOf(violation.at()) == index
+                || EventSelection.of(timeline).forViolation(violation).get(index))
         .isPresent();
   }
 

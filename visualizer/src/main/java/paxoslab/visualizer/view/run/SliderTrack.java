@@ -86,12 +86,10 @@ public record SliderTrack(double position, String label, List<Sign> signs) {
       Predicate<Integer> isPartOfBug = ProofPoint.wrongStepFilter(violation, run);
       Evidence.of(violation, run)
           .steps()
-          .forEach(
-              (number, index) -> {
-                Kind kind = isPartOfBug.test(index) ? Kind.WRONG_EVIDENCE : Kind.EVIDENCE;
-                signs.add(
-                    new Sign(positionOfStep(steps.firstStepFrom(index), steps), kind, number));
-              });
+          .forEach((number, index) -> {
+            Kind kind = isPartOfBug.test(index) ? Kind.WRONG_EVIDENCE : Kind.EVIDENCE;
+            signs.add(new Sign(positionOfStep(steps.firstStepFrom(index), steps), kind, number));
+          });
     }
     return new SliderTrack(positionOfStep(current, steps), steps.describePosition(current), signs);
   }

@@ -67,13 +67,12 @@ record ClusterPage(Consumer<LiveSession.Setup> start, Executor background) {
         .filter(lab -> lab.title().equals(title))
         .filter(lab -> lectures.stream().anyMatch(ClusterPage::hasSeveralServers))
         .findFirst()
-        .map(
-            lab ->
-                Styles.textButton(
-                    "Run a live cluster ▸",
-                    "Start servers of this lab, and inject faults",
-                    () -> startCluster(lab, /* solution= */ null),
-                    "primary"));
+        .map(lab ->
+            Styles.textButton(
+                "Run a live cluster ▸",
+                "Start servers of this lab, and inject faults",
+                () -> startCluster(lab, /* solution= */ null),
+                "primary"));
   }
 
   private static boolean hasSeveralServers(Path lecture) {

@@ -131,11 +131,10 @@ record RunCards(Consumer<Path> open, Executor background) {
             .orElseGet(
                 () -> slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(0).sentence());
     String bugPrefix = run.trace().failure().isPresent() ? "Buggy code. " : "";
-    Platform.runLater(
-        () -> {
-          thumbnail.setPainter(frame -> drawThumbnail(run, diagram, frame));
-          label.setText(bugPrefix + summary);
-        });
+    Platform.runLater(() -> {
+      thumbnail.setPainter(frame -> drawThumbnail(run, diagram, frame));
+      label.setText(bugPrefix + summary);
+    });
   }
 
   /** Reads a run in the background, and says on the label if that fails. */

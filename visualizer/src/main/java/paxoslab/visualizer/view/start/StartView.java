@@ -242,13 +242,12 @@ public final class StartView extends BorderPane {
     }
     menu.getChildren().add(Styles.label("The labs of the course", "group"));
     int entriesAbove = menuEntries.getToggles().size();
-    labs.forEach(
-        (title, runs) -> {
-          String number = String.valueOf(menuEntries.getToggles().size() - entriesAbove + 1);
-          ToggleButton entry =
-              addMenuEntry(Styles.label(number, "number"), title, () -> labPage(title, runs));
-          entry.setSelected(title.equals(selectedTitle));
-        });
+    labs.forEach((title, runs) -> {
+      String number = String.valueOf(menuEntries.getToggles().size() - entriesAbove + 1);
+      ToggleButton entry =
+          addMenuEntry(Styles.label(number, "number"), title, () -> labPage(title, runs));
+      entry.setSelected(title.equals(selectedTitle));
+    });
   }
 
   private Node labPage(String title, List<Path> runs) {
@@ -279,13 +278,12 @@ public final class StartView extends BorderPane {
     entry.setOnAction(e -> selectEntry(entry));
     entry
         .selectedProperty()
-        .addListener(
-            (property, wasSelected, isSelected) -> {
-              if (isSelected) {
-                page.setContent(content.get());
-                page.setVvalue(0);
-              }
-            });
+        .addListener((property, wasSelected, isSelected) -> {
+          if (isSelected) {
+            page.setContent(content.get());
+            page.setVvalue(0);
+          }
+        });
     menu.getChildren().add(entry);
     return entry;
   }

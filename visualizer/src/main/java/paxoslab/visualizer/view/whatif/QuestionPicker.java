@@ -75,10 +75,9 @@ final class QuestionPicker {
             .nextPreparedStep()
             .flatMap(
                 step -> inFlight.stream().filter(message -> message.hasFate(step)).findFirst());
-    return prepared.orElseGet(
-        () ->
-            Collections.max(
-                inFlight, branch.isManual() ? manualRunPreference() : recordedRunPreference()));
+    return prepared.orElseGet(() ->
+        Collections.max(
+            inFlight, branch.isManual() ? manualRunPreference() : recordedRunPreference()));
   }
 
   /**
@@ -191,10 +190,9 @@ final class QuestionPicker {
         .flatMap(event -> run.arrows().at(event).stream())
         .distinct()
         .limit(MAX_SEARCHED_STEPS)
-        .flatMap(
-            arrow ->
-                branch.optionsAt(arrow.start()).waiting().stream()
-                    .filter(message -> sendIndex(message) == arrow.start()))
+        .flatMap(arrow ->
+            branch.optionsAt(arrow.start()).waiting().stream()
+                .filter(message -> sendIndex(message) == arrow.start()))
         .max(Comparator.comparing(this::isLost).thenComparing(recordedRunPreference()));
   }
 
@@ -306,11 +304,10 @@ final class QuestionPicker {
         .filter(i -> run.column(i) != run.column(start))
         .filter(i -> run.arrows().leaving(i).anyMatch(arrow -> !arrow.loopback()))
         .map(run::lastOfStep)
-        .filter(
-            point -> {
-              List<InFlightMessage> waiting = branch.optionsAt(point).waiting();
-              return !waiting.isEmpty() && condition.test(bestMessage(waiting));
-            })
+        .filter(point -> {
+          List<InFlightMessage> waiting = branch.optionsAt(point).waiting();
+          return !waiting.isEmpty() && condition.test(bestMessage(waiting));
+        })
         .findFirst();
   }
 

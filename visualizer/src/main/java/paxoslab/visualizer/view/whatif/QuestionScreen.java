@@ -231,11 +231,9 @@ final class QuestionScreen {
       String text = "Two values need a violated rule: switch one off";
       DisabledRule.all(ProjectRoot.ofProcess()).stream()
           .findFirst()
-          .ifPresent(
-              disabled ->
-                  boxes.add(
-                      prompt.optionBox(
-                          "B", text, () -> controller.startWithoutRule(disabled.rule()))));
+          .ifPresent(disabled ->
+              boxes.add(
+                  prompt.optionBox("B", text, () -> controller.startWithoutRule(disabled.rule()))));
     }
     return boxes;
   }

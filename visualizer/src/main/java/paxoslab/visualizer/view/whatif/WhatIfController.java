@@ -351,12 +351,8 @@ public final class WhatIfController {
 
   /** Replaces the last choice with another. */
   void replaceLastChoice(WhatIfChange change) {
-    advance(
-        current ->
-            current
-                .shownBranch()
-                .parent()
-                .map(parent -> current.tree().branchFrom(parent, change)));
+    advance(current ->
+        current.shownBranch().parent().map(parent -> current.tree().branchFrom(parent, change)));
   }
 
   void advance(LiveStep step) {

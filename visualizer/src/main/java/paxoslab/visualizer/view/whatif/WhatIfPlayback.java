@@ -20,11 +20,10 @@ record WhatIfPlayback(WhatIfController controller, Steps recordedSteps, Playback
   /** Leaves the what-if, which has nothing to play, and plays the recorded run. */
   @Override
   public void playOrPause() {
-    controller.runner.whenIdle(
-        () -> {
-          controller.leave();
-          recordedPlayback.playOrPause();
-        });
+    controller.runner.whenIdle(() -> {
+      controller.leave();
+      recordedPlayback.playOrPause();
+    });
   }
 
   @Override

@@ -109,11 +109,10 @@ final class WhatIfToolbar extends VBox {
     button.setOnShowing(e -> button.getItems().setAll(items.get()));
     button.getItems().add(new MenuItem()); // A placeholder, because an empty menu doesn't open.
     // JavaFX places the menu before it knows its height, so it would cover its button.
-    button.setOnShown(
-        e -> {
-          ContextMenu menu = button.getItems().get(0).getParentPopup();
-          menu.setY(button.localToScreen(0, 0).getY() - menu.getHeight());
-        });
+    button.setOnShown(e -> {
+      ContextMenu menu = button.getItems().get(0).getParentPopup();
+      menu.setY(button.localToScreen(0, 0).getY() - menu.getHeight());
+    });
   }
 
   /**

@@ -29,12 +29,11 @@ public final class CopySupport {
   public static void installContextMenu(Parent root) {
     ContextMenu menu = new ContextMenu();
     root.addEventFilter(MouseEvent.MOUSE_PRESSED, e -> menu.hide());
-    root.setOnContextMenuRequested(
-        e -> {
-          Node clicked = (Node) e.getTarget();
-          menu.getItems().setAll(menuItems(clicked, root));
-          menu.show(root, e.getScreenX(), e.getScreenY());
-        });
+    root.setOnContextMenuRequested(e -> {
+      Node clicked = (Node) e.getTarget();
+      menu.getItems().setAll(menuItems(clicked, root));
+      menu.show(root, e.getScreenX(), e.getScreenY());
+    });
   }
 
   private static List<MenuItem> menuItems(Node clicked, Parent root) {

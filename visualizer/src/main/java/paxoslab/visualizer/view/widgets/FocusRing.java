@@ -41,15 +41,14 @@ public final class FocusRing extends Region {
     setVisible(false);
     setViewOrder(-1);
     sceneProperty()
-        .addListener(
-            (property, oldScene, newScene) -> {
-              if (oldScene != null) {
-                oldScene.removePostLayoutPulseListener(follow);
-              }
-              if (newScene != null) {
-                newScene.addPostLayoutPulseListener(follow);
-              }
-            });
+        .addListener((property, oldScene, newScene) -> {
+          if (oldScene != null) {
+            oldScene.removePostLayoutPulseListener(follow);
+          }
+          if (newScene != null) {
+            newScene.addPostLayoutPulseListener(follow);
+          }
+        });
   }
 
   /** True while the user moves between controls by keyboard. */

@@ -155,12 +155,11 @@ public final class Styles {
    * slow to build.
    */
   public static void setTooltip(Control control, String text) {
-    control.setOnMouseEntered(
-        e -> {
-          if (control.getTooltip() == null) {
-            control.setTooltip(new Tooltip(text));
-          }
-        });
+    control.setOnMouseEntered(e -> {
+      if (control.getTooltip() == null) {
+        control.setTooltip(new Tooltip(text));
+      }
+    });
   }
 
   /**
@@ -172,12 +171,11 @@ public final class Styles {
     box.setAccessibleRole(AccessibleRole.BUTTON);
     box.setAccessibleText(description);
     box.setFocusTraversable(true);
-    box.setOnMouseClicked(
-        e -> {
-          if (e.getButton() != MouseButton.SECONDARY) {
-            action.run();
-          }
-        });
+    box.setOnMouseClicked(e -> {
+      if (e.getButton() != MouseButton.SECONDARY) {
+        action.run();
+      }
+    });
     KeyPresses.bind(box, KeyCode.ENTER, action);
     return styled(box, styles);
   }

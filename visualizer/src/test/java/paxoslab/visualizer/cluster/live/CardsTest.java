@@ -110,12 +110,10 @@ class CardsTest {
     for (int lane : List.of(leader, (leader + 1) % 5)) {
       int index =
           IntStream.range(0, room.timeline().size())
-              .filter(
-                  i ->
-                      fields.fieldsAt(lane, i, Set.of()).stream()
-                          .anyMatch(
-                              field ->
-                                  field.path().equals("commitIndex") && field.text().equals("1")))
+              .filter(i ->
+                  fields.fieldsAt(lane, i, Set.of()).stream()
+                      .anyMatch(
+                          field -> field.path().equals("commitIndex") && field.text().equals("1")))
               .findFirst()
               .orElseThrow();
       room.player.goTo(room.timeline().time(index));

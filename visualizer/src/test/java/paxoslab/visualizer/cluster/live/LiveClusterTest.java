@@ -123,11 +123,10 @@ class LiveClusterTest {
     Classroom room = new Classroom("multipaxos");
     room.stepUntil(() -> selected(room).leads());
     room.request();
-    room.stepUntil(
-        () ->
-            room.commands.messagesInFlight().stream()
-                .anyMatch(
-                    flight -> Protocol.of(room.timeline()).phase(flight.arrow()) == Phase.ACCEPT));
+    room.stepUntil(() ->
+        room.commands.messagesInFlight().stream()
+            .anyMatch(
+                flight -> Protocol.of(room.timeline()).phase(flight.arrow()) == Phase.ACCEPT));
     return room;
   }
 

@@ -84,11 +84,10 @@ class ReenactmentTest {
     Set<Integer> slides = new TreeSet<>(Set.of(recorded.size() - 1));
     LectureStops.of(recorded)
         .notes()
-        .forEach(
-            (index, note) -> {
-              slides.add(index);
-              slides.add(LectureStops.lastShownIndex(note, index, false, recorded));
-            });
+        .forEach((index, note) -> {
+          slides.add(index);
+          slides.add(LectureStops.lastShownIndex(note, index, false, recorded));
+        });
     for (int index : slides) {
       Reenactment reenactment = Reenactment.of(recorded, index, code, null, ROOT);
       // The player computes ahead too, and some of a state is inferred from the next replies.

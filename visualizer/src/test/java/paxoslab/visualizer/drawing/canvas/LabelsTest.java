@@ -166,10 +166,9 @@ class LabelsTest {
     line(120, 60, 80, 140);
     labels.on(List.of(own), "prepare 4", FONT, 0, 0);
     assertThat(written())
-        .allSatisfy(
-            word ->
-                assertThat(box(word).grown(8).isCutBy(new Point(120, 60), new Point(80, 140)))
-                    .isFalse());
+        .allSatisfy(word ->
+            assertThat(box(word).grown(8).isCutBy(new Point(120, 60), new Point(80, 140)))
+                .isFalse());
   }
 
   @Test
@@ -228,12 +227,11 @@ class LabelsTest {
 
     assertThat(sketch.finish().marks(Mark.Box.class))
         .singleElement()
-        .satisfies(
-            ground -> {
-              assertThat(ground.ink()).isEqualTo(Theme.DARK.ground());
-              assertThat(ground.x()).isLessThanOrEqualTo(text.x());
-              assertThat(ground.x() + ground.width()).isGreaterThanOrEqualTo(text.right());
-            });
+        .satisfies(ground -> {
+          assertThat(ground.ink()).isEqualTo(Theme.DARK.ground());
+          assertThat(ground.x()).isLessThanOrEqualTo(text.x());
+          assertThat(ground.x() + ground.width()).isGreaterThanOrEqualTo(text.right());
+        });
   }
 
   @Test

@@ -79,11 +79,10 @@ class LogTableTest {
         .filter(heading -> heading.text().matches("(instance |#)" + instance))
         .min(Comparator.comparingDouble(heading -> heading.left().y()))
         .stream()
-        .flatMap(
-            heading ->
-                words.stream()
-                    .filter(cell -> cell.left().y() >= heading.left().y())
-                    .filter(cell -> Math.abs(middle(cell) - middle(heading)) < 12))
+        .flatMap(heading ->
+            words.stream()
+                .filter(cell -> cell.left().y() >= heading.left().y())
+                .filter(cell -> Math.abs(middle(cell) - middle(heading)) < 12))
         .map(Words::text)
         .toList();
   }
@@ -116,11 +115,10 @@ class LogTableTest {
       NAMED
           .matcher(step.text().sentence())
           .results()
-          .forEach(
-              named ->
-                  assertThat(column(drawing, Integer.parseInt(named.group(1))))
-                      .as(step.text().sentence())
-                      .isNotEmpty());
+          .forEach(named ->
+              assertThat(column(drawing, Integer.parseInt(named.group(1))))
+                  .as(step.text().sentence())
+                  .isNotEmpty());
     }
   }
 
@@ -141,11 +139,10 @@ class LogTableTest {
   void aCellNamesItsOperationUntilMinPassesIt(View view) throws IOException {
     open(SAVED + "logs/M08-20903.jsonl.gz");
     int forgets =
-        run.where(
-                event ->
-                    event instanceof TraceEvent.Result min
-                        && min.op().equals("min")
-                        && min.number() > 1)
+        run.where(event ->
+                event instanceof TraceEvent.Result min
+                    && min.op().equals("min")
+                    && min.number() > 1)
             .nextSetBit(0);
 
     assertThat(column(draw(view, steps.atEvent(forgets - 1)), 1))
@@ -190,10 +187,9 @@ class LogTableTest {
     open(SAVED + "steps/P05-14.jsonl.gz");
 
     assertThat(IntStream.range(1, steps.size()))
-        .allSatisfy(
-            number ->
-                assertThat(texts(draw(View.LANES, steps.get(number))))
-                    .doesNotContain("disk", "writing"));
+        .allSatisfy(number ->
+            assertThat(texts(draw(View.LANES, steps.get(number))))
+                .doesNotContain("disk", "writing"));
   }
 
   @ParameterizedTest

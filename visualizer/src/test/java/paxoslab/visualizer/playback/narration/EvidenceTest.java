@@ -155,11 +155,10 @@ class EvidenceTest {
         .filteredOn(arrow -> arrow.isHeard() && run.carries(arrow.start()) instanceof SeqArgs)
         .filteredOn(arrow -> ForgettingTracker.of(run).done(arrow.end(), arrow.to()) >= 0)
         .isNotEmpty()
-        .allMatch(
-            arrow ->
-                ForgettingTracker.of(run)
-                    .describeStatus(arrow.end() - 1, arrow.to())
-                    .contains(run.laneName(arrow.from())));
+        .allMatch(arrow ->
+            ForgettingTracker.of(run)
+                .describeStatus(arrow.end() - 1, arrow.to())
+                .contains(run.laneName(arrow.from())));
 
     StateTable columns = Protocol.of(run).stateTable(0, waits);
     assertThat(columns.headings()).containsExactly("done", "min");

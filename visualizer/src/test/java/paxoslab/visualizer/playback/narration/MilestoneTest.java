@@ -46,10 +46,9 @@ class MilestoneTest {
 
     assertThat(entries(unwritten))
         .hasSize(3)
-        .noneMatch(
-            milestone ->
-                milestone.sentence().contains("log")
-                    || milestone.unreachedSentence().contains("added"));
+        .noneMatch(milestone ->
+            milestone.sentence().contains("log")
+                || milestone.unreachedSentence().contains("added"));
   }
 
   /** Otherwise a server is said to lack an entry that came in a batch, or replaced another. */

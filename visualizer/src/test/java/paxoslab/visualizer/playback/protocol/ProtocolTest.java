@@ -92,10 +92,9 @@ class ProtocolTest {
 
   private static List<Integer> inks(Timeline run, String type) {
     return run.arrows().stream()
-        .filter(
-            arrow ->
-                run.carries(arrow.start()) instanceof LabRequest request
-                    && Messages.name(request).startsWith(type))
+        .filter(arrow ->
+            run.carries(arrow.start()) instanceof LabRequest request
+                && Messages.name(request).startsWith(type))
         .map(new RunPalette(run, Theme.DARK)::arrowInk)
         .toList();
   }

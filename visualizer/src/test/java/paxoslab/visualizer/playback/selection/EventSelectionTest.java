@@ -275,10 +275,9 @@ class EventSelectionTest {
     Arrow refusal =
         run.arrows().stream()
             .filter(arrow -> arrow.rejected() && arrow.isHeard() && !run.isClient(arrow.to()))
-            .filter(
-                arrow ->
-                    !ServerTable.of(run)
-                        .asksForVote(new EventMessages(run).requestIndex(arrow.start())))
+            .filter(arrow ->
+                !ServerTable.of(run)
+                    .asksForVote(new EventMessages(run).requestIndex(arrow.start())))
             .findFirst()
             .orElseThrow();
     BitSet shown = selection(run).focusedOn(List.of(refusal.end()));

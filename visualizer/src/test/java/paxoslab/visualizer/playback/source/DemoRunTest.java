@@ -46,11 +46,10 @@ class DemoRunTest {
     Finding violation = run.failure().orElseThrow();
     assertThat(violation.rule()).isEqualTo(Rules.VALUE_ADOPTED.id());
     assertThat(run.events())
-        .anyMatch(
-            event ->
-                event instanceof TraceEvent.Result status
-                    && status.fate() == Fate.CHOSEN
-                    && status.id() < violation.at());
+        .anyMatch(event ->
+            event instanceof TraceEvent.Result status
+                && status.fate() == Fate.CHOSEN
+                && status.id() < violation.at());
     assertThat(RunSources.find(run.header()).seededBug().pages()).hasSize(1);
     assertThat(SeededBugLines.findInDemo(peer, reference, root)).isNull();
   }

@@ -29,12 +29,8 @@ class ReconstructedDisksTest {
   /** A file's durable value, and its unsynced value that a crash may undo. */
   private static List<String> held(ReconstructedDisks disks, int index) {
     return disks.at(index, 0).stream()
-        .map(
-            e ->
-                e.name()
-                    + " "
-                    + e.durable()
-                    + (e.unsynced() == null ? "" : " " + e.unsynced().value()))
+        .map(e ->
+            e.name() + " " + e.durable() + (e.unsynced() == null ? "" : " " + e.unsynced().value()))
         .toList();
   }
 

@@ -51,7 +51,8 @@ class VotesTest {
         """
         {"id":18,"t":446000,"kind":"send","rpc":3,"from":1,"to":0,"msg":{"type":"VoteArgs",\
         "fields":{"term":{"type":"int","value":1},"candidateId":"s1",\
-        "lastLogIndex":{"type":"int","value":0},"lastLogTerm":{"type":"int","value":0}}},"cause":16}""");
+        "lastLogIndex":{"type":"int","value":0},"lastLogTerm":{"type":"int","value":0}}},"cause":16}\
+        """);
     Timeline asks =
         new Timeline(TraceFile.open(Files.write(directory.resolve("run.jsonl"), edited)).trace());
 

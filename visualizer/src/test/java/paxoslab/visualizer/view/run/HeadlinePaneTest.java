@@ -10,13 +10,12 @@ import paxoslab.visualizer.view.Toolkit;
 class HeadlinePaneTest {
   @Test
   void warningIconIsHiddenBeforeARunIsOpened() throws Exception {
-    Toolkit.onScreen(
-        () -> {
-          HeadlinePane empty = new HeadlinePane();
-          assertThat(empty.lookupAll(".broken > *"))
-              .filteredOn(part -> !(part instanceof TextFlow))
-              .isNotEmpty()
-              .noneMatch(sign -> sign.isVisible());
-        });
+    Toolkit.onScreen(() -> {
+      HeadlinePane empty = new HeadlinePane();
+      assertThat(empty.lookupAll(".broken > *"))
+          .filteredOn(part -> !(part instanceof TextFlow))
+          .isNotEmpty()
+          .noneMatch(sign -> sign.isVisible());
+    });
   }
 }

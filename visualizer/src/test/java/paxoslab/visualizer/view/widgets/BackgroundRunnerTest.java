@@ -16,15 +16,14 @@ class BackgroundRunnerTest {
 
   @Test
   void discardedJobDeliversNoResultEvenIfItHasFinished() throws Exception {
-    Toolkit.onScreen(
-        () -> {
-          CompletableFuture<Thread> player = new CompletableFuture<>();
-          playing.submit(() -> player.complete(Thread.currentThread()), any -> results.add("old"));
-          // Its result now waits for the window's thread.
-          player.get().join();
-          playing.discardAll();
-          playing.submit(() -> "new", results::add);
-        });
+    Toolkit.onScreen(() -> {
+      CompletableFuture<Thread> player = new CompletableFuture<>();
+      playing.submit(() -> player.complete(Thread.currentThread()), any -> results.add("old"));
+      // Its result now waits for the window's thread.
+      player.get().join();
+      playing.discardAll();
+      playing.submit(() -> "new", results::add);
+    });
     assertThat(results.poll(60, TimeUnit.SECONDS)).isEqualTo("new");
   }
 }
