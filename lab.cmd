@@ -74,7 +74,7 @@ if not exist "%ROOT%\reference-solution" mkdir "%OUT%" 2>nul
 for %%I in (test view) do if "%~1"=="%%I" mkdir "%OUT%" 2>nul
 goto run
 
-rem Succeeds if JAVA is 17 or newer and can compile. The quickest checks come first.
+rem Succeeds if JAVA is 25 or newer and can compile. The quickest checks come first.
 :tryjava
 setlocal
 set "PROGRAM=%JAVA%"
@@ -88,12 +88,12 @@ set "VERSION=0"
 if exist "%BIN%..\release" for /f "usebackq tokens=1,2 delims==" %%I in ("%BIN%..\release") do if "%%I"=="JAVA_VERSION" set VERSION=%%J
 set "VERSION=%VERSION:"=%"
 for /f "delims=.-" %%I in ("%VERSION%") do set "VERSION=%%I"
-if %VERSION% GEQ 17 exit /b 0
-rem HotSpot replies without starting a JVM, and rejects the first option before version 17.
-cmd /d /c ""%JAVA%" --enable-native-access=ALL-UNNAMED -Xinternalversion" >nul 2>&1
+if %VERSION% GEQ 25 exit /b 0
+rem HotSpot replies without starting a JVM, and rejects the first option before version 25.
+cmd /d /c ""%JAVA%" -XX:+UseCompactObjectHeaders -Xinternalversion" >nul 2>&1
 if %ERRORLEVEL%==0 exit /b 0
 :startjvm
-cmd /d /c ""%JAVA%" --enable-native-access=ALL-UNNAMED --add-modules jdk.compiler -version" >nul 2>&1
+cmd /d /c ""%JAVA%" -XX:+UseCompactObjectHeaders --add-modules jdk.compiler -version" >nul 2>&1
 exit /b %ERRORLEVEL%
 
 rem Sets VARIABLE to the given name if that variable mentions a collector. Its value may hold quotes.
@@ -109,7 +109,7 @@ echo lab: Java can't use a folder whose name contains ";" or ends in "!"; 1>&2
 echo rename it in this path: "%ROOT%" 1>&2
 exit /b 2
 :nojava
-echo lab: no JDK, 17 or newer, found; set JAVA_HOME to one, or install one 1>&2
+echo lab: no JDK, 25 or newer, found; set JAVA_HOME to one, or install one 1>&2
 echo and then open a new terminal: 1>&2
 echo   winget install EclipseAdoptium.Temurin.25.JDK -a x64 1>&2
 exit /b 2
@@ -128,7 +128,7 @@ if not exist cli\target\classes\paxoslab\cli\common\Build.class goto build
 cmd /d /c ""%JAVA%" %JVM% -cp cli/target/classes paxoslab.cli.common.Build --check"
 if %ERRORLEVEL%==0 goto built
 :build
-cmd /d /c ""%JAVA%" %JVM% --source 17 %BUILD%"
+cmd /d /c ""%JAVA%" %JVM% --source 25 %BUILD%"
 if %ERRORLEVEL%==0 goto built
 rem The build has said why it failed.
 exit /b 2
@@ -136,9 +136,9 @@ exit /b 2
 popd
 
 :run
-rem From JDK 24 on the window's toolkit needs a permission.
+rem The window's toolkit needs a permission.
 set "WINDOW="
-for %%I in (view demo bench) do if "%~1"=="%%I" set "WINDOW=-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
+for %%I in (view demo bench) do if "%~1"=="%%I" set "WINDOW=--enable-native-access=ALL-UNNAMED"
 rem One line, because "lab update" may replace this file, of which cmd reads one line after the other.
 rem Its end reads the status after Java has ended, and names it: else PowerShell would get 0.
 "%JAVA%" %JVM% -Xss4m %WINDOW% --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED %LAB_JAVA_ARGS% "-Dlab.root=%NEAR%" "-Dlab.output=%OUT%" -cp "%CLASSES%" paxoslab.cli.Main %* & call set "STATUS=%%ERRORLEVEL%%" & setlocal EnableDelayedExpansion & exit /b !STATUS!

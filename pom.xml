@@ -24,11 +24,10 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <junit.version>5.14.4</junit.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <junit.version>6.1.3</junit.version>
     <lab.root>${maven.multiModuleProjectDirectory}</lab.root>
     <!-- The build of JavaFX. The profiles for Linux and macOS replace it. -->
     <lab.javafx>win</lab.javafx>
@@ -56,14 +55,14 @@
 
     <!-- The arguments of every test JVM; "./lab bundle" copies them into the students' pom.
          Tests end before the optimizing compiler pays off, and it would double their CPU time.
+         -Xss gives virtual threads the stack that a task has on a platform thread.
          The search for leaked values looks into the JDK's collections. The report explains a
          thread that the system rejects, so the JVM needn't warn, nor SLF4J of its missing logger. -->
-    <lab.jvmArguments>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xlog:os+thread=off -Dslf4j.internal.verbosity=ERROR --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED</lab.jvmArguments>
+    <lab.jvmArguments>-XX:+UseSerialGC -Xss4m -XX:TieredStopAtLevel=1 -Xlog:os+thread=off -Dslf4j.internal.verbosity=ERROR --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED</lab.jvmArguments>
     <!-- The project's own tests load hundreds of solutions. These would overflow the default code
          cache, and cause a full collection each time the metaspace or the young generation grows.
-         An object that outlives two collections is usually cached, and not worth copying again.
-         AssertJ reads files in the default charset, which on JDK 17 would follow the locale. -->
-    <lab.jvmTuning>-Dfile.encoding=UTF-8 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=15 -Xms768m -Xmn256m -XX:MaxTenuringThreshold=2 "-Dlab.compileCache=${lab.root}/target/compile-cache"</lab.jvmTuning>
+         An object that outlives two collections is usually cached, and not worth copying again. -->
+    <lab.jvmTuning>-XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=15 -Xms768m -Xmn256m -XX:MaxTenuringThreshold=2 "-Dlab.compileCache=${lab.root}/target/compile-cache"</lab.jvmTuning>
     <!-- Further arguments for one operating system, and for one module. -->
     <lab.osJvmArguments></lab.osJvmArguments>
     <lab.moduleJvmArguments></lab.moduleJvmArguments>
@@ -147,7 +146,7 @@
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
-        <version>1.5.0</version>
+        <version>1.5.1</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -169,8 +168,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- Pinned: older defaults, such as Debian's, ignore "release". 3.16.0 warns in each
-               module that has only tests. -->
+          <!-- 3.16.0 warns in each module that has only tests. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.15.0</version>
@@ -187,7 +185,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <groups>${lab.quickTests}</groups>
             <argLine>${lab.jvmArguments} ${lab.jvmTuning} ${lab.osJvmArguments} ${lab.moduleJvmArguments}</argLine>
@@ -213,7 +211,7 @@
           <!-- The slow tests, with the same settings as the quick ones. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <groups>${lab.slowTests}</groups>
             <includes>
@@ -251,7 +249,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -262,7 +260,7 @@
           <!-- Source jars, for the IDE of a course's own project. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <configuration>
             <excludes>
               <exclude>paxoslab/student/**</exclude>
@@ -295,7 +293,7 @@
           <!-- "mvn spotless:apply" formats the code, and the profile "ci" checks it. -->
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -307,7 +305,7 @@
                 <exclude>src/test/java/paxoslab/student/**</exclude>
               </excludes>
               <googleJavaFormat>
-                <version>${google-java-format.version}</version>
+                <version>2.0.0</version>
               </googleJavaFormat>
             </java>
           </configuration>
@@ -315,6 +313,30 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <!-- Stops at once, and names the version, if Java or Maven is too old. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
@@ -406,13 +428,12 @@
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
-                  <!-- The last that runs on JDK 17. -->
-                  <version>2.42.0</version>
+                  <version>2.54.0</version>
                 </path>
                 <path>
                   <groupId>com.uber.nullaway</groupId>
                   <artifactId>nullaway</artifactId>
-                  <version>0.14.3</version>
+                  <version>0.14.4</version>
                 </path>
               </annotationProcessorPaths>
             </configuration>
@@ -558,16 +579,6 @@
       </activation>
       <properties>
         <lab.javafx>mac-aarch64</lab.javafx>
-      </properties>
-    </profile>
-    <profile>
-      <!-- No version of google-java-format runs on every JDK from 17 up. -->
-      <id>jdk-21</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <google-java-format.version>2.0.0</google-java-format.version>
       </properties>
     </profile>
   </profiles>

@@ -58,7 +58,7 @@
         <dependency>
           <groupId>org.pitest</groupId>
           <artifactId>pitest</artifactId>
-          <version>1.30.2</version>
+          <version>1.31.0</version>
           <scope>test</scope>
         </dependency>
         <!-- Runs this module's own tests on a mutant. -->
@@ -73,7 +73,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.2</version>
+            <version>3.9.1</version>
             <executions>
               <execution>
                 <phase>generate-test-sources</phase>

@@ -12,12 +12,12 @@
 
   <properties>
     <lab.stringConcat>inline</lab.stringConcat>
-    <javafx.version>21.0.12</javafx.version>
+    <javafx.version>27.0.1.1</javafx.version>
     <commonmark.version>0.33.0</commonmark.version>
     <!-- One JVM has one window toolkit, so only a second JVM can use the second core. -->
     <forkCount>2</forkCount>
     <!-- With these, the tests need no screen. -->
-    <lab.moduleJvmArguments>-Djava.awt.headless=true -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw -Dheadless.geometry=1920x1080-32 -Dtestfx.robot=glass -Dtestfx.headless=true</lab.moduleJvmArguments>
+    <lab.moduleJvmArguments>-Djava.awt.headless=true --enable-native-access=ALL-UNNAMED -Dglass.platform=Headless -Dprism.order=sw -Dtestfx.robot=glass</lab.moduleJvmArguments>
   </properties>
 
   <dependencies>
@@ -143,20 +143,6 @@
         </exclusion>
         <exclusion>
           <groupId>org.osgi</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- A screen in memory: the window's tests need no real one. -->
-    <dependency>
-      <groupId>org.testfx</groupId>
-      <artifactId>openjfx-monocle</artifactId>
-      <version>17.0.10</version>
-      <scope>test</scope>
-      <exclusions>
-        <!-- It would bring an older toolkit beside the one above. -->
-        <exclusion>
-          <groupId>org.openjfx</groupId>
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>

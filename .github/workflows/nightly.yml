@@ -14,11 +14,7 @@ jobs:
     timeout-minutes: 240
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: "17"
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - name: Packages for windows without a screen
         run: sudo apt-get update && sudo apt-get install -y libpangoft2-1.0-0 xvfb
       - name: All tests with all their cases
@@ -30,11 +26,12 @@ jobs:
     container: debian:12
     timeout-minutes: 30
     steps:
-      - name: Java, Maven and tools
+      - name: Tools
         run: >-
           apt-get update && apt-get install -y --no-install-recommends ca-certificates git unzip
-          openjdk-17-jdk maven libpangoft2-1.0-0 fontconfig fonts-dejavu-core xvfb
+          curl libpangoft2-1.0-0 fontconfig fonts-dejavu-core xvfb
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/toolchain
       - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba

@@ -26,11 +26,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: "17"
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - name: Build the release
         run: sh lab release target/release
       - uses: actions/upload-pages-artifact@v5

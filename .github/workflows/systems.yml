@@ -1,4 +1,4 @@
-# Runs .ci/run, .ci/sandbox, and the README's commands on each system and each long-lived JDK.
+# Runs .ci/run, .ci/sandbox, and the README's commands on each system.
 # On Linux, those commands also run on the newest JDK.
 # Its jobs for macOS and Windows have never run.
 # In a private copy, where minutes cost money, it runs only when started by hand.
@@ -21,15 +21,12 @@ jobs:
       options: --shm-size=1g --init
     timeout-minutes: 60
     steps:
-      - name: Java, Maven and tools
+      - name: Tools
         run: >-
-          apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git
-          maven openjdk-17-jdk procps
+          apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git
+          procps unzip
       - uses: actions/checkout@v7
-      - uses: mamba-org/setup-micromamba@v3
-        with:
-          micromamba-binary-path: /usr/local/bin/micromamba
-          init-shell: none
+      - uses: ./.github/actions/toolchain
       - name: The linters and the tests of every feature
         run: |
           git config --global --add safe.directory '*'
@@ -41,11 +38,7 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: "17"
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - name: Sandbox
         run: sudo apt-get update && sudo apt-get install -y bubblewrap
       - name: Let the sandbox start
@@ -58,7 +51,7 @@ jobs:
       fail-fast: false
       matrix:
         system: [ubuntu-24.04, macos-latest, windows-latest]
-        java: ["17", "21", "25"]
+        java: ["25"]
         include:
           - system: ubuntu-24.04
             java: latest
@@ -66,11 +59,9 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
+      - uses: ./.github/actions/toolchain
         with:
-          distribution: temurin
-          java-version: ${{ matrix.java }}
-          cache: maven
+          java: ${{ matrix.java }}
       - name: Packages for windows without a screen
         if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install -y libpangoft2-1.0-0 xvfb

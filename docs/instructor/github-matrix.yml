@@ -31,7 +31,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
       - name: Sandbox
         run: sudo apt-get update && sudo apt-get install -y bubblewrap
@@ -59,7 +59,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
           cache: maven
       - uses: actions/download-artifact@v8
         with:

@@ -32,7 +32,7 @@ jobs:
         uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
       # The machine is disposable, and runs only its owner's code, so it needs no sandbox.
       - name: Grade
         working-directory: lab

@@ -151,10 +151,10 @@ class MavenOptionsIT {
     student.edit(PEER, "value.toString();", "org.junit.jupiter.api.Assertions.fail();");
     assertThat(afterMaven("mvn test -Dtest=A01"))
         .contains("PaxosPeer.java:", "org.junit.jupiter.api")
-        .doesNotContain("Java 17");
+        .doesNotContain("Java 25");
 
-    student.edit(PEER, "org.junit.jupiter.api.Assertions.fail();", "List.of(1).getLast();");
-    assertThat(afterMaven("mvn test -Dtest=A01")).contains("PaxosPeer.java:", "^", "Java 17");
+    student.edit(PEER, "org.junit.jupiter.api.Assertions.fail();", "StableValue.of(1);");
+    assertThat(afterMaven("mvn test -Dtest=A01")).contains("PaxosPeer.java:", "^", "Java 25");
     student.run("./lab why 1").exitsWith(2);
   }
 

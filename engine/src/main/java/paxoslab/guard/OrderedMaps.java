@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** Replaces the static methods of {@link Map}, as {@link OrderedSets} does for sets. */
 public final class OrderedMaps {
   private OrderedMaps() {}
+
+  public static <K, V> HashMap<K, V> newHashMap(int mappings) {
+    return LinkedHashMap.newLinkedHashMap(mappings);
+  }
 
   public static <K, V> Map<K, V> of(K k1, V v1, K k2, V v2) {
     return ofPairs(k1, v1, k2, v2);

@@ -6,6 +6,7 @@ import java.util.AbstractSet;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -17,6 +18,10 @@ import java.util.Set;
  */
 public final class OrderedSets {
   private OrderedSets() {}
+
+  public static <E> HashSet<E> newHashSet(int elements) {
+    return LinkedHashSet.newLinkedHashSet(elements);
+  }
 
   public static <E> Set<E> of(E e1, E e2) {
     return distinct(Arrays.asList(e1, e2));

@@ -220,7 +220,7 @@ public final class CarrierPool implements AutoCloseable {
   void setMemoryAside() {
     // The garbage of earlier runs must not hide the memory that this one keeps.
     if (filled || HeapWatch.used() > HeapWatch.MAX_BYTES) {
-      FullCollection.run();
+      System.gc();
     }
     if (filled) {
       wasFilled = true;
@@ -373,7 +373,7 @@ public final class CarrierPool implements AutoCloseable {
       }
     }
     if (filled && jobs > 1) {
-      FullCollection.run(); // The next run is another pool's; see setMemoryAside.
+      System.gc(); // The next run is another pool's; see setMemoryAside.
     }
   }
 }

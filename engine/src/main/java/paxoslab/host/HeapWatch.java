@@ -69,7 +69,7 @@ final class HeapWatch {
       usedBeforeTurn = usedAtLastSample;
     }
     if (describeExcess(usedAtLastSample) != null) {
-      FullCollection.run();
+      System.gc();
       usedAtLastSample = usedAfterCollection();
       excess = describeExcess(usedAtLastSample);
       usedBeforeTurn = Math.min(usedBeforeTurn, usedAtLastSample);

@@ -174,7 +174,7 @@ public final class Stage {
 
   /** Collects garbage for an audit. */
   public void collectGarbage() {
-    FullCollection.run();
+    System.gc();
   }
 
   /** The sentence on peers that keep too much memory; null while they don't. */

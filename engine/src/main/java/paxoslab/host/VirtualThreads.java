@@ -1,19 +1,15 @@
 package paxoslab.host;
 
 import java.lang.management.ManagementFactory;
-import java.lang.management.PlatformManagedObject;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
+import jdk.management.VirtualThreadSchedulerMXBean;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether runs may try virtual threads, between which the baton passes without the kernel.
- * The project compiles for JDK 17, so it reaches their public API by reflection.
  */
 final class VirtualThreads {
-  /** The first JDK with long-term support on which a virtual thread can wait in a monitor. */
-  private static final int MIN_JDK = 25;
-
   /** A virtual thread has the JVM's default stack, which the launcher sets to that of a carrier. */
   static final boolean HAVE_FULL_STACKS =
       ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
@@ -22,7 +18,7 @@ final class VirtualThreads {
           .equals(List.of("-Xss" + CarrierPool.STACK_MEGABYTES + "m"));
 
   private static volatile @Nullable ThreadFactory factory =
-      Runtime.version().feature() >= MIN_JDK && !Watchdog.DEBUGGED ? createFactory() : null;
+      Watchdog.DEBUGGED ? null : createFactory();
 
   /** The runs that are on virtual threads now. */
   private static int runs;
@@ -31,13 +27,7 @@ final class VirtualThreads {
 
   private static ThreadFactory createFactory() {
     System.getProperties().putIfAbsent("jdk.virtualThreadScheduler.parallelism", "1");
-    try {
-      Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-      return (ThreadFactory)
-          Class.forName("java.lang.Thread$Builder").getMethod("factory").invoke(builder);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this JDK lacks Thread.ofVirtual", e);
-    }
+    return Thread.ofVirtual().factory();
   }
 
   /**
@@ -48,20 +38,7 @@ final class VirtualThreads {
     int before = runs;
     runs += change;
     if (Math.max(before, runs) > 1) {
-      setParallelism(runs);
-    }
-  }
-
-  private static void setParallelism(int threads) {
-    try {
-      Class<? extends PlatformManagedObject> scheduler =
-          Class.forName("jdk.management.VirtualThreadSchedulerMXBean")
-              .asSubclass(PlatformManagedObject.class);
-      scheduler
-          .getMethod("setParallelism", int.class)
-          .invoke(ManagementFactory.getPlatformMXBean(scheduler), threads);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this JDK lacks VirtualThreadSchedulerMXBean", e);
+      ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class).setParallelism(runs);
     }
   }
 

@@ -104,7 +104,7 @@ public final class HarnessCompiler {
       String displayName, Path folder, List<Path> sources, List<Path> jars, List<Path> sourcePath) {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     if (compiler == null) {
-      throw new SolutionException("this Java has no compiler; use a JDK, 17 or newer");
+      throw new SolutionException("this Java has no compiler; use a JDK, 25 or newer");
     }
     DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
 

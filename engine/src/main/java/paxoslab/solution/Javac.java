@@ -23,16 +23,16 @@ import javax.tools.StandardLocation;
  * Indexing the JDK and the jars takes longer than compiling a few files.
  */
 public final class Javac {
-  private static final int RELEASE = 17;
+  private static final int RELEASE = 25;
 
   private static final Queue<CachingFileManager> IDLE_FILE_MANAGERS = new ConcurrentLinkedQueue<>();
 
   private Javac() {}
 
-  /** Options for Java 17 without annotation processors and warnings, followed by the given ones. */
+  /** Options for Java 25 without annotation processors and warnings, followed by the given ones. */
   public static List<String> options(String... extraOptions) {
     List<String> options = new ArrayList<>(List.of("-proc:none", "-g", "-Xlint:none", "-nowarn"));
-    // On JDK 17 itself, --release changes nothing, but makes javac index the JDK again each time.
+    // On JDK 25 itself, --release changes nothing, but makes javac index the JDK again each time.
     if (Runtime.version().feature() != RELEASE) {
       options.addAll(List.of("--release", String.valueOf(RELEASE)));
     }

@@ -34,13 +34,13 @@ public final class SolutionCompiler {
 
   private static final int MAX_ERRORS = 5;
 
-  private static final String JAVA_17 =
-      "Note: your code must be Java 17, without later syntax or library methods.";
+  private static final String JAVA_25 =
+      "Note: your code must be Java 25, without preview features.";
 
   private static final String MOVE = "Subpackages are not graded: move their classes to %s.";
 
   private static final Pattern LATER_FEATURE =
-      Pattern.compile("compiler\\.err\\.(feature\\.not\\.supported|preview\\.feature\\.disabled)");
+      Pattern.compile("compiler\\.err\\.(feature\\.not\\.supported|(is\\.)?preview)");
 
   /** The missing resource by the text that javac prints. */
   private static final Map<String, String> LACKS =
@@ -114,7 +114,7 @@ public final class SolutionCompiler {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     if (compiler == null) {
       throw new SolutionException(
-          sources.name() + ": this Java has no compiler; use a JDK, 17 or newer");
+          sources.name() + ": this Java has no compiler; use a JDK, 25 or newer");
     }
     Sources needed =
         sources.scope() == SourceScope.EVERY_FILE ? sources : NeededFiles.select(sources, compiler);
@@ -166,22 +166,14 @@ public final class SolutionCompiler {
     for (Diagnostic<? extends JavaFileObject> error : found.getDiagnostics()) {
       if (isSubpackage(error, sources.packageName())) {
         return "\n  " + MOVE.formatted(sources.packageName());
-      } else if (isLaterJava(error) || NewerJavaFeatures.explains(error, lineOf(error, sources))) {
-        return "\n  " + JAVA_17;
+      } else if (isLaterJava(error)) {
+        return "\n  " + JAVA_25;
       }
     }
     return "";
   }
 
-  private static String lineOf(Diagnostic<? extends JavaFileObject> error, Sources sources) {
-    if (error.getSource() == null || error.getLineNumber() < 1) {
-      return "";
-    }
-    String text = sources.files().getOrDefault(MemoryFiles.fileName(error.getSource()), "");
-    return text.lines().skip(error.getLineNumber() - 1).findFirst().orElse("");
-  }
-
-  /** True for syntax after Java 17. Javac's second line then suggests an option that won't help. */
+  /** True for syntax after Java 25. Javac's second line then suggests an option that won't help. */
   public static boolean isLaterJava(Diagnostic<?> error) {
     return LATER_FEATURE.matcher(String.valueOf(error.getCode())).lookingAt();
   }

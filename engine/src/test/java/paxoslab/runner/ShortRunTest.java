@@ -176,7 +176,7 @@ class ShortRunTest {
     RunOptions oneSeed = new RunOptions(0, failing(lesson("noise")).seed(), false);
     watched.run(lesson("noise"), oneSeed, result -> calls.add("verdict"));
     // Platform threads repeat a run that has failed on virtual ones.
-    assertThat(calls.indexOf("verdict")).isBetween(1, Runtime.version().feature() < 25 ? 1 : 2);
+    assertThat(calls.indexOf("verdict")).isOne();
     assertThat(calls).containsSequence("verdict", "run");
   }
 }

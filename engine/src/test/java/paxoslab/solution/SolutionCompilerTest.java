@@ -89,22 +89,13 @@ class SolutionCompilerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "java.util.List.of(o).getLast();",
-        "var log = new java.util.ArrayList<String>(); log.removeFirst();",
-        "Math.clamp(1L, 2, 3);",
-        "java.util.SequencedMap<String, String> m;",
-        "java.util.List.of(o).forEach(_ -> {});",
-        "switch (o) { case String s -> {} default -> {} }",
-        "record P(int x) {} if (o instanceof P(int x)) {}"
-      })
-  void laterJavaIsRejectedWithTheVersionToUse(String statement) {
+  @ValueSource(strings = {"StableValue.of(o);", "if (o.hashCode() instanceof byte small) {}"})
+  void aPreviewFeatureIsRejectedWithTheVersionToUse(String statement) {
     String code = "package paxoslab.student; class B { void f(Object o) { " + statement + " } }";
     assertThatThrownBy(() ->
             SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
-        .hasMessageContaining("must be Java 17")
-        .hasMessageNotContainingAny("-source 21", "--enable-preview");
+        .hasMessageContaining("must be Java 25")
+        .hasMessageNotContaining("--enable-preview");
   }
 
   @ParameterizedTest
@@ -121,7 +112,7 @@ class SolutionCompilerTest {
     assertThatThrownBy(() ->
             SolutionCompiler.compile("a", Map.of("PaxosPeer.java", Peers.PEER, "B.java", code)))
         .hasMessageContaining("B.java:1:")
-        .hasMessageNotContaining("Java 17");
+        .hasMessageNotContaining("Java 25");
   }
 
   @ParameterizedTest

@@ -21,7 +21,7 @@ import paxoslab.trace.TraceHash;
  * the hash of its trace. A stuck task affects its whole JVM, so this is a program.
  *
  * <pre>{@code
- * java -cp … paxoslab.graded.ThreadLimitProbes ROOT PROBE...
+ * java -cp … paxoslab.graded.ThreadLimitProbes ROOT THREADS PROBE...
  * }</pre>
  */
 final class ThreadLimitProbes {
@@ -91,8 +91,9 @@ final class ThreadLimitProbes {
     Path root = Path.of(args[0]);
     LessonMethod test = GradedSuite.lessons().get(0);
     try (CarrierPool pool = new CarrierPool()) {
+      pool.quiet(args[1].equals(VIRTUAL)); // Runs that show their output use platform threads.
       System.out.println(pool.tryVirtual(() -> VIRTUAL).orElse(PLATFORM));
-      for (String name : List.of(args).subList(1, args.length)) {
+      for (String name : List.of(args).subList(2, args.length)) {
         SeedRun run = new LessonRunner(solution(Probe.valueOf(name), root), pool).run(test, 1);
         System.out.println(
             run.failure().map(Finding::rule).orElse(PASSES) + " " + TraceHash.of(run.trace()));

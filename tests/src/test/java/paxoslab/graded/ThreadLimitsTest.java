@@ -17,10 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.graded.ThreadLimitProbes.Probe;
 
-/**
- * The handout's limits hold on platform and on virtual threads. If {@code LAB_NEWEST_JDK} names the
- * folder of a JDK 25 or newer, its traces must equal those of the JDK that runs this test.
- */
+/** The handout's limits hold on platform and on virtual threads, and give the same traces. */
 @Tag("slow")
 class ThreadLimitsTest {
   @TempDir Path folder;
@@ -39,31 +36,24 @@ class ThreadLimitsTest {
     assumeFalse(
         OS.MAC.isCurrentOs() && probes.contains(Probe.TOO_MANY_TASKS.name()),
         "a small Mac allows only 2,048 threads");
-    List<String> lines = run(System.getProperty("java.home"), probes);
+    List<String> lines = run(probes, ThreadLimitProbes.PLATFORM);
 
-    assertThat(lines.get(0))
-        .isEqualTo(
-            Runtime.version().feature() >= 25
-                ? ThreadLimitProbes.VIRTUAL
-                : ThreadLimitProbes.PLATFORM);
+    assertThat(lines.getFirst()).isEqualTo(ThreadLimitProbes.PLATFORM);
     List<String> results = lines.subList(1, lines.size());
     assertThat(results)
         .map(line -> line.substring(0, line.indexOf(' ')))
         .isEqualTo(probes.stream().map(name -> Probe.valueOf(name).verdict).toList());
-    String newestJdk = System.getenv("LAB_NEWEST_JDK");
-    if (newestJdk != null) {
-      List<String> onVirtual = run(newestJdk, probes);
-      assertThat(onVirtual.get(0)).isEqualTo(ThreadLimitProbes.VIRTUAL);
-      assertThat(onVirtual.subList(1, onVirtual.size())).isEqualTo(results);
-    }
+    List<String> onVirtual = run(probes, ThreadLimitProbes.VIRTUAL);
+    assertThat(onVirtual.getFirst()).isEqualTo(ThreadLimitProbes.VIRTUAL);
+    assertThat(onVirtual.subList(1, onVirtual.size())).isEqualTo(results);
   }
 
-  private List<String> run(String jdk, List<String> probes)
+  private List<String> run(List<String> probes, String threads)
       throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(
             List.of(
-                Path.of(jdk, "bin", "java").toString(),
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx1g",
@@ -71,7 +61,8 @@ class ThreadLimitsTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 ThreadLimitProbes.class.getName(),
-                ProjectRoot.ofProcess().toString()));
+                ProjectRoot.ofProcess().toString(),
+                threads));
     command.addAll(probes);
     Path output = folder.resolve("output");
     Path errors = folder.resolve("errors");

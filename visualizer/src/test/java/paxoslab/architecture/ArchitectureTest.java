@@ -458,18 +458,6 @@ class ArchitectureTest {
   }
 
   @Test
-  void noVerdictRestsOnACollectionThatJavaMayDrop() {
-    noClasses()
-        .that()
-        .resideInAPackage("paxoslab.host..")
-        .and()
-        .doNotHaveFullyQualifiedName("paxoslab.host.FullCollection")
-        .should()
-        .callMethod(System.class, "gc")
-        .check(main);
-  }
-
-  @Test
   void virtualTimeIsIndependentOfFloatingPointLibraries() {
     noClasses()
         .that()

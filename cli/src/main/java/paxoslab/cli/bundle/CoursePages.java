@@ -46,7 +46,7 @@ record CoursePages(String title, BundledCourse course) {
       """
       # {title}
 
-      With a JDK, 17 or newer ([how to install one](docs/student/jdk.md)), type these commands in a terminal, in this folder.
+      With a JDK, 25 or newer ([how to install one](docs/student/jdk.md)), type these commands in a terminal, in this folder.
       In cmd or PowerShell, type `.\\lab` instead of `./lab`.
 
       ```sh
@@ -56,7 +56,7 @@ record CoursePages(String title, BundledCourse course) {
       ```
 
       {labs}
-      Your code must be Java 17. The simulator in this folder runs it on a network that loses, delays, duplicates and reorders
+      Your code must be Java 25. The simulator in this folder runs it on a network that loses, delays, duplicates and reorders
       messages. It reports the first violated invariant, with a line of your code to look at. You can watch
       every run, and replay it exactly, also in a debugger.
 

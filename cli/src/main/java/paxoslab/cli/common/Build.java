@@ -319,7 +319,8 @@ public final class Build {
         }
       }
     }
-    throw new BuildException("no mvn found; install Maven, 3.8 or newer (see docs/student/jdk.md)");
+    throw new BuildException(
+        "no mvn found; install Maven, 3.10 or newer (see docs/student/jdk.md)");
   }
 
   /** Runs Maven with its output redirected to {@link #log}, and returns whether it succeeded. */

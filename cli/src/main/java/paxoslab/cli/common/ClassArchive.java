@@ -116,7 +116,7 @@ public final class ClassArchive {
   }
 
   private static boolean hasRequiredClasses(Path classList) throws IOException {
-    // Newer JDKs add a number to each name.
+    // A number follows each name.
     return Files.exists(classList)
         && new HashSet<>(List.of(Files.readString(classList).split("\\s+")))
             .containsAll(REQUIRED_CLASSES);

@@ -69,15 +69,10 @@ public record Terminal(Shell shell, String launcher, Charset charset) {
   /** The charset of standard output, by Java's system properties. */
   static Charset charset(Properties system) {
     boolean windows = system.getProperty("os.name", "").startsWith("Windows");
-    // JDK 19 and later always set the first property. Earlier ones set the second for a console.
-    String name = system.getProperty("stdout.encoding", system.getProperty("sun.stdout.encoding"));
-    if (name == null && windows) {
-      name = system.getProperty("native.encoding");
-    }
+    String name = system.getProperty("stdout.encoding", "UTF-8");
     Charset declared;
     try {
-      declared =
-          name == null || name.equals("cp65001") ? StandardCharsets.UTF_8 : Charset.forName(name);
+      declared = name.equals("cp65001") ? StandardCharsets.UTF_8 : Charset.forName(name);
     } catch (IllegalArgumentException e) {
       return StandardCharsets.US_ASCII; // Java lacks some code pages, but all of them have ASCII.
     }

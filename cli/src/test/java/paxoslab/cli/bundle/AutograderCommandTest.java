@@ -209,7 +209,7 @@ class AutograderCommandTest {
       assertThat(Files.getPosixFilePermissions(zip.getPath("options")))
           .doesNotContain(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ);
       assertThat(Files.readString(zip.getPath("setup.sh")))
-          .contains("openjdk-17-jdk-headless", "bubblewrap");
+          .contains("openjdk-25-jdk-headless", "bubblewrap");
       assertThat(Files.readAllLines(zip.getPath("options")))
           .containsExactly("--time-limit", "540", "--memory", "768");
       assertThat(files.map(Path::toString))

@@ -20,7 +20,7 @@ import picocli.CommandLine;
 /** The command line in a project that holds a student's part and nothing else. */
 public final class Lab {
   private static final Pattern TEST_LIBRARY =
-      Pattern.compile("archunit|assertj|byte-buddy|hamcrest|openjfx-monocle|slf4j|testfx");
+      Pattern.compile("archunit|assertj|byte-buddy|hamcrest|slf4j|testfx");
 
   private static final Set<String> RUN_SOLUTIONS =
       Set.of("test", "replay", "vars", "why", "explore", "run", "submit", "grade", "grade-one");

@@ -209,7 +209,7 @@ class LauncherTest {
         case $* in
           *paxoslab.cli.Main*) echo '%s' ;;
           --list-modules) echo jdk.compiler@%d.0.1 ;;
-          --enable-native-access*) [ %2$d -ge 17 ] && echo 'VM for linux-amd64 JRE (%2$d)' ;;
+          -XX:+UseCompactObjectHeaders*) [ %2$d -ge 25 ] && echo 'VM for linux-amd64 JRE (%2$d)' ;;
         esac
         """
             .formatted(name, version));
@@ -242,7 +242,7 @@ class LauncherTest {
       throws Exception {
     tree.tool("uname", "#!/bin/sh\necho " + system + "\n");
     tree.tool("cygpath", "#!/bin/sh\necho \"$2\"\n");
-    linkOnPath(jdk("old", 11));
+    linkOnPath(jdk("old", 24));
 
     String output = startPackaged();
 
@@ -255,14 +255,14 @@ class LauncherTest {
   @Test
   void builtCheckoutRejectsAnOldJava() throws Exception {
     build();
-    linkOnPath(jdk("old", 11));
+    linkOnPath(jdk("old", 24));
 
     assertThat(statusAndOutput(tree.start())).startsWith("2 lab: ");
   }
 
   @Test
   void runtimeIsRejectedAlthoughAnotherJavacIsOnThePath() throws Exception {
-    tree.tool("runtime/bin/java", "#!/bin/sh\necho java.base@21.0.1\n");
+    tree.tool("runtime/bin/java", "#!/bin/sh\necho java.base@25.0.1\n");
     linkOnPath(tree.tools().resolve("runtime"));
 
     assertThat(startPackaged()).startsWith("2 lab: ");
@@ -270,7 +270,7 @@ class LauncherTest {
 
   @Test
   void runtimeWithTheCompilersModuleIsUsed() throws Exception {
-    Path runtime = jdk("runtime", 17);
+    Path runtime = jdk("runtime", 25);
     Files.delete(runtime.resolve("bin/javac"));
     linkOnPath(runtime);
 
@@ -279,18 +279,18 @@ class LauncherTest {
 
   @Test
   void firstUsableJdkIsChosen() throws Exception {
-    String oldHome = "JAVA_HOME=" + jdk("old", 11);
+    String oldHome = "JAVA_HOME=" + jdk("old", 24);
     tree.tool("uname", "#!/bin/sh\necho Darwin\n");
     tree.tool("java", "#!/bin/sh\necho 'Unable to locate a Java Runtime.' >&2\nexit 1\n");
     // On some versions of macOS, this program prefers JAVA_HOME.
-    tree.tool("java_home", "#!/bin/sh\necho \"${JAVA_HOME:-" + jdk("registered", 17) + "}\"\n");
-    jdk("homebrew/opt/openjdk@11", 11);
+    tree.tool("java_home", "#!/bin/sh\necho \"${JAVA_HOME:-" + jdk("registered", 25) + "}\"\n");
+    jdk("homebrew/opt/openjdk@21", 21);
     assertThat(startPackaged(oldHome)).isEqualTo("0 registered");
 
-    jdk("homebrew/opt/openjdk@21", 21);
-    assertThat(startPackaged(oldHome)).isEqualTo("0 homebrew/opt/openjdk@21");
+    jdk("homebrew/opt/openjdk@25", 25);
+    assertThat(startPackaged(oldHome)).isEqualTo("0 homebrew/opt/openjdk@25");
 
-    linkOnPath(jdk("on path", 17));
+    linkOnPath(jdk("on path", 25));
     assertThat(startPackaged(oldHome)).isEqualTo("0 on path");
     assertThat(startPackaged("JAVA_HOME=" + folder.resolve("gone"))).isEqualTo("0 on path");
     assertThat(startPackaged("JAVA_HOME=" + jdk("my home", 25))).isEqualTo("0 my home");
@@ -298,7 +298,7 @@ class LauncherTest {
 
   @Test
   void usableJdkStartsOnlyOneJvm() throws Exception {
-    linkOnPath(jdk("usable", 17));
+    linkOnPath(jdk("usable", 25));
     startPackaged("JAVA_TOOL_OPTIONS=-Xmx1g");
 
     assertThat(Files.readAllLines(tree.tools().resolve("java.calls")))
@@ -346,7 +346,7 @@ class LauncherTest {
 
   @Test
   void failedBuildIsReportedInOneSentenceAndRetriedNextTime() throws IOException {
-    assertThat(build(Map.of())).startsWith("2 lab: no mvn found; install Maven, 3.8 or newer");
+    assertThat(build(Map.of())).startsWith("2 lab: no mvn found; install Maven, 3.10 or newer");
 
     tree.source("says", "[ERROR] x: No space left on device\n[ERROR] [Help 1]\n");
     assertThat(build())

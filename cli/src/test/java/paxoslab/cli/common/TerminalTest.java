@@ -61,20 +61,17 @@ class TerminalTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Windows 11, stdout.encoding, cp437, IBM437",
-    "Windows 11, sun.stdout.encoding, cp850, IBM850",
-    "Windows 11, sun.stdout.encoding, cp65001, UTF-8",
-    "Windows 11, sun.stdout.encoding, cp99999, US-ASCII",
-    "Windows 11, native.encoding, Cp1252, windows-1252",
-    "Linux, stdout.encoding, ISO-8859-1, ISO-8859-1",
-    "Linux, stdout.encoding, ANSI_X3.4-1968, UTF-8",
-    "Linux, native.encoding, ANSI_X3.4-1968, UTF-8"
+    "Windows 11, cp437, IBM437",
+    "Windows 11, cp65001, UTF-8",
+    "Windows 11, cp99999, US-ASCII",
+    "Windows 11, Cp1252, windows-1252",
+    "Linux, ISO-8859-1, ISO-8859-1",
+    "Linux, ANSI_X3.4-1968, UTF-8"
   })
-  void charsetComesFromWhicheverPropertyTheJdkSets(
-      String system, String property, String value, String expected) {
+  void charsetIsThatOfStandardOutput(String system, String value, String expected) {
     Properties properties = new Properties();
     properties.setProperty("os.name", system);
-    properties.setProperty(property, value);
+    properties.setProperty("stdout.encoding", value);
 
     assertThat(Terminal.charset(properties).name()).isEqualTo(expected);
   }

@@ -18,7 +18,7 @@ public record ParsedSource(CompilationUnitTree unit, Trees trees) {
   public static ParsedSource of(String text) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     if (compiler == null) {
-      throw new IOException("this Java has no compiler; use a JDK, 17 or newer");
+      throw new IOException("this Java has no compiler; use a JDK, 25 or newer");
     }
     JavaFileObject source =
         new SimpleJavaFileObject(URI.create("string:///Source.java"), JavaFileObject.Kind.SOURCE) {

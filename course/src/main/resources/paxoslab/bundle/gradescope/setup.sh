@@ -5,7 +5,7 @@ set -eu
 base=${LAB_AUTOGRADER_BASE:-/autograder}
 
 apt-get update
-apt-get install -y --no-install-recommends openjdk-17-jdk-headless
+apt-get install -y --no-install-recommends openjdk-25-jdk-headless
 
 # The peers' process is put into a sandbox where this is there and the container lets it.
 apt-get install -y --no-install-recommends bubblewrap ||

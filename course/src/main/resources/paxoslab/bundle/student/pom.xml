@@ -9,10 +9,9 @@
   <name>Paxos Lab</name>
 
   <properties>
-    <!-- The grader compiles your code as Java 17, whatever your JDK is and whatever this says. -->
-    <maven.compiler.release>17</maven.compiler.release>
+    <!-- The grader compiles your code as Java 25, whatever your JDK is and whatever this says. -->
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- JUnit 6 works too, if your editor supports it. -->
     <junit.version>@junit@</junit.version>
     <!-- Which graded tests "mvn test" runs, and which of your own. -->
     <lab.tests>**/CourseLessons.java</lab.tests>
@@ -91,7 +90,7 @@
         <!-- Editors look for tests where the project says, and not where the compiler's options do. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <id>test-sources</id>

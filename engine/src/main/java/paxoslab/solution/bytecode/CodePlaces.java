@@ -25,7 +25,15 @@ public record CodePlaces(Map<String, byte[]> classes) {
 
   // The methods of the JDK's collections that remove or add elements.
   private static final Set<String> REMOVING_METHODS =
-      Set.of("remove", "removeIf", "clear", "headMap", "retainAll", "poll", "pollFirstEntry");
+      Set.of(
+          "remove",
+          "removeIf",
+          "clear",
+          "headMap",
+          "retainAll",
+          "poll",
+          "pollFirstEntry",
+          "removeFirst");
 
   private static final Set<String> ADDING_METHODS =
       Set.of("add", "addAll", "addLast", "put", "putIfAbsent", "computeIfAbsent", "offer", "push");

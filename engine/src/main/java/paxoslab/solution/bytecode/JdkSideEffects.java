@@ -23,12 +23,12 @@ final class JdkSideEffects {
    */
   private static final Pattern READ_ONLY_METHODS =
       Pattern.compile(
-          "get|getOrDefault|getKey|getValue|size|length|is[A-Z].*|contains.*|equals|hashCode|toString|hasNext|next|stream|forEach|of|copyOf|<init>");
+          "get(OrDefault|Key|Value|First|Last)?|size|length|is[A-Z].*|contains.*|equals|hashCode|toString|hasNext|next|stream|forEach|of|copyOf|<init>");
 
   /** Methods that return a view or iterator through which their collection can be changed. */
   private static final Pattern VIEW_METHODS =
       Pattern.compile(
-          "(sub|head|tail|descending)[A-Z].*|.*[kK]eySet|values|entrySet|.*[iI]terator");
+          "(sub|head|tail|descending|sequenced)[A-Z].*|reversed|.*[kK]eySet|values|entrySet|.*[iI]terator");
 
   private JdkSideEffects() {}
 

@@ -59,7 +59,7 @@ final class LibraryRules {
       NameTable.advice(
           """
           use a field: one task of a peer runs at a time
-            java/lang/ ThreadLocal InheritableThreadLocal ClassValue
+            java/lang/ ThreadLocal InheritableThreadLocal ClassValue ScopedValue
           use env.spawn(Runnable)
             java/lang/Thread
             java/util/concurrent/ AbstractExecutorService CountedCompleter CompletionService
@@ -162,11 +162,15 @@ final class LibraryRules {
           leave out "parallel": one task of a peer runs at a time
             java/util/ Collection.parallelStream stream/BaseStream.parallel
             java/util/Arrays. parallelSort parallelSetAll
+            java/math/BigInteger.parallelMultiply
           use a loop
             java/util/Arrays.parallelPrefix
           give false for "parallel"
             java/util/stream/StreamSupport. stream doubleStream intStream longStream
+          a peer may reach the outside world only through Env
+            java/lang/IO.readln
           use env.spawn(Runnable)
+            java/util/stream/Gatherers.mapConcurrent
             java/util/concurrent/CompletableFuture.supplyAsync(Ljava/util/function/Supplier;)Ljava/util/concurrent/CompletableFuture;
             java/util/concurrent/CompletableFuture.runAsync(Ljava/lang/Runnable;)Ljava/util/concurrent/CompletableFuture;
           let the task wait for a CompletableFuture with env.await, and complete it elsewhere
@@ -191,7 +195,7 @@ final class LibraryRules {
           use Locale.ROOT
             java/util/Locale. getDefault setDefault
           use StandardCharsets.UTF_8
-            java/nio/charset/Charset.defaultCharset
+            java/ nio/charset/Charset.defaultCharset io/PrintStream.charset
           """);
 
   /** The constructors that open a file, which is their first parameter. */

@@ -70,7 +70,8 @@ final class ReadOnlyAnalysis {
           """);
 
   /** Methods that return a view through which the collection could be changed. */
-  private static final Set<String> VIEW_METHODS = Set.of("iterator", "keySet", "values", "subList");
+  private static final Set<String> VIEW_METHODS =
+      Set.of("iterator", "keySet", "values", "subList", "reversed");
 
   /**
    * Methods that expose the elements of their receiver but not the receiver itself, and so are safe

@@ -49,10 +49,11 @@ final class Redirects {
 
   private static final String LOCAL_COLLECTORS = "paxoslab/guard/LocalCollectors";
 
+  private static final String ORDERED_SETS = "paxoslab/guard/OrderedSets";
+  private static final String ORDERED_MAPS = "paxoslab/guard/OrderedMaps";
+
   private static final Map<String, String> ORDERED_FACTORIES =
-      Map.of(
-          "java/util/Set", "paxoslab/guard/OrderedSets",
-          "java/util/Map", "paxoslab/guard/OrderedMaps");
+      Map.of("java/util/Set", ORDERED_SETS, "java/util/Map", ORDERED_MAPS);
 
   private Redirects() {}
 
@@ -82,6 +83,8 @@ final class Redirects {
     // Javac names the class through which the student called, which may be a subclass.
     if (owner.equals(FUTURE) || owner.equals("paxoslab/api/RpcFuture")) {
       return LOCAL_FUTURE;
+    } else if (owner.startsWith("java/util/") && name.startsWith("newHash")) {
+      return name.equals("newHashSet") ? ORDERED_SETS : ORDERED_MAPS;
     } else if (hasRandomOrder(owner, name, descriptor)) {
       return ORDERED_FACTORIES.getOrDefault(owner, LOCAL_COLLECTORS);
     }

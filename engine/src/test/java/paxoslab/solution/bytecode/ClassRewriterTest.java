@@ -438,6 +438,11 @@ class ClassRewriterTest {
             Supplier<Set<Kind>> make = HashSet::new;
             Set<Kind> s = make.get();
             for (Kind k : Kind.values()) { m.put(k, 1); mine.put(k, 1); s.add(k); }
+            Map<Kind, Integer> sizedMap = HashMap.newHashMap(6);
+            IntFunction<Set<Kind>> makeSized = HashSet::newHashSet;
+            Set<Kind> sizedSet = makeSized.apply(6);
+            for (Kind k : Kind.values()) { sizedMap.put(k, 1); sizedSet.add(k); }
+            r.add(sizedMap.keySet()); r.add(sizedSet);
             r.add(m.keySet()); r.add(mine.keySet()); r.add(s);
             r.add(Stream.of(Kind.values()).collect(Collectors.toSet()));
             r.add(Stream.of(Kind.values()).collect(Collectors.groupingBy(k -> k)).keySet());
@@ -451,7 +456,43 @@ class ClassRewriterTest {
         }
         """;
     String kinds = ", [A, B, C, D, E, F]";
-    assertThat(Peers.load(source).call("f")).isEqualTo("[1 1 2" + kinds.repeat(8) + "]");
+    assertThat(Peers.load(source).call("f")).isEqualTo("[1 1 2" + kinds.repeat(10) + "]");
+  }
+
+  @Test
+  void patternsAndEarlyStatementsOfConstructorsKeepTheirMeaning() {
+    String source =
+        """
+        class Code {
+          sealed interface Message {}
+          record Vote(int ballot, String value) implements Message {}
+          enum Signal implements Message { STOP, GO }
+          static class Sum {
+            final int total;
+            Sum(List<Integer> numbers) {
+              int sum = 0;
+              for (int number : numbers.reversed()) {
+                try { sum += 12 / number; } catch (ArithmeticException _) { sum += 100; }
+              }
+              total = sum;
+              super();
+            }
+          }
+          static String name(Message message) {
+            return switch (message) {
+              case Vote(int ballot, _) when ballot < 0 -> "none";
+              case Vote(_, String value) -> value;
+              case Signal.STOP -> "stop";
+              case Signal.GO -> "go";
+            };
+          }
+          static Object f() {
+            return Stream.of(new Vote(-1, "a"), new Vote(1, "b"), Signal.GO).map(Code::name).toList()
+                + " " + new Sum(List.of(0, 3, 4)).total;
+          }
+        }
+        """;
+    assertThat(Peers.load(source).call("f")).isEqualTo("[none, b, go] 107");
   }
 
   @Test

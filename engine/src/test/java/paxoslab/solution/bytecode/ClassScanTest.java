@@ -19,6 +19,12 @@ class ClassScanTest {
   private static final String STATEMENTS =
       """
       Thread.sleep(5)                              | Thread.sleep | env.sleep
+      Thread.ofVirtual()                           | Thread.ofVirtual | env.spawn
+      Gatherers.mapConcurrent(2, x -> x)           | Gatherers.mapConcurrent | env.spawn
+      ScopedValue.newInstance()                    | ScopedValue.newInstance | field
+      IO.readln()                                  | IO.readln | Env
+      System.out.charset()                         | PrintStream.charset | UTF_8
+      java.math.BigInteger.ONE.parallelMultiply(null) | BigInteger.parallelMultiply | parallel
       Thread.yield()                               | Thread.yield | env.await
       Thread.onSpinWait()                          | Thread.onSpinWait | env.await
       new Thread(() -> {}).start()                 | new Thread | env.spawn

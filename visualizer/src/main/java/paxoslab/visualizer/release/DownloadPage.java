@@ -36,7 +36,7 @@ record DownloadPage(
       <p>A simulator runs your code on a network that loses, delays and duplicates messages, reports
       the first violated invariant, and replays any run exactly.</p>
       <p><a class="button" href="%s" download>Download the labs</a>
-      <span class="quiet">zip, %d MB; needs %s, 17 or newer</span></p>
+      <span class="quiet">zip, %d MB; needs %s, 25 or newer</span></p>
       </div>
       <div>
       <p>Unpack the zip, and run this in its folder (in cmd or PowerShell, type <code>.\\lab</code>):</p>

@@ -55,8 +55,7 @@ class BlockedLibrariesTest {
             List.of(
                 ClassArchive.javaExecutable(),
                 "-XX:TieredStopAtLevel=1",
-                "-Dglass.platform=Monocle",
-                "-Dmonocle.platform=Headless",
+                "-Dglass.platform=Headless",
                 "-Dprism.order=sw",
                 "-Djavafx.cachedir=" + folder.resolve("cache"),
                 "-Dlab.root=" + folder,

@@ -42,7 +42,7 @@ class ReleaseCommandTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 
   private static final Pattern TEST_LIBRARY =
-      Pattern.compile("archunit|assertj|byte-buddy|hamcrest|openjfx-monocle|slf4j|testfx");
+      Pattern.compile("archunit|assertj|byte-buddy|hamcrest|slf4j|testfx");
 
   private static final Pattern LINK = Pattern.compile(" (href|src|srcset)=\"([^\"]*)\"");
 
