@@ -266,7 +266,6 @@ final class KeepsEntriesLaw {
         && entries.isOnDisk(entries.firstSend(missing), missing);
   }
 
-  /** The event that proves the known log, with a caption for the report. */
   /**
    * As {@link RaftPhrases#knownLogStep}, but labelled with one entry, and pointing to the student's
    * line that adds it to a list.

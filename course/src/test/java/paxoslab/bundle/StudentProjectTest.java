@@ -58,7 +58,7 @@ class StudentProjectTest {
     assertThat(paths.item(0).getTextContent()).isEqualTo("${lab.jars}/lab-api-0.1.0.jar");
     assertThat(fitted("pom.xml"))
         .contains("<lab.jars>${project.basedir}/lib/lab-1</lab.jars>")
-        .contains("<artifactId>junit-jupiter</artifactId>", "<junit.version>5.")
+        .contains("<artifactId>junit-jupiter</artifactId>", "<junit.version>6.")
         .contains("<version>3.6.1</version>")
         .contains("--add-opens java.base/java.util=ALL-UNNAMED")
         .doesNotContainPattern("@[\\w-]+@");

@@ -68,7 +68,7 @@ final class Checkout implements AutoCloseable {
       return context
           .getRoot()
           .getStore(ExtensionContext.Namespace.GLOBAL)
-          .getOrComputeIfAbsent(Checkout.class, key -> build(), Checkout.class);
+          .computeIfAbsent(Checkout.class, key -> build(), Checkout.class);
     }
 
     private static Checkout build() {

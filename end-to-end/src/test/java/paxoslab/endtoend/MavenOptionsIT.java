@@ -87,12 +87,12 @@ class MavenOptionsIT {
   @Test
   @Order(4)
   void aPartAndJUnit6AreSelectedByTheirProperties() throws Exception {
-    Screen screen = student.run("mvn test -Dlab.part=B -Djunit.version=6.1.3").exitsWith(1);
+    Screen screen = student.run("mvn test -Dlab.part=B -Djunit.version=6.0.3").exitsWith(1);
 
     assertThat(screen.total()).isEqualTo(new Score(0, 310));
     assertThat(screen.text()).contains("the ballot fell");
     assertThat(student.read("target/surefire-reports/TEST-paxoslab.cli.CourseLessons.xml"))
-        .contains("junit-jupiter-engine-6.1.3.jar", "junit-platform-launcher-6.1.3.jar");
+        .contains("junit-jupiter-engine-6.0.3.jar", "junit-platform-launcher-6.0.3.jar");
   }
 
   @Test

@@ -68,7 +68,7 @@ final class Watchdog {
     if (DEBUGGED) {
       return null;
     }
-    long cpu = threads.getThreadCpuTime(runner.getId());
+    long cpu = threads.getThreadCpuTime(runner.threadId());
     if (runner != suspect || turns != turnsAtFirstLook) {
       suspect = runner;
       turnsAtFirstLook = turns;
@@ -96,7 +96,7 @@ final class Watchdog {
 
   /** The thread that waits for the baton with the lock that its holder needs: that never ends. */
   private @Nullable Alarm holder(Thread blocked) {
-    ThreadInfo info = threads.getThreadInfo(blocked.getId());
+    ThreadInfo info = threads.getThreadInfo(blocked.threadId());
     if (info == null || info.getLockOwnerId() < 0) {
       return null;
     }

@@ -34,7 +34,7 @@ class LookalikeValuesTest {
   @MethodSource("lookalikes")
   void rowsAreEqualOnlyIfTheirValuesAre(List<Object> proposals) {
     List<TraceEvent> events = new ArrayList<>();
-    for (Object proposal : Stream.concat(proposals.stream(), proposals.stream()).toList()) {
+    for (Object proposal : Stream.of(proposals, proposals).flatMap(List::stream).toList()) {
       events.add(new TraceEvent.Call(events.size(), 0, 0, "start", 0, Encoder.encode(proposal)));
     }
     Header header =

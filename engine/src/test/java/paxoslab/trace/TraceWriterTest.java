@@ -93,7 +93,7 @@ class TraceWriterTest {
     String usual = Samples.text(Samples.everything());
     Locale before = Locale.getDefault();
     try {
-      Locale.setDefault(new Locale("tr", "TR"));
+      Locale.setDefault(Locale.of("tr", "TR"));
       assertThat(Samples.text(Samples.everything())).isEqualTo(usual);
       Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
       assertThat(Samples.text(Samples.everything())).isEqualTo(usual);

@@ -103,7 +103,7 @@ final class SourceWatcher {
             return FileVisitResult.CONTINUE;
           }
 
-          /** A file is missing for a moment while some editors save it. */
+          // A file is missing for a moment while some editors save it.
           @Override
           public FileVisitResult visitFileFailed(Path file, IOException reason) {
             return FileVisitResult.CONTINUE;

@@ -58,9 +58,7 @@ public enum DownloadFormat {
    * {@link CanvasNames} splits them.
    */
   CANVAS("Canvas download", ".*_.*") {
-    /**
-     * Requires most names to match, because this pattern is loose enough to match some by chance.
-     */
+    // Most names must match, because this pattern is loose enough to match some by chance.
     @Override
     boolean recognizes(List<String> names) {
       return 2 * countMatches(names) > names.size();

@@ -84,7 +84,7 @@ public final class WholeFile {
     Path target = file.toAbsolutePath();
     Files.createDirectories(target.getParent());
     // Several processes and threads may write the same file.
-    String writerId = PROCESS_ID + "-" + Thread.currentThread().getId();
+    String writerId = PROCESS_ID + "-" + Thread.currentThread().threadId();
     Path partial = target.resolveSibling("." + target.getFileName() + "." + writerId + ".partial");
     // Clean up if the program is interrupted. The JDK keeps each name until it exits, so repeated
     // writes of a file reuse one temporary name.

@@ -156,6 +156,10 @@ class WrongReadExplainerTest {
 
   @Test
   void staleGetThatWasNeverChosenIsReportedAsALocalRead() {
+    expectLocalReadOfAStaleGet();
+  }
+
+  private void expectLocalReadOfAStaleGet() {
     append(C0, 1, "(a)", 0, 0);
     int asked = calls(C1, new GetArgs("k", "c1", 1), 1);
     answers(asked, 1, new GetReply(KvResult.DONE, ""));
@@ -180,7 +184,7 @@ class WrongReadExplainerTest {
   @Test
   void doneWithANegativeInstanceIsNotReportedAsEarly() {
     done(0, -1);
-    staleGetThatWasNeverChosenIsReportedAsALocalRead();
+    expectLocalReadOfAStaleGet();
   }
 
   @Test
