@@ -12,7 +12,8 @@
 
   <properties>
     <lab.stringConcat>inline</lab.stringConcat>
-    <javafx.version>27.0.1.1</javafx.version>
+    <!-- A zip needs its builds for all five systems, which the execution "toolkit" lists. -->
+    <javafx.version>26.0.2</javafx.version>
     <commonmark.version>0.33.0</commonmark.version>
     <!-- One JVM has one window toolkit, so only a second JVM can use the second core. -->
     <forkCount>2</forkCount>
