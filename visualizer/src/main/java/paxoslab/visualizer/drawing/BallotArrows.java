@@ -129,6 +129,15 @@ final class BallotArrows extends DiagramPainter {
         bright ? 1 : OTHER_OPACITY);
   }
 
+  /** A lasting label doesn't avoid a message in flight, so that one's end is drawn over it. */
+  void drawOverLabels() {
+    for (Route route : List.copyOf(plan.routes())) {
+      if (labels.written().stream().anyMatch(label -> label.box().isCutBy(route.end(), route.end()))) {
+        drawArrow(route, /* opacity= */ 1);
+      }
+    }
+  }
+
   private List<Box> boxesOfOthers(Arrow message) {
     VoteMarks boxes = new VoteMarks(plan);
     return boxes.inSight().stream()

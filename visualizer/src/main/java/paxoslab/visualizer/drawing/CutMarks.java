@@ -135,8 +135,9 @@ final class CutMarks extends DiagramPainter {
         wall(left, right, y, begun, over, /* opacity= */ 1);
       }
       beside.add(new Point(left - wide / 2 - sketch.px(6), y));
-      beside.add(new Point((left + last) / 2, y - 1.4 * font.size()));
     }
+    // Just above a wall, the words would lie on a lane, and seem to be about its node.
+    beside.add(new Point((left + last) / 2, view.area().y() - sketch.px(2)));
     Labels.Added label =
         labels.onWall(walls, beside, words, font, plan.inkAt(cut.start(), theme.second()), CUT);
     if (cut.groups().size() > 1) {

@@ -172,7 +172,7 @@ public record Route(Arrow arrow, List<Point> points) {
                 others.stream()
                     .noneMatch(o -> o.isCrossedOut(moved, cross) || moved.isCrossedOut(o, cross));
         Predicate<Route> isOffEnds =
-            moved -> others.stream().allMatch(o -> o.end().distance(moved.end()) > 0.6 * cross);
+            moved -> others.stream().flatMap(other -> Stream.of(other.start(), other.end())).allMatch(end -> end.distance(moved.end()) > 0.6 * cross);
         placed.set(
             i,
             Stream.of(isOffLines.and(isOffEnds), isOffEnds)
@@ -263,6 +263,15 @@ public record Route(Arrow arrow, List<Point> points) {
     double way = round ? start().distance(end()) : Math.abs(end().y() - start().y());
     boolean meets = arrow.isHeard() && !arrow.loopback() && edge > 0 && way > edge;
     return meets ? new Route(arrow, List.of(start(), along(1 - edge / way))) : this;
+  }
+
+  /** The same up to the first place at which a disc doesn't hide its end. */
+  Route endingBefore(Point centre, double radius) {
+    Route shortened = this;
+    for (int edge = 1; shortened.end().distance(centre) < radius && edge <= 2 * radius; edge++) {
+      shortened = endingAt(edge, /* round= */ true);
+    }
+    return shortened;
   }
 
   /** The same in a bow if it would run through another's sign, as if that one handed it on. */

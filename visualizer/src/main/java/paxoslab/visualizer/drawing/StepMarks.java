@@ -106,6 +106,11 @@ final class StepMarks extends DiagramPainter {
           route.fromEdge(
               view, edgeDistance(arrow) * (timeline.isClient(arrow.from()) ? nearness : 1));
     }
+    for (int index : plan.evidence().keySet()) {
+      if (plan.hasDisc(index) && plan.lane(index) == arrow.to()) {
+        route = route.endingBefore(view.at(index, arrow.to()), sketch.px(DiagramSizes.DISC_RADIUS));
+      }
+    }
     return plan.hasBars() && timeline.isClient(arrow.to())
         ? route.endingAt(sketch.px(DiagramSizes.BAR_HEIGHT) / 2, false)
         : route;
