@@ -59,7 +59,7 @@ class StudentProjectTest {
     assertThat(fitted("pom.xml"))
         .contains("<lab.jars>${project.basedir}/lib/lab-1</lab.jars>")
         .contains("<artifactId>junit-jupiter</artifactId>", "<junit.version>6.")
-        .contains("<version>3.6.1</version>")
+        .contains("<version>3.7.0</version>")
         .contains("--add-opens java.base/java.util=ALL-UNNAMED")
         .doesNotContainPattern("@[\\w-]+@");
   }
