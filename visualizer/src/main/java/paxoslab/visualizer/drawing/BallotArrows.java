@@ -132,7 +132,8 @@ final class BallotArrows extends DiagramPainter {
   /** A lasting label doesn't avoid a message in flight, so that one's end is drawn over it. */
   void drawOverLabels() {
     for (Route route : List.copyOf(plan.routes())) {
-      if (labels.written().stream().anyMatch(label -> label.box().isCutBy(route.end(), route.end()))) {
+      if (labels.written().stream()
+          .anyMatch(label -> label.box().isCutBy(route.end(), route.end()))) {
         drawArrow(route, /* opacity= */ 1);
       }
     }

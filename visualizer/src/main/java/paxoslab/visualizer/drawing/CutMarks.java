@@ -198,7 +198,8 @@ final class CutMarks extends DiagramPainter {
   private void tint(Cut cut, double left, double right, boolean isEarlier) {
     List<List<Integer>> sides = cut.smallerSides(timeline);
     for (int side = 0; side < sides.size(); side++) {
-      double shade = isEarlier ? EARLIER_SHADE : CUT_OFF_SHADE * (1 + side % MAX_TINTS);
+      double shade =
+          isEarlier ? EARLIER_SHADE * (1 + side % 2) : CUT_OFF_SHADE * (1 + side % MAX_TINTS);
       int ink = theme.faint(theme.text(), shade);
       List<Integer> lanes = sides.get(side).stream().filter(lane -> !view.isFolded(lane)).toList();
       for (int lane : lanes) {

@@ -172,10 +172,19 @@ public record Route(Arrow arrow, List<Point> points) {
                 others.stream()
                     .noneMatch(o -> o.isCrossedOut(moved, cross) || moved.isCrossedOut(o, cross));
         Predicate<Route> isOffEnds =
-            moved -> others.stream().flatMap(other -> Stream.of(other.start(), other.end())).allMatch(end -> end.distance(moved.end()) > 0.6 * cross);
+            moved ->
+                others.stream()
+                    .flatMap(other -> Stream.of(other.start(), other.end()))
+                    .allMatch(end -> end.distance(moved.end()) > 0.6 * cross);
+        // On a page, a drop after the sender's step has its own place in time.
+        boolean isTimed =
+            plan.isReplay()
+                && route.dropped()
+                && !plan.isWith(route.arrow.end(), route.arrow.start());
+        Predicate<Route> isOnTime = moved -> !isTimed || moved.end().x() == route.end().x();
         placed.set(
             i,
-            Stream.of(isOffLines.and(isOffEnds), isOffEnds)
+            Stream.of(isOnTime.and(isOffEnds).and(isOffLines), isOnTime.and(isOffEnds), isOffEnds)
                 .flatMap(isFree -> places.stream().filter(isFree))
                 .findFirst()
                 .orElse(route));
@@ -184,12 +193,16 @@ public record Route(Arrow arrow, List<Point> points) {
     return placed;
   }
 
-  /** The same with its end at other places on the time axis: timely ones and near ones first. */
+  /** The same with its end at other places: timely ones and near ones first. */
   private List<Route> shifted(double stride, Plan plan) {
     double timely = latest(plan);
     double latest = Math.min(Math.max(timely, end().x()), plan.view().area().right());
+    // A page has no walls at which it must end, so it may also end at another height.
+    double rest = plan.view().y(arrow.to()) - end().y();
+    List<Double> shares = plan.isReplay() ? List.of(0.0, 0.5, -0.3) : List.of(0.0);
     return IntStream.range(0, ASIDE)
         .mapToObj(k -> end().plus((k % 2 == 0 ? -k : k + 1) * stride / 2, 0))
+        .flatMap(end -> shares.stream().map(share -> end.plus(0, share * rest)))
         .filter(end -> end.x() > start().x() && end.x() <= latest)
         .filter(end ->
             plan.view().axis().pauses().stream()
@@ -279,8 +292,9 @@ public record Route(Arrow arrow, List<Point> points) {
     if (points.size() > 2 || plan.view().dense()) {
       return this;
     }
-    double far = Math.min(plan.sketch().px(BOW), (end().x() - start().x()) * STEEPEST);
-    return around(signsOfOthers(plan), far, 1);
+    double room = (end().x() - start().x()) * STEEPEST;
+    double far = Math.min(plan.sketch().px(BOW), room);
+    return around(signsOfOthers(plan), far, plan.isReplay() && room > 3 * far ? 3 : 1);
   }
 
   /** The same in the least bow that passes all boxes, if any of so many sizes does. */
@@ -311,13 +325,14 @@ public record Route(Arrow arrow, List<Point> points) {
 
   private List<Box> signsOfOthers(Plan plan) {
     Timeline timeline = plan.timeline();
+    double size = plan.sketch().px(2 * CLEAR);
     int until = arrow.end() < 0 ? plan.view().firstAt(end().x()) : arrow.end();
     return IntStream.range(arrow.start() + 1, until)
         .filter(i -> plan.isKept(i) && timeline.lane(i) >= 0)
         .filter(i -> timeline.lane(i) != arrow.from() && timeline.lane(i) != arrow.to())
         .filter(i -> !plan.view().isFolded(timeline.lane(i)))
         .mapToObj(
-            i -> Box.around(plan.view().at(i, timeline.lane(i)), plan.sketch().px(2 * CLEAR), 1))
+            i -> Box.around(plan.view().at(i, timeline.lane(i)), size, plan.isReplay() ? size : 1))
         .toList();
   }
 

@@ -54,7 +54,7 @@ final class StepMarks extends DiagramPainter {
       if (plan.isHidden(arrow.start()) || (isAwaited && !current && !arrow.isOfClient(timeline))) {
         continue;
       }
-      Polyline line = labels.arrow(draw(route, current));
+      Polyline line = labels.arrow(draw(route.clear(plan), current));
       boolean isAck = MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK;
       // The bar at a request's beginning names it.
       boolean isNamedByBar =
@@ -93,7 +93,7 @@ final class StepMarks extends DiagramPainter {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     String firstWord = Brief.fit(label.name().split("[ :,(]", 2)[0], MIN_LABEL_CHARS);
     return arrow.copy() && !current
-        ? List.of("duplicate")
+        ? List.of("duplicate: " + plan.label(arrow))
         : List.of(plan.label(arrow), label.brief(), label.name(), firstWord);
   }
 

@@ -107,7 +107,11 @@ final class VoteMarks extends DiagramPainter {
         .forEach(vote -> labels.reserve(bounds(vote), plan.isReplay()));
     drawEarlierColumn();
     explainInstances();
-    visible.forEach(vote -> drawTail(vote, visible, isCurrent(vote, currentMessages)));
+    for (Vote vote : visible) {
+      boolean hasReplyArrow =
+          currentMessages.stream().anyMatch(reply -> reply.start() == vote.index());
+      drawTail(vote, visible, hasReplyArrow || isCurrent(vote, currentMessages));
+    }
     Map<String, List<Vote>> promisesByReport = new LinkedHashMap<>();
     for (Vote vote : visible) {
       boolean bright =
@@ -276,7 +280,7 @@ final class VoteMarks extends DiagramPainter {
           new Point(line, view.area().bottom()),
           1,
           theme.muted());
-      addToLegend("left of the line: earlier");
+      addToLegend("left of the line: earlier, in no order");
     }
     double radius = BallotAxis.DIAMOND_RADIUS * view.boxScale();
     for (int lane : earlierLearners()) {

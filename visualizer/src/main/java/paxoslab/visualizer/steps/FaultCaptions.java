@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import paxoslab.topology.FaultNote;
 import paxoslab.topology.InjectedFault;
 import paxoslab.trace.TraceEvent;
@@ -71,19 +70,16 @@ record FaultCaptions(Timeline run) {
       return describe(cut);
     }
     List<Integer> areCutOff = outsideMajority(cut);
-    if (wereCutOff.isEmpty() || areCutOff.isEmpty() || wereCutOff.equals(areCutOff)) {
+    // Of several nodes, "cut off" wouldn't say whether they reach each other.
+    if (wereCutOff.isEmpty() || areCutOff.size() != 1 || wereCutOff.equals(areCutOff)) {
       String oldSides = before.stream().map(this::sides).collect(Collectors.joining(" and "));
       return "The partition changes from %s to %s".formatted(oldSides, sides(cut));
     }
-    return Stream.of(
+    return "%s; %s is %s cut off"
+        .formatted(
             clause(without(wereCutOff, areCutOff), "rejoins", "rejoin"),
-            clause(without(areCutOff, wereCutOff), "is now cut off", "are now cut off"),
-            clause(
-                areCutOff.stream().filter(wereCutOff::contains).toList(),
-                "is still cut off",
-                "are still cut off"))
-        .filter(text -> !text.isEmpty())
-        .collect(Collectors.joining("; "));
+            run.laneName(areCutOff.getFirst()),
+            wereCutOff.containsAll(areCutOff) ? "still" : "now");
   }
 
   /** Says what an action's crashes erase. A file's name doesn't tell its instance. */

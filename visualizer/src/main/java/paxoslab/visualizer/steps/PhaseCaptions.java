@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareReply;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
@@ -226,9 +227,19 @@ final class PhaseCaptions {
     String replies = "the %s from %s%s".formatted(noun, names(voters), isFirst ? request : "");
     return switch (PhaseClaims.whyDropped(claim.events().get(0), run)) {
       case LOSS, PARTITION -> replies + (isSingle ? " is lost" : " are lost");
-      case LATE -> "%s %s too late for %s".formatted(replies, isSingle ? "is" : "are", sender);
+      case LATE ->
+          claim.events().stream().allMatch(this::followsAnotherReply)
+              ? "%s ignores %s, because a duplicate was answered first".formatted(sender, replies)
+              : "%s %s too late for %s".formatted(replies, isSingle ? "is" : "are", sender);
       case DEAD -> "%s crashed before %s reached it".formatted(sender, replies);
     };
+  }
+
+  /** True for the drop of a reply whose request has already had one. */
+  private boolean followsAnotherReply(int drop) {
+    return run.run().request(run.event(drop)).stream()
+        .flatMap(request -> run.run().eventsOfRequest(request, TraceEvent.DeliverReply.class))
+        .anyMatch(reply -> run.indexOf(reply.id()) < drop);
   }
 
   private String overtaking(Claim claim, List<Integer> voters) {

@@ -63,7 +63,8 @@ record ReplyCaptions(Timeline run) {
     String fate =
         switch (PhaseClaims.whyDropped(reply.end(), run)) {
           case LOSS, PARTITION -> "is lost";
-          case LATE -> "is too late: that call has ended";
+          case LATE ->
+              "is too late: " + receiverName(reply, run) + " no longer waits for this reply";
           case DEAD -> "is lost, because " + receiverName(reply, run) + " has crashed";
         };
     String asked = numbered(request(reply), reply.end()).map(name -> "'s " + name).orElse("");
@@ -96,7 +97,14 @@ record ReplyCaptions(Timeline run) {
   private Clause clause(Arrow arrow) {
     String message = quotedLabel(arrow, run);
     if (arrow.kind() == Arrow.Kind.REQUEST) {
-      String request = senderName(arrow, run) + "'s " + message;
+      String request =
+          (arrow.copy() ? "a duplicate of " : "") + senderName(arrow, run) + "'s " + message;
+      request +=
+          Operations.of(run)
+              .at(arrow.start())
+              .filter(operation -> operation.client() == arrow.from())
+              .map(operation -> " (request %d)".formatted(requestNumber(arrow, operation)))
+              .orElse("");
       return arrow.isLost()
           ? new Clause(request + " to ", " is lost")
           : new Clause(request + " finds ", " down");

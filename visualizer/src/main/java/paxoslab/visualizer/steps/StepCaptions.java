@@ -157,16 +157,18 @@ record StepCaptions(Timeline run) {
   /** Says why nothing is chosen yet, although the lanes show a majority of acceptances. */
   private String unansweredSuffix(int index, int instance) {
     Votes votes = Votes.of(run);
-    boolean hasMajority =
+    if (votes.choices(instance).floorKey(index) != null) {
+      return "";
+    }
+    Map<Integer, Long> acceptancesByBallot =
         votes.inInstance(instance).stream()
-            .filter(vote -> vote.isAcceptance() && !vote.isCopy())
-            .filter(vote -> votes.castAt(vote) <= index)
-            .collect(Collectors.groupingBy(Vote::ballot))
-            .values()
-            .stream()
-            .anyMatch(ballot -> ballot.size() >= votes.quorum());
-    boolean isOpen = votes.choices(instance).floorKey(index) == null;
-    return hasMajority && isOpen ? "; some acceptances aren't confirmed yet" : "";
+            .filter(vote -> vote.isAcceptance() && !vote.isCopy() && votes.castAt(vote) <= index)
+            .collect(Collectors.groupingBy(Vote::ballot, Collectors.counting()));
+    return acceptancesByBallot.keySet().stream()
+        .filter(ballot -> acceptancesByBallot.getOrDefault(ballot, 0L) >= votes.quorum())
+        .min(Integer::compare)
+        .map("; some acceptances of ballot %d aren't confirmed yet"::formatted)
+        .orElse("");
   }
 
   private static String requestName(Vote vote) {

@@ -28,8 +28,10 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Viewport;
 import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Vote;
@@ -121,6 +123,36 @@ class CorrectPeersReplayTest {
     assertThat(page.earlier().points())
         .map(run::event)
         .anyMatch(event -> event instanceof TraceEvent.Call call && call.seq() == 1);
+  }
+
+  @Test
+  void aCrowdedCrossStandsAtTheTimeOfItsLoss(@TempDir Path sources) throws IOException {
+    Timeline run = new Timeline(Runs.of("N12", store("askall", sources), 93746));
+    Step step = Steps.all(run, RunSources.NONE).get(21);
+    DiagramLayout layout =
+        new Diagram(run, ImagePainter.measure())
+            .layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
+
+    assertThat(layout.routes())
+        .filteredOn(route -> route.dropped() && route.arrow().end() == step.shown())
+        .singleElement()
+        .satisfies(route -> assertThat(route.end().x()).isEqualTo(layout.x(step.shown())));
+  }
+
+  @Test
+  void noTimePassesInAPartitionThatBeginsWithTheNextStep() {
+    Timeline run = new Timeline(Runs.of("S04", solution("durable"), 65120));
+    Step step = Steps.all(run, RunSources.NONE).get(19);
+    Viewport view =
+        new Diagram(run, ImagePainter.measure())
+            .layOutSlide(SLIDE, step.shown(), step.diagram(), true, null)
+            .view();
+    int partition = Cut.after(step.shown(), run).getFirst().start();
+
+    assertThat(view.axis().pauses())
+        .filteredOn(pause -> pause.before() < partition && partition < pause.after())
+        .singleElement()
+        .satisfies(pause -> assertThat(view.x(pause)).isLessThan(view.x(partition)));
   }
 
   private static Solution store(String style, Path sources) throws IOException {

@@ -211,7 +211,14 @@ public record Viewport(
 
   /** The place of a pause's sign. */
   public double x(Pause pause) {
-    return breakBetween(x(pause.before()), pause.after());
+    // No time passes between a change of the network and a step at the same instant.
+    int next = pause.after();
+    while (next < timeline().size()
+        && timeline().time(next - 1) == timeline().time(next)
+        && x(next - 1) > x(pause.before())) {
+      next--;
+    }
+    return breakBetween(x(pause.before()), next);
   }
 
   /**

@@ -2,6 +2,7 @@ package paxoslab.visualizer.playback.state;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.wire.Brief;
@@ -43,8 +44,18 @@ public final class ValueLabel {
     }
     String text = first.text(Math.max(MIN_ARGUMENT_LENGTH, limit - LONG_FORM_OVERHEAD));
     boolean isAsRequested = first.equals(operations.get(0).operation());
+    List<String> clients =
+        operations.stream()
+            .skip(1)
+            .map(other -> timeline.laneName(other.operation().client()) + "'s")
+            .distinct()
+            .toList();
     return (isAsRequested ? client + "'s " + text : text + " for " + client)
-        + (others == 0 ? "" : " in a batch of " + operations.size());
+        + (others == 0
+            ? ""
+            : " in a batch with "
+                + Phrases.joinWithAnd(clients)
+                + (others == 1 ? " operation" : " operations"));
   }
 
   /** An operation as in a log's cell: {@code get k}, {@code k = a} or {@code k += a}. */
