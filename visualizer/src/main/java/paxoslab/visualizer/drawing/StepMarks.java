@@ -98,7 +98,7 @@ final class StepMarks extends DiagramPainter {
   }
 
   private Route route(Arrow arrow) {
-    Route route = Route.of(arrow, plan);
+    Route route = Route.of(arrow, plan).beforePause(arrow.end(), view).beforeLater(plan);
     if (arrow.start() < step.firstEvent()) {
       // Further from a client's bar, or below it, the message would begin in a text.
       double nearness = view.y(arrow.to()) < view.y(arrow.from()) ? 0.3 : 0;

@@ -55,6 +55,7 @@ class BlockedLibrariesTest {
             List.of(
                 ClassArchive.javaExecutable(),
                 "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED", // As the launcher.
                 "-Dglass.platform=Headless",
                 "-Dprism.order=sw",
                 "-Djavafx.cachedir=" + folder.resolve("cache"),

@@ -10,6 +10,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import paxoslab.visualizer.branch.RunSummary;
 import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.view.widgets.GrowingRow;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -61,7 +62,7 @@ public final class BoxPane extends VBox {
     getStyleClass().remove("lines");
     getChildren().clear();
     for (int first = 0; first < boxes.size(); first += boxesPerRow) {
-      HBox row = Styles.styled(new HBox(), "choices", "of-" + boxesPerRow);
+      HBox row = Styles.styled(new GrowingRow(), "choices", "of-" + boxesPerRow);
       row.getChildren().addAll(boxes.subList(first, Math.min(boxes.size(), first + boxesPerRow)));
       getChildren().add(row);
     }

@@ -29,6 +29,7 @@ import paxoslab.visualizer.branch.DisabledRule;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.view.run.RunTitles;
 import paxoslab.visualizer.view.whatif.WhatIfController;
+import paxoslab.visualizer.view.widgets.GrowingRow;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Styles;
@@ -59,7 +60,7 @@ public final class StartView extends BorderPane {
   private final VBox menu = Styles.styled(new VBox(), "labs");
   private final ToggleGroup menuEntries = new ToggleGroup();
   private final ScrollPane page = new ScrollPane(new VBox());
-  private final HBox userRunsPane = Styles.styled(new HBox(), "own", "above");
+  private final HBox userRunsPane = Styles.styled(new GrowingRow(), "own", "above");
   private final VBox recentRuns = new VBox(2, Styles.label("Continue", "heading"));
   private final ToggleButton clusterEntry;
 
@@ -205,7 +206,7 @@ public final class StartView extends BorderPane {
     if (failures.isEmpty()) {
       return;
     }
-    HBox row = Styles.styled(new HBox(), "mistakes");
+    HBox row = Styles.styled(new GrowingRow(), "mistakes");
     failures.stream().map(runCards::failureCard).forEach(row.getChildren()::add);
 
     userRunsPane.getStyleClass().add("failed");
