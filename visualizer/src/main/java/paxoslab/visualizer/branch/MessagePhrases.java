@@ -28,7 +28,7 @@ final class MessagePhrases {
         && run.matter().requestMessage(sendIndex) instanceof Record request) {
       return "the ack of " + MessageLabel.of(request, run).brief();
     }
-    String text = label.text();
+    String text = label.kind() == MessageLabel.Kind.RETRY ? label.name() : label.text();
     String quoted = text.contains("\"") ? text : '"' + text + '"';
     return switch (label.kind()) {
       case PREPARE, PROMISE, ACCEPT, DONE, OPERATION -> text;

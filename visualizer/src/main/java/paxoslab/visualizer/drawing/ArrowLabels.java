@@ -91,7 +91,7 @@ final class ArrowLabels extends DiagramPainter {
     if (arrow.kind() == Kind.REQUEST) {
       return lostRequestText(arrow);
     }
-    String reply = label.kind() == MessageLabel.Kind.RETRY ? '"' + label.text() + '"' : "reply";
+    String reply = label.kind() == MessageLabel.Kind.RETRY ? '"' + label.name() + '"' : "reply";
     return reply + earlierOperationSuffix(arrow) + " lost";
   }
 

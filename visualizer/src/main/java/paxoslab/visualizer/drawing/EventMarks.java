@@ -95,6 +95,10 @@ final class EventMarks extends DiagramPainter {
                 || event instanceof TraceEvent.Call
                 || event instanceof TraceEvent.Restart;
         labels.reserve(Box.around(view.at(i, lane), sign, sign), isSymbol && isPageOfBallots());
+        if (isSymbol && plan.isReplay() && !timeline.isClient(lane)) {
+          // Just above or below a symbol, a message's label would seem to name it.
+          labels.edge(Box.around(view.at(i, lane), 0, sign + sketch.px(2 * SIGN)));
+        }
       }
     }
   }

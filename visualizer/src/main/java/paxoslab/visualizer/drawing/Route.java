@@ -199,7 +199,7 @@ public record Route(Arrow arrow, List<Point> points) {
     double latest = Math.min(Math.max(timely, end().x()), plan.view().area().right());
     // A page has no walls at which it must end, so it may also end at another height.
     double rest = plan.view().y(arrow.to()) - end().y();
-    List<Double> shares = plan.isReplay() ? List.of(0.0, 0.5, -0.3) : List.of(0.0);
+    List<Double> shares = plan.isReplay() ? List.of(0.0, 0.5) : List.of(0.0);
     return IntStream.range(0, ASIDE)
         .mapToObj(k -> end().plus((k % 2 == 0 ? -k : k + 1) * stride / 2, 0))
         .flatMap(end -> shares.stream().map(share -> end.plus(0, share * rest)))

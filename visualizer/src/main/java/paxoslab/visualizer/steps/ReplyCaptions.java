@@ -68,8 +68,11 @@ record ReplyCaptions(Timeline run) {
           case DEAD -> "is lost, because " + receiverName(reply, run) + " has crashed";
         };
     String asked = numbered(request(reply), reply.end()).map(name -> "'s " + name).orElse("");
-    return "%s's reply to %s%s %s"
-        .formatted(senderName(reply, run), receiverName(reply, run), asked, fate);
+    // A reply would otherwise seem to have the operation's result.
+    String content =
+        MessageLabel.of(reply, run).kind() == MessageLabel.Kind.RETRY ? " ‘retry’" : "";
+    return "%s's reply%s to %s%s %s"
+        .formatted(senderName(reply, run), content, receiverName(reply, run), asked, fate);
   }
 
   /** Names a client's request at an event, because several retries may be in flight at once. */

@@ -217,7 +217,7 @@ class StorePictureTest {
   @Test
   void aWaitingClientsOperationIsDrawnWithItsInterimReplies() throws IOException {
     Drawing drawing = lastStop("15-minority");
-    assertThat(texts(drawing)).contains("retry", "c0: no reply from s1");
+    assertThat(texts(drawing)).contains("reply: retry", "c0: no reply from s1");
     assertThat(drawing.marks(Mark.Cross.class)).as("lost at the cut, and in the legend").hasSize(3);
   }
 

@@ -212,12 +212,17 @@ public record Viewport(
   /** The place of a pause's sign. */
   public double x(Pause pause) {
     // No time passes between a change of the network and a step at the same instant.
-    int next = pause.after();
-    while (next < timeline().size()
-        && timeline().time(next - 1) == timeline().time(next)
-        && x(next - 1) > x(pause.before())) {
-      next--;
-    }
+    int next =
+        timeline().cuts().stream()
+            .flatMap(cut -> Stream.of(cut.start(), cut.end()))
+            .filter(change ->
+                pause.before() < change
+                    && change < pause.after()
+                    && pause.after() < timeline().size())
+            .filter(change ->
+                timeline().time(change) == timeline().time(pause.after())
+                    && x(change) > x(pause.before()))
+            .reduce(pause.after(), Math::min);
     return breakBetween(x(pause.before()), next);
   }
 
