@@ -108,9 +108,8 @@ final class VoteMarks extends DiagramPainter {
     drawEarlierColumn();
     explainInstances();
     for (Vote vote : visible) {
-      boolean hasReplyArrow =
-          currentMessages.stream().anyMatch(reply -> reply.start() == vote.index());
-      drawTail(vote, visible, hasReplyArrow || isCurrent(vote, currentMessages));
+      boolean isAnswering = replies(vote, currentMessages).findAny().isPresent();
+      drawTail(vote, visible, isAnswering || isCurrent(vote, currentMessages));
     }
     Map<String, List<Vote>> promisesByReport = new LinkedHashMap<>();
     for (Vote vote : visible) {
@@ -119,7 +118,12 @@ final class VoteMarks extends DiagramPainter {
               && (plan.isLit(vote.index()) || plan.isLit(vote.place()));
       boolean current = bright && isCurrent(vote, currentMessages);
       drawVote(vote, bright, current);
-      if (current
+      // A promise that has been lost reports nothing to its proposer.
+      boolean isLost =
+          replies(vote, currentMessages)
+              .anyMatch(reply -> !reply.isHeard() && !reply.isUnderWay(plan.present()));
+      boolean isAnswering = bright && replies(vote, currentMessages).findAny().isPresent();
+      if ((plan.isReplay() ? (current || isAnswering) && !isLost : current)
           && vote.kind() == Vote.Kind.REPLIED
           && timeline.carries(vote.index()) instanceof PrepareReply promise
           && timeline.bringsValue(vote.index())) {
@@ -129,8 +133,13 @@ final class VoteMarks extends DiagramPainter {
             .add(vote);
       }
     }
-    promisesByReport.forEach(
-        (report, promises) -> labelReport(report, promises, promisesByReport.size() > 1));
+    // If a crowded page had room only for a lower report, that would seem to decide the value.
+    int highest = promisesByReport.values().stream().mapToInt(this::reportedBallot).max().orElse(0);
+    promisesByReport.forEach((report, promises) -> {
+      if (!plan.isReplay() || reportedBallot(promises) == highest) {
+        labelReport(report, promises, promisesByReport.size() > 1);
+      }
+    });
     plan.inSight()
         .filter(index -> timeline.carries(index) instanceof AcceptArgs)
         .map(Proposers.of(timeline)::firstAccept)
@@ -292,6 +301,16 @@ final class VoteMarks extends DiagramPainter {
       sketch.diamond(new Point(right - radius, view.y(lane)), radius, theme.decided());
       EventMarks.explainDiamond(legend);
     }
+  }
+
+  private int reportedBallot(List<Vote> equalPromises) {
+    return timeline.carries(equalPromises.getFirst().index()) instanceof PrepareReply promise
+        ? promise.na()
+        : -1;
+  }
+
+  private static Stream<Arrow> replies(Vote vote, List<Arrow> messages) {
+    return messages.stream().filter(message -> message.start() == vote.index());
   }
 
   /** True if an acceptor replies later than it has handled the request. */

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.steps;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -11,6 +12,7 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Proposers;
@@ -188,7 +190,11 @@ final class PhaseCaptions {
       return "%s proposes %s, although a promise reports %s from ballot %d"
           .formatted(sender, label(value), label(ignored.va()), ignored.na());
     } else if (ownValues.isEmpty() || ownValues.contains(value)) {
-      return promiseCount(promises) + (promises < votes.quorum() ? ", enough with its own" : "");
+      int trigger = Origins.trigger(run, accept);
+      boolean hasWaited = trigger >= 0 && Origins.isTimerOrTimeout(run.event(trigger));
+      return (hasWaited ? sender + " stops waiting; " : "")
+          + promiseCount(promises)
+          + (promises < votes.quorum() ? ", enough with its own" : "");
     }
     String change =
         "%s instead of %s for ballot %d"
@@ -202,7 +208,18 @@ final class PhaseCaptions {
             "%s adopts %s, because %s accepted it in ballot %d"
                 .formatted(
                     sender, change, run.laneName(promise.from()), proposers.report(promise).na()))
-        .orElse(sender + " proposes " + change);
+        .orElseGet(() -> sender + " proposes " + change + ownAcceptanceSuffix(accept));
+  }
+
+  /** A proposer may read its own acceptor without a message. */
+  private String ownAcceptanceSuffix(int accept) {
+    return votes.inInstance(run.matter().instance(accept)).stream()
+        .filter(vote -> vote.isAcceptance() && vote.acceptor() == run.lane(accept))
+        .filter(vote -> vote.ballot() < ballot && votes.castAt(vote) < accept)
+        .max(Comparator.comparingInt(Vote::ballot))
+        .filter(vote -> Objects.equals(vote.value(), run.matter().value(accept)))
+        .map(vote -> "; it accepted that value itself in ballot " + vote.ballot())
+        .orElse("");
   }
 
   private String majority(int index, List<Integer> members) {

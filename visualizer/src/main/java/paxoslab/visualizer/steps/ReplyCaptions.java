@@ -70,7 +70,9 @@ record ReplyCaptions(Timeline run) {
     String asked = numbered(request(reply), reply.end()).map(name -> "'s " + name).orElse("");
     // A reply would otherwise seem to have the operation's result.
     String content =
-        MessageLabel.of(reply, run).kind() == MessageLabel.Kind.RETRY ? " ‘retry’" : "";
+        MessageLabel.of(reply, run).kind() == MessageLabel.Kind.RETRY
+            ? " " + quotedLabel(reply, run)
+            : "";
     return "%s's reply%s to %s%s %s"
         .formatted(senderName(reply, run), content, receiverName(reply, run), asked, fate);
   }

@@ -144,8 +144,10 @@ final class StepPages implements Pages {
           case PHASE, INSTANCE, REPLIES, REPLY_SENT, ARRIVAL, EVENT -> false;
         };
     long inFlight = earlierArrows.stream().filter(arrow -> arrow.end() > last).count();
-    // What comes from the edge of a page that begins at time 0 would seem to precede the run.
-    return Math.min(inFlight, REACTION_COST) + (beginsRound && event.t() > 0 ? 0 : REACTION_COST);
+    // What comes from the edge of a page would seem to be older than a step of the same instant.
+    boolean partsAnInstant = event.t() == run.time(Math.max(0, last));
+    return Math.min(inFlight, REACTION_COST)
+        + (partsAnInstant ? 2 * REACTION_COST : beginsRound ? 0 : REACTION_COST);
   }
 
   /** The values at the events that the steps from {@code first} to before {@code end} cover. */
