@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.LabelSide;
@@ -141,11 +142,19 @@ final class BallotArrows extends DiagramPainter {
 
   private List<Box> boxesOfOthers(Arrow message) {
     VoteMarks boxes = new VoteMarks(plan);
-    return boxes.inSight().stream()
-        .filter(vote -> vote.acceptor() != message.from() && vote.acceptor() != message.to())
-        .filter(boxes::isVisible)
-        .map(vote -> boxes.bounds(vote).grown(sketch.px(2)))
-        .toList();
+    Stream<Box> votes =
+        boxes.inSight().stream()
+            .filter(vote -> vote.acceptor() != message.from() && vote.acceptor() != message.to())
+            .filter(boxes::isVisible)
+            .map(vote -> boxes.bounds(vote).grown(sketch.px(2)));
+    double size = sketch.px(VoteBox.HEIGHT);
+    Stream<Box> diamonds =
+        plan.inSight()
+            .filter(index -> plan.isVisible(index) && Acceptors.of(timeline).learns(index))
+            .filter(index ->
+                timeline.lane(index) != message.from() && timeline.lane(index) != message.to())
+            .mapToObj(index -> Box.around(view.at(index, timeline.lane(index)), size, size / 2));
+    return Stream.concat(votes, diamonds).toList();
   }
 
   /** Equal requests share a label, but each numbered send and each done has its own. */

@@ -96,8 +96,8 @@ final class EventMarks extends DiagramPainter {
                 || event instanceof TraceEvent.Restart;
         labels.reserve(Box.around(view.at(i, lane), sign, sign), isSymbol && isPageOfBallots());
         if (isSymbol && plan.isReplay() && !timeline.isClient(lane)) {
-          // Just above or below a symbol, a message's label would seem to name it.
-          labels.edge(Box.around(view.at(i, lane), 0, sign + sketch.px(2 * SIGN)));
+          // Just beside a symbol, a message's label would seem to name it.
+          labels.edge(Box.around(view.at(i, lane), sign, sign).grown(sketch.px(SIGN)));
         }
       }
     }

@@ -14,10 +14,12 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.drawing.layout.Viewport;
+import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Outcome;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
 
 /** The line of a message on a diagram. */
 public record Route(Arrow arrow, List<Point> points) {
@@ -199,7 +201,10 @@ public record Route(Arrow arrow, List<Point> points) {
     double latest = Math.min(Math.max(timely, end().x()), plan.view().area().right());
     // A page has no walls at which it must end, so it may also end at another height.
     double rest = plan.view().y(arrow.to()) - end().y();
-    List<Double> shares = plan.isReplay() ? List.of(0.0, 0.5) : List.of(0.0);
+    boolean hasRoom =
+        Math.abs(rest) > plan.sketch().px(2 * VoteBox.HEIGHT)
+            || !Protocol.of(plan.timeline()).drawsVoteBoxes();
+    List<Double> shares = plan.isReplay() && hasRoom ? List.of(0.0, 0.5) : List.of(0.0);
     return IntStream.range(0, ASIDE)
         .mapToObj(k -> end().plus((k % 2 == 0 ? -k : k + 1) * stride / 2, 0))
         .flatMap(end -> shares.stream().map(share -> end.plus(0, share * rest)))

@@ -118,12 +118,15 @@ final class VoteMarks extends DiagramPainter {
               && (plan.isLit(vote.index()) || plan.isLit(vote.place()));
       boolean current = bright && isCurrent(vote, currentMessages);
       drawVote(vote, bright, current);
-      // A promise that has been lost reports nothing to its proposer.
-      boolean isLost =
-          replies(vote, currentMessages)
-              .anyMatch(reply -> !reply.isHeard() && !reply.isUnderWay(plan.present()));
-      boolean isAnswering = bright && replies(vote, currentMessages).findAny().isPresent();
-      if ((plan.isReplay() ? (current || isAnswering) && !isLost : current)
+      // On a page, a promise reports its value when it reaches the proposer.
+      List<Arrow> replies = replies(vote, currentMessages).toList();
+      boolean reports =
+          plan.isReplay() && !replies.isEmpty()
+              ? bright
+                  && replies.stream()
+                      .anyMatch(reply -> reply.isHeard() && reply.end() <= plan.present())
+              : current;
+      if (reports
           && vote.kind() == Vote.Kind.REPLIED
           && timeline.carries(vote.index()) instanceof PrepareReply promise
           && timeline.bringsValue(vote.index())) {

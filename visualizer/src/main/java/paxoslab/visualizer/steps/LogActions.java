@@ -118,6 +118,18 @@ final class LogActions {
                     winners.isEmpty()
                         ? ""
                         : ", proposed by " + StepCaptions.listNames(winners, run) + ",");
+    if (losers.size() == 1) {
+      int start =
+          starts.stream()
+              .filter(index -> !Objects.equals(run.matter().value(index), chosen))
+              .findFirst()
+              .orElseThrow();
+      return "%s; %s had proposed %s"
+          .formatted(
+              text,
+              run.laneName(losers.getFirst()),
+              new StepCaptions(run).formatValue(run.matter().value(start)));
+    }
     return losers.isEmpty()
         ? text
         : text + ", and not what " + StepCaptions.listNames(losers, run) + " proposed";

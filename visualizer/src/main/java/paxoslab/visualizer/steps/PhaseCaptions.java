@@ -248,7 +248,10 @@ final class PhaseCaptions {
           claim.events().stream().allMatch(this::followsAnotherReply)
               ? "%s ignores %s, because a duplicate was answered first".formatted(sender, replies)
               : "%s %s too late for %s".formatted(replies, isSingle ? "is" : "are", sender);
-      case DEAD -> "%s crashed before %s reached it".formatted(sender, replies);
+      case DEAD ->
+          run.faultsAfter(claim.events().get(0)).isDown(run.lane(send))
+              ? "%s crashed before %s reached it".formatted(sender, replies)
+              : "%s has restarted since it asked, and doesn't get %s".formatted(sender, replies);
     };
   }
 

@@ -65,7 +65,12 @@ record ReplyCaptions(Timeline run) {
           case LOSS, PARTITION -> "is lost";
           case LATE ->
               "is too late: " + receiverName(reply, run) + " no longer waits for this reply";
-          case DEAD -> "is lost, because " + receiverName(reply, run) + " has crashed";
+          case DEAD ->
+              "is lost, because "
+                  + receiverName(reply, run)
+                  + (run.faultsAfter(reply.end()).isDown(reply.to())
+                      ? " has crashed"
+                      : " has restarted");
         };
     String asked = numbered(request(reply), reply.end()).map(name -> "'s " + name).orElse("");
     // A reply would otherwise seem to have the operation's result.
@@ -145,7 +150,10 @@ record ReplyCaptions(Timeline run) {
     long micros = run.time(arrow.end()) - run.time(arrow.start());
     return micros < MessageActions.LATE_MICROS
         ? ""
-        : "; it took " + VirtualTime.formatPrecise(micros) + " to arrive";
+        : "; the %s took %s to arrive"
+            .formatted(
+                arrow.kind() == Arrow.Kind.REQUEST ? "request" : "reply",
+                VirtualTime.formatPrecise(micros));
   }
 
   /** Describes the sending of a reply, as a predicate that follows the sender's name. */

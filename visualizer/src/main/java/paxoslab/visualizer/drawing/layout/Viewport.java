@@ -1,5 +1,6 @@
 package paxoslab.visualizer.drawing.layout;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -209,21 +210,23 @@ public record Viewport(
     return area.x() + (axis.at(index) - firstColumn) * columnWidth;
   }
 
-  /** The place of a pause's sign. */
+  /** The place of a pause's sign: in its longest part, if changes of the network divide it. */
   public double x(Pause pause) {
-    // No time passes between a change of the network and a step at the same instant.
-    int next =
-        timeline().cuts().stream()
-            .flatMap(cut -> Stream.of(cut.start(), cut.end()))
-            .filter(change ->
-                pause.before() < change
-                    && change < pause.after()
-                    && pause.after() < timeline().size())
-            .filter(change ->
-                timeline().time(change) == timeline().time(pause.after())
-                    && x(change) > x(pause.before()))
-            .reduce(pause.after(), Math::min);
-    return breakBetween(x(pause.before()), next);
+    List<Integer> bounds = new ArrayList<>(List.of(pause.before()));
+    timeline().cuts().stream()
+        .flatMap(cut -> Stream.of(cut.start(), cut.end()))
+        .filter(change ->
+            pause.before() < change && change < pause.after() && pause.after() < timeline().size())
+        .filter(change -> x(pause.before()) < x(change) && x(change) < x(pause.after()))
+        .sorted()
+        .forEach(bounds::add);
+    bounds.add(pause.after());
+    Pause longest =
+        IntStream.range(1, bounds.size())
+            .mapToObj(i -> new Pause(bounds.get(i - 1), bounds.get(i)))
+            .max(Comparator.comparingLong(part -> part.micros(timeline())))
+            .orElse(pause);
+    return breakBetween(x(longest.before()), longest.after());
   }
 
   /**
