@@ -62,7 +62,9 @@ record HistoryQueries(Debugger debugger, TraceIndex index, StepText stepText) {
       String fieldNames = fields.stream().map(Variable::name).collect(Collectors.joining(", "));
       String advice =
           fieldNames.isEmpty() ? "choose another node with --peer" : "its fields are " + fieldNames;
-      throw new UserError("%s has no field %s; %s".formatted(nodeName, name, advice));
+      throw new UserError(
+          "%s has no field %s, and changed none of that name in its objects; %s"
+              .formatted(nodeName, name, advice));
     }
     List<VariableChange> changes =
         paths.stream()
