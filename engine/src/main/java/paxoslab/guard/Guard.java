@@ -294,6 +294,23 @@ public final class Guard implements GuardControl {
     return (hash & Integer.MAX_VALUE) | (1 << 30);
   }
 
+  /** Replaces {@link IO} in method references. */
+  public static final class Printing {
+    private Printing() {}
+
+    public static void print(@Nullable Object text) {
+      out().print(text);
+    }
+
+    public static void println(@Nullable Object text) {
+      out().println(text);
+    }
+
+    public static void println() {
+      out().println();
+    }
+  }
+
   public static PrintStream out() {
     printLine = null; // A print to another stream may have left its line.
     if (out == null) {

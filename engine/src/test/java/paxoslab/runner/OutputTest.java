@@ -110,6 +110,22 @@ class OutputTest {
   }
 
   @Test
+  void shorthandForPrintingWritesToTheTraceToo() {
+    SeedRun run =
+        run(
+            """
+            if (me == 0) return;
+            IO.print("a"); IO.println(1); IO.print("b"); IO.println();
+            List.of("c").forEach(IO::println);
+            """);
+
+    assertThat(lines(run)).containsExactly("0.0 ms  p1: a1", "0.0 ms  p1: b", "0.0 ms  p1: c");
+    assertThat(
+            RunIndex.eventsOfType(run.trace().events(), Log.class).findFirst().orElseThrow().at())
+        .startsWith("PaxosPeer.java:");
+  }
+
+  @Test
   void reportShowsTheLastLinesOfTheFailingNode() {
     SeedRun run =
         run(

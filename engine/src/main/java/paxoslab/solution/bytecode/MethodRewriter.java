@@ -287,6 +287,15 @@ final class MethodRewriter extends GeneratorAdapter {
     if (type.equals("java/lang/Thread") && dropInterrupt(name)) {
       return;
     }
+    if (type.equals("java/lang/IO")) {
+      // As a call of System.out, which records its line.
+      guard("out", "()" + PRINT_STREAM);
+      if (Type.getArgumentCount(descriptor) > 0) {
+        swap();
+      }
+      visitMethodInsn(Opcodes.INVOKEVIRTUAL, "java/io/PrintStream", name, descriptor, false);
+      return;
+    }
     if (TextRedirects.covers(type, name, descriptor)) {
       TextRedirects.emitCall(mv, opcode, type, name, descriptor);
       return;

@@ -83,6 +83,8 @@ final class Redirects {
     // Javac names the class through which the student called, which may be a subclass.
     if (owner.equals(FUTURE) || owner.equals("paxoslab/api/RpcFuture")) {
       return LOCAL_FUTURE;
+    } else if (owner.equals("java/lang/IO")) {
+      return MethodRewriter.GUARD + "$Printing";
     } else if (owner.startsWith("java/util/") && name.startsWith("newHash")) {
       return name.equals("newHashSet") ? ORDERED_SETS : ORDERED_MAPS;
     } else if (hasRandomOrder(owner, name, descriptor)) {
