@@ -38,6 +38,8 @@ public record Route(Arrow arrow, List<Point> points) {
   /** So wide a lost message has to be for its label. */
   private static final double LABELLED = 110;
 
+  private static final double WORD_HEIGHT = 15;
+
   private static final int LOOP_PIECES = 12;
 
   /** Any nearer to the centre of a sign, a line seems to run through it. */
@@ -201,9 +203,10 @@ public record Route(Arrow arrow, List<Point> points) {
     double latest = Math.min(Math.max(timely, end().x()), plan.view().area().right());
     // A page has no walls at which it must end, so it may also end at another height.
     double rest = plan.view().y(arrow.to()) - end().y();
-    boolean hasRoom =
-        Math.abs(rest) > plan.sketch().px(2 * VoteBox.HEIGHT)
-            || !Protocol.of(plan.timeline()).drawsVoteBoxes();
+    // Half of that must clear a box on the receiver's lane, or the word "crashed".
+    double needed =
+        Protocol.of(plan.timeline()).drawsVoteBoxes() ? 2 * VoteBox.HEIGHT : WORD_HEIGHT;
+    boolean hasRoom = Math.abs(rest) > plan.sketch().px(needed);
     List<Double> shares = plan.isReplay() && hasRoom ? List.of(0.0, 0.5) : List.of(0.0);
     return IntStream.range(0, ASIDE)
         .mapToObj(k -> end().plus((k % 2 == 0 ? -k : k + 1) * stride / 2, 0))
