@@ -167,7 +167,7 @@ record StepCaptions(Timeline run) {
     return acceptancesByBallot.keySet().stream()
         .filter(ballot -> acceptancesByBallot.getOrDefault(ballot, 0L) >= votes.quorum())
         .min(Integer::compare)
-        .map("; some acceptances of ballot %d aren't confirmed yet"::formatted)
+        .map("; only later events prove all acceptances of ballot %d"::formatted)
         .orElse("");
   }
 
