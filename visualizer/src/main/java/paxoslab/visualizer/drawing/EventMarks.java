@@ -246,7 +246,7 @@ final class EventMarks extends DiagramPainter {
     double top = area.bottom() + (plan.hasObject() ? sketch.px(DiagramSizes.VALUE_ROW_HEIGHT) : 0);
     labels.band(new Box(area.x(), top, area.width(), sketch.px(DiagramSizes.RULER_HEIGHT)));
     new Ruler(sketch, timeline, new Box(area.x(), top, area.width(), 0), view::x)
-        .draw(revealed, current);
+        .draw(revealed, view.dense() ? new int[0] : revealed, current);
   }
 
   /**

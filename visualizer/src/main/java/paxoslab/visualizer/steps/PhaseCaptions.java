@@ -246,7 +246,8 @@ final class PhaseCaptions {
       case LOSS, PARTITION -> replies + (isSingle ? " is lost" : " are lost");
       case LATE ->
           claim.events().stream().allMatch(this::followsAnotherReply)
-              ? "%s ignores %s, because the reply to a duplicate arrived first".formatted(sender, replies)
+              ? "%s ignores %s, because the reply to a duplicate arrived first"
+                  .formatted(sender, replies)
               : "%s %s too late for %s".formatted(replies, isSingle ? "is" : "are", sender);
       case DEAD ->
           run.faultsAfter(claim.events().get(0)).isDown(run.lane(send))

@@ -78,6 +78,9 @@ class LongRunDrawingTest {
     assertThat(drawing.marks(Mark.Box.class)).extracting(Mark::ink).contains(prepare, ahead);
     Mark.Box last = bars(drawing).get(bars(drawing).size() - 1);
     assertThat(last.x()).isGreaterThan(1_200);
+    assertThat(drawing.marks(Mark.Words.class))
+        .filteredOn(words -> words.text().matches("[\\d.]+ m?s"))
+        .hasSizeGreaterThan(5);
 
     Diagram shorter = new Diagram(run, MEASURE);
     DrawingOptions all = FRAME.zoomed(shorter.zoom(FRAME, 0));

@@ -18,8 +18,13 @@ import paxoslab.visualizer.playback.Timeline;
  */
 public record Ruler(Sketch sketch, Timeline run, Box row, IntToDoubleFunction eventX) {
 
-  /** Writes the times of some events. That of the event {@code current} takes precedence. */
-  public void draw(int[] events, int current) {
+  /**
+   * Writes the times of some events. That of the event {@code current} takes precedence.
+   *
+   * @param marked the events that have marks of their own, of which no tick may suggest a wrong
+   *     time
+   */
+  public void draw(int[] events, int[] marked, int current) {
     Font font = sketch.font(14, /* bold= */ false);
     double spacing = sketch.px(24);
     int favoured =
@@ -39,7 +44,7 @@ public record Ruler(Sketch sketch, Timeline run, Box row, IntToDoubleFunction ev
       boolean crowdsFavoured = index < favoured && right + spacing > left(favoured, font);
       if (left >= free - spacing
           && !crowdsFavoured
-          && (index == favoured || !misdates(index, events))) {
+          && (index == favoured || !misdates(index, marked))) {
         Point top = new Point(eventX.applyAsDouble(index), row.y() + sketch.px(2));
         sketch.line(top, top.plus(0, sketch.px(5)), 1, sketch.theme().muted());
         sketch.words(left, row.y() + sketch.px(22), text(index), font, sketch.theme().muted());
