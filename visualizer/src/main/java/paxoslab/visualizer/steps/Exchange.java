@@ -20,7 +20,7 @@ import paxoslab.visualizer.playback.selection.Round;
  * @param isResend true if the peer has sent the same request in an earlier exchange
  * @param votes the votes for its requests, and the sender's own by a method call
  */
-record Exchange(List<Round> rounds, boolean isResend, List<Vote> votes) {
+record Exchange(List<Round> rounds, List<Arrow> messages, boolean isResend, List<Vote> votes) {
   static List<Exchange> group(List<Round> rounds, Timeline run) {
     List<Exchange> exchanges = new ArrayList<>();
     Map<List<Object>, Exchange> latest = new HashMap<>();
@@ -29,7 +29,8 @@ record Exchange(List<Round> rounds, boolean isResend, List<Vote> votes) {
           List.of(round.first().from(), Objects.requireNonNull(run.carries(round.start())));
       Exchange exchange = latest.get(request);
       if (exchange == null || !exchange.isContinuedBy(round, run)) {
-        exchange = new Exchange(new ArrayList<>(), exchange != null, new ArrayList<>());
+        exchange =
+            new Exchange(new ArrayList<>(), new ArrayList<>(), exchange != null, new ArrayList<>());
         if (!exchange.isResend) {
           Votes.of(run).forRequest(round.start()).stream()
               .filter(vote -> vote.arrival() < 0)
@@ -40,6 +41,7 @@ record Exchange(List<Round> rounds, boolean isResend, List<Vote> votes) {
       }
       exchange.rounds.add(round);
       for (Arrow message : round.messages()) {
+        exchange.messages.add(message);
         Vote vote = Votes.of(run).shownBy(message.end());
         if (vote != null) {
           exchange.votes.add(vote);
@@ -59,10 +61,12 @@ record Exchange(List<Round> rounds, boolean isResend, List<Vote> votes) {
 
   /** The vote for one of its requests that is cast at an event. */
   @Nullable Vote voteAt(int index, Votes all) {
-    return votes.stream()
-        .filter(vote -> vote.arrival() >= 0 && all.castAt(vote) == index)
-        .findFirst()
-        .orElse(null);
+    for (Vote vote : votes) {
+      if (vote.arrival() >= 0 && all.castAt(vote) == index) {
+        return vote;
+      }
+    }
+    return null;
   }
 
   int start() {
@@ -75,9 +79,5 @@ record Exchange(List<Round> rounds, boolean isResend, List<Vote> votes) {
 
   Phase phase() {
     return rounds.get(0).first().phase();
-  }
-
-  List<Arrow> messages() {
-    return rounds.stream().flatMap(round -> round.messages().stream()).toList();
   }
 }

@@ -2,6 +2,7 @@ package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -165,9 +166,13 @@ final class PhaseActions {
     }
     int next = Objects.requireNonNullElse(due.higher(burst.last), run.size());
     NavigableSet<Integer> events = new TreeSet<>();
-    exchange.messages().stream() // The reply to an announcement isn't drawn.
-        .filter(message -> exchange.phase().isVoting() || message.kind() == Arrow.Kind.REQUEST)
-        .forEach(message -> events.addAll(List.of(message.start(), message.end())));
+    for (Arrow message : exchange.messages()) {
+      // The reply to an announcement isn't drawn.
+      boolean isDrawn = exchange.phase().isVoting() || message.kind() == Arrow.Kind.REQUEST;
+      if (isDrawn && Math.max(message.start(), message.end()) > burst.last) {
+        Collections.addAll(events, message.start(), message.end());
+      }
+    }
     int end = burst.last;
     for (int index : events.subSet(burst.last, false, next, false)) {
       if (isPrompt(burst.last, index) && selected.test(index)) {

@@ -148,10 +148,11 @@ final class PhaseClaims {
     List<Vote> granted = cast(vote -> vote.granted() && !vote.isCopy());
     List<Arrow> dropped = dropped().toList();
     boolean hasCrashed =
-        IntStream.rangeClosed(exchange.start(), end)
-            .anyMatch(index ->
-                run.event(index) instanceof TraceEvent.Kill kill
-                    && kill.peer() == exchange.sender());
+        run.hasCrashes()
+            && IntStream.rangeClosed(exchange.start(), end)
+                .anyMatch(index ->
+                    run.event(index) instanceof TraceEvent.Kill kill
+                        && kill.peer() == exchange.sender());
     // A count would suggest a failure while votes are on their way.
     boolean counts =
         !hasCrashed && isOver() && (since < 0 ? !cast(any -> true).isEmpty() : !dropped.isEmpty());
@@ -201,9 +202,11 @@ final class PhaseClaims {
   }
 
   private void addDrops(List<Arrow> replies) {
-    for (TraceEvent.Why why : TraceEvent.Why.values()) {
-      List<Arrow> alike =
-          replies.stream().filter(reply -> whyDropped(reply.end(), run) == why).toList();
+    Map<TraceEvent.Why, List<Arrow>> byReason = new TreeMap<>();
+    for (Arrow reply : replies) {
+      byReason.computeIfAbsent(whyDropped(reply.end(), run), _ -> new ArrayList<>()).add(reply);
+    }
+    for (List<Arrow> alike : byReason.values()) {
       add(Kind.DROPPED, grantsIn(alike.stream()), ends(alike.stream()));
     }
   }
