@@ -22,8 +22,8 @@ jobs:
   windows-student:
     if: github.event_name == 'workflow_dispatch' || github.event.repository.private == false
     runs-on: ubuntu-24.04
-    # The script installs Debian's Wine.
-    container: debian:12
+    # The script installs Debian's Wine. JDK 21 already crashes in that of Debian 12.
+    container: debian:13
     timeout-minutes: 30
     steps:
       - name: Tools
