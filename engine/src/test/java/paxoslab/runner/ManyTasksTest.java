@@ -27,7 +27,7 @@ class ManyTasksTest {
           }
         }
         """;
-    try (CarrierPool pool = new CarrierPool()) {
+    try (CarrierPool pool = platformThreads()) {
       LessonRunner runner = new LessonRunner(PeerSource.peer(code), pool);
       LessonResult result = runner.run(OneStart.LESSON, new RunOptions(3, null, false));
 
@@ -49,7 +49,7 @@ class ManyTasksTest {
           }
         }
         """;
-    try (CarrierPool pool = new CarrierPool()) {
+    try (CarrierPool pool = platformThreads()) {
       LessonRunner runner = new LessonRunner(PeerSource.peer(code), pool);
 
       assertThat(runner.run(OneStart.LESSON, 1).failure().orElseThrow().rule())
@@ -61,6 +61,13 @@ class ManyTasksTest {
       modest.run(OneStart.LESSON, 2);
       assertThat(pool.idle()).isLessThan(110);
     }
+  }
+
+  /** A pool counts only platform threads, which runs use if they show their output. */
+  private static CarrierPool platformThreads() {
+    CarrierPool pool = new CarrierPool();
+    pool.quiet(false);
+    return pool;
   }
 
   private static Finding failure(String code) {
