@@ -17,6 +17,6 @@ runs:
       env:
         VERSION: 3.10.3
       run: |
-        curl -fsSLO "https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$VERSION/apache-maven-$VERSION-bin.zip"
+        curl -fsSLO "https://archive.apache.org/dist/maven/maven-3/$VERSION/binaries/apache-maven-$VERSION-bin.zip"
         unzip -q "apache-maven-$VERSION-bin.zip"
         echo "$RUNNER_TEMP/apache-maven-$VERSION/bin" >>"$GITHUB_PATH"
