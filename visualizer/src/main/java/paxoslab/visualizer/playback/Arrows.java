@@ -1,21 +1,16 @@
 package paxoslab.visualizer.playback;
 
 import java.util.AbstractList;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow.Kind;
@@ -28,7 +23,9 @@ import paxoslab.visualizer.playback.Arrow.Outcome;
 public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
   private final Timeline timeline;
   private final List<Arrow> all = new ArrayList<>();
-  private final Map<Integer, List<Arrow>> byStart;
+
+  /** For each event and for the run's end, the number of arrows that have left before it. */
+  private final int[] earlierCounts;
 
   /**
    * Lets {@link #crossing} skip the arrows that have already ended. For each arrow that ends later
@@ -39,26 +36,40 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
   /** Pairs each message's departure with its arrival or loss. Duplicates end in FIFO order. */
   Arrows(Timeline timeline) {
     this.timeline = timeline;
-    // By departure index: for each copy in flight, whether it is a duplicate made by the network.
-    Map<Integer, Deque<Boolean>> inFlight = new HashMap<>();
+    // By the index of their departure, the number of a message's copies, and of those that have
+    // ended.
+    int[] copies = new int[timeline.size()];
+    int[] ended = new int[timeline.size()];
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
-      Deque<Boolean> copies = inFlight.get(timeline.sent(i));
+      int start = timeline.sent(i);
       if (timeline.carries(i) != null) {
-        inFlight.put(i, new ArrayDeque<>(List.of(false)));
-      } else if (copies != null && event instanceof TraceEvent.Duplicate) {
-        copies.add(true);
-      } else if (copies != null && !copies.isEmpty() && !(event instanceof TraceEvent.Timeout)) {
-        all.add(arrow(timeline.sent(i), i, outcome(i), copies.remove()));
+        copies[i] = 1;
+      } else if (event instanceof TraceEvent.Duplicate && timeline.carries(start) != null) {
+        copies[start]++;
+      } else if (start >= 0
+          && ended[start] < copies[start]
+          && !(event instanceof TraceEvent.Timeout)) {
+        all.add(arrow(start, i, outcome(i), /* copy= */ ended[start] > 0));
+        ended[start]++;
       }
     }
-    inFlight.forEach((start, copies) ->
-        copies.forEach(copy -> all.add(arrow(start, -1, Outcome.IN_FLIGHT, copy))));
+    for (int start = 0; start < timeline.size(); start++) {
+      for (int copy = ended[start]; copy < copies[start]; copy++) {
+        all.add(arrow(start, /* end= */ -1, Outcome.IN_FLIGHT, /* copy= */ copy > 0));
+      }
+    }
     all.sort(Comparator.comparingInt(Arrow::start).thenComparing(Arrow::copy));
-    byStart = all.stream().collect(Collectors.groupingBy(Arrow::start));
+    earlierCounts = new int[timeline.size() + 1];
+    all.forEach(arrow -> earlierCounts[arrow.start() + 1]++);
+    for (int index = 0; index < timeline.size(); index++) {
+      earlierCounts[index + 1] += earlierCounts[index];
+    }
+    int latest = -1;
     for (int i = 0; i < size(); i++) {
-      if (positionByEnd.ceilingKey(lastEvent(get(i))) == null) {
-        positionByEnd.put(lastEvent(get(i)), i);
+      if (lastEvent(get(i)) > latest) {
+        latest = lastEvent(get(i));
+        positionByEnd.put(latest, i);
       }
     }
   }
@@ -119,7 +130,9 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
 
   /** The arrows that leave at an event: a message and its duplicates. */
   public Stream<Arrow> leaving(int index) {
-    return byStart.getOrDefault(index, List.of()).stream();
+    return index < 0 || index >= timeline.size()
+        ? Stream.empty()
+        : all.subList(earlierCounts[index], earlierCounts[index + 1]).stream();
   }
 
   /** The arrows that arrive or are lost at an event. */

@@ -39,7 +39,8 @@ public record EventMessages(Timeline timeline) {
 
   /** The ballot of the event's request, or -1. */
   public int ballot(int index) {
-    return requestSend(index).map(Send::msg).map(Messages::ballot).orElse(-1);
+    Request<?> request = requestMessage(index);
+    return request == null ? -1 : Messages.ballot(request);
   }
 
   /** The value that is proposed, accepted, reported or chosen; or null. */
@@ -59,17 +60,18 @@ public record EventMessages(Timeline timeline) {
 
   /** The request that an event sends, delivers, drops or replies to, or null. */
   public @Nullable Request<?> requestMessage(int index) {
-    return requestSend(index).map(Send::msg).orElse(null);
+    return (Request<?>) timeline.carries(requestIndex(index));
   }
 
   /** The send event of the request that an event concerns. */
   public Optional<Send> requestSend(int index) {
-    return timeline.run().request(timeline.event(index));
+    int request = requestIndex(index);
+    return request < 0 ? Optional.empty() : Optional.of((Send) timeline.event(request));
   }
 
   /** The index of the send of the request that an event is about; or -1. */
   public int requestIndex(int index) {
-    return requestSend(index).map(sent -> timeline.indexOf(sent.id())).orElse(-1);
+    return timeline.request(index);
   }
 
   /** The reply that an event concerns, as the peer sent it, or null. */

@@ -37,8 +37,11 @@ public final class Timeline {
 
   private final Trace trace;
   private final TraceIndex lookUp;
+  private final TraceEvent[] events;
   private final int[] lanes;
   private final int[] columns;
+  private final int[] departures;
+  private final int[] requests;
   private final BitSet beginsStep = new BitSet();
   private final List<String> laneNames;
   private final List<Integer> peerLanes;
@@ -47,6 +50,7 @@ public final class Timeline {
   private final List<Cut> cuts;
   private final Map<Object, Object> cache = new ConcurrentHashMap<>();
   private final boolean unfolded;
+  private final boolean hasCrashes;
   private final @Nullable Notes notes;
 
   public Timeline(Trace trace) {
@@ -63,18 +67,25 @@ public final class Timeline {
     this.trace = trace;
     this.notes = notes;
     this.lookUp = new TraceIndex(trace);
+    this.events = trace.events().toArray(TraceEvent[]::new);
     this.laneNames = trace.header().nodes().stream().map(Header.Node::name).toList();
     this.groups = trace.header().groups();
     this.peerLanes =
         IntStream.range(0, laneNames.size()).filter(l -> !isClient(l)).boxed().toList();
     this.lanes = new int[size()];
     this.columns = new int[size()];
+    this.departures = new int[size()];
+    this.requests = new int[size()];
     for (int i = 0; i < lanes.length; i++) {
       TraceEvent event = event(i);
-      lanes[i] = laneOf(event);
+      departures[i] = indexOf(event.send());
+      int earlier = event instanceof TraceEvent.Reply ? cause(i) : departures[i];
+      requests[i] = event instanceof TraceEvent.Send ? i : earlier < 0 ? -1 : requests[earlier];
+      lanes[i] = !isOnTheWay(event) ? event.peer() : sent(i) < 0 ? -1 : lanes[sent(i)];
       beginsStep.set(i, i == 0 || !continuesStep(i, event));
       columns[i] = i == 0 ? 0 : columns[i - 1] + (beginsStep.get(i) ? 1 : 0);
     }
+    this.hasCrashes = Stream.of(events).anyMatch(Origins::isCrashOrRestart);
     this.arrows = new Arrows(this);
     this.cuts = Cut.allOf(this);
   }
@@ -119,11 +130,11 @@ public final class Timeline {
   }
 
   public int size() {
-    return trace.events().size();
+    return events.length;
   }
 
   public TraceEvent event(int index) {
-    return trace.events().get(index);
+    return events[index];
   }
 
   /** The indexes of some events. */
@@ -189,7 +200,12 @@ public final class Timeline {
 
   /** The index at which the message left that arrives or is missed at an event, or -1. */
   public int sent(int index) {
-    return indexOf(event(index).send());
+    return departures[index];
+  }
+
+  /** The index at which the request left that an event concerns, or -1. */
+  int request(int index) {
+    return requests[index];
   }
 
   /** The messages, instances and values that events are about. */
@@ -373,6 +389,9 @@ public final class Timeline {
 
   /** The index of the restart that has begun the life of an event's node; -1 in its first life. */
   public int lifeAt(int index) {
+    if (!hasCrashes) {
+      return -1;
+    }
     BitSet restarts =
         cached(
             List.of(TraceEvent.Restart.class, lane(index)),
@@ -386,7 +405,7 @@ public final class Timeline {
 
   /** True if a peer stops or restarts anywhere in the run. */
   public boolean hasCrashes() {
-    return cached("hasCrashes", () -> !where(Origins::isCrashOrRestart).isEmpty());
+    return hasCrashes;
   }
 
   /**
@@ -407,10 +426,6 @@ public final class Timeline {
   /** The answer to the request that arrives at the event with this index, if there is one. */
   public Optional<TraceEvent.Reply> answer(int arrival) {
     return lookUp.replyToDelivery(event(arrival).id());
-  }
-
-  private int laneOf(TraceEvent e) {
-    return isOnTheWay(e) ? lookUp.event(e.send()).map(this::laneOf).orElse(-1) : e.peer();
   }
 
   /** True if an event is what the network does to a message: it stands at its sender. */

@@ -57,6 +57,11 @@ record Action(Kind kind, int index, int lane, Layer layer, List<Claim> claims) {
     };
   }
 
+  /** True if it shares its step with no other action. */
+  boolean standsAlone() {
+    return kind == Kind.PHASE || kind == Kind.INSTANCE;
+  }
+
   /** The first of its messages. */
   Arrow firstArrow() {
     return layer.arrows().get(0);

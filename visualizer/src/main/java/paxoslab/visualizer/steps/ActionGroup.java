@@ -38,13 +38,10 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
 
   /** Returns this group with one more action, or null if that action needs its own step. */
   private @Nullable ActionGroup tryAppend(Action next, Timeline run) {
-    boolean otherInstance =
-        Math.min(subjectInstance(run), next.instance(run)) >= 0
-            && subjectInstance(run) != next.instance(run);
-    if (otherInstance
-        || last().kind() == Action.Kind.INSTANCE
-        || next.kind() == Action.Kind.INSTANCE
-        || last().kind() == Action.Kind.PHASE) {
+    if (last().standsAlone()
+        || next.standsAlone()
+        || (Math.min(subjectInstance(run), next.instance(run)) >= 0
+            && subjectInstance(run) != next.instance(run))) {
       return null;
     }
     List<Action> joined = new ArrayList<>(actions);

@@ -294,10 +294,14 @@ final class PhaseActions {
     if (outcome >= 0) {
       events.add(outcome);
     }
+    NavigableSet<Integer> rivals =
+        new TreeSet<>(votes.choices(run.matter().instance(exchange.start())).keySet());
+    rivals.add(proposers.nextBallot(exchange.start()));
     int firstBurst = bursts.size();
     List<Integer> burst = new ArrayList<>();
     for (int event : events) {
-      if (!burst.isEmpty() && isStale(exchange, burst, event, bursts.size() == firstBurst)) {
+      if (!burst.isEmpty()
+          && isStale(exchange, burst, event, rivals, bursts.size() == firstBurst)) {
         addBurst(exchange, burst, outcome);
       }
       if (event == outcome
@@ -324,8 +328,17 @@ final class PhaseActions {
     events.clear();
   }
 
-  /** True if an action at a later event could no longer tell a burst as one moment. */
-  private boolean isStale(Exchange exchange, List<Integer> burst, int later, boolean isFirstBurst) {
+  /**
+   * True if an action at a later event could no longer tell a burst as one moment.
+   *
+   * @param rivals the events at which the sender begins its next ballot, or a value is chosen
+   */
+  private boolean isStale(
+      Exchange exchange,
+      List<Integer> burst,
+      int later,
+      NavigableSet<Integer> rivals,
+      boolean isFirstBurst) {
     int first = burst.get(0);
     for (int change : changes.subSet(first, later)) {
       if (!burst.contains(change)
@@ -338,9 +351,7 @@ final class PhaseActions {
       return !isPrompt(first, later)
           || (exchange.phase() == Phase.DECIDE && !due.subSet(first, later).isEmpty());
     }
-    int nextBallot = proposers.nextBallot(exchange.start());
-    if ((first < nextBallot && nextBallot < later)
-        || !votes.choices(run.matter().instance(exchange.start())).subMap(first, later).isEmpty()) {
+    if (rivals.ceiling(first) instanceof Integer rival && rival < later) {
       return true;
     }
     // A higher ballot ends only a slow phase, so that each ballot of a quick duel is one step.

@@ -2,13 +2,12 @@ package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.api.AcceptArgs;
@@ -67,7 +66,7 @@ final class PhaseClaims {
     if (isTold(outcome)) {
       points = List.of(outcome);
       addSuccess(outcome);
-      addDrops(dropped().filter(reply -> proposers.lacks(reply.start(), reply.end())).toList());
+      addDrops(dropped(reply -> proposers.lacks(reply.start(), reply.end())));
     } else if (exchange.phase().isVoting()) {
       addVotes();
     } else if (!points.isEmpty()) {
@@ -81,7 +80,8 @@ final class PhaseClaims {
       add(Kind.MISSED, List.of(), areDropped ? ends(requests()) : List.of());
       add(Kind.SENT, List.of(), claims.isEmpty() ? List.of(exchange.start()) : List.of());
     }
-    List<Vote> named = claims.stream().flatMap(claim -> claim.votes().stream()).toList();
+    List<Vote> named = new ArrayList<>();
+    claims.forEach(claim -> named.addAll(claim.votes()));
     addOvertaking();
     Layer layer = new Layer(messages(isTold(outcome), named), points, named);
     return new Action(Action.Kind.PHASE, end, exchange.sender(), layer, claims);
@@ -106,23 +106,26 @@ final class PhaseClaims {
     return messages.map(Arrow::end).filter(this::isTold).toList();
   }
 
-  private List<Vote> grantsIn(Stream<Arrow> replies) {
-    return grantsOf(replies.map(Arrow::from).collect(Collectors.toSet()));
+  private List<Vote> grantsIn(List<Arrow> replies) {
+    Set<Integer> lanes = new HashSet<>();
+    replies.forEach(reply -> lanes.add(reply.from()));
+    return grantsOf(lanes);
   }
 
   private List<Vote> grantsOf(Set<Integer> lanes) {
-    return grants.values().stream().filter(vote -> lanes.contains(vote.acceptor())).toList();
+    List<Vote> granted = new ArrayList<>(grants.values());
+    granted.removeIf(vote -> !lanes.contains(vote.acceptor()));
+    return granted;
   }
 
   private List<Vote> promises() {
-    return grantsIn(proposers.promises(exchange.start(), end).stream());
+    return grantsIn(proposers.promises(exchange.start(), end));
   }
 
   private List<Vote> cast(Predicate<Vote> which) {
-    return exchange.votes().stream()
-        .filter(which)
-        .filter(vote -> isTold(votes.castAt(vote)))
-        .toList();
+    List<Vote> cast = new ArrayList<>(exchange.votes());
+    cast.removeIf(vote -> !which.test(vote) || !isTold(votes.castAt(vote)));
+    return cast;
   }
 
   private void addSuccess(int outcome) {
@@ -146,7 +149,7 @@ final class PhaseClaims {
 
   private void addVotes() {
     List<Vote> granted = cast(vote -> vote.granted() && !vote.isCopy());
-    List<Arrow> dropped = dropped().toList();
+    List<Arrow> dropped = dropped(_ -> true);
     boolean hasCrashed =
         run.hasCrashes()
             && IntStream.rangeClosed(exchange.start(), end)
@@ -192,13 +195,16 @@ final class PhaseClaims {
   }
 
   /** The votes that this step loses, unless the reply to a duplicate has brought them. */
-  private Stream<Arrow> dropped() {
-    List<Integer> heard =
-        proposers.received(exchange.start(), end).stream().map(Arrow::from).toList();
-    return exchange.messages().stream()
-        .filter(
-            reply -> Messages.isYes(run.carries(reply.start())) && !heard.contains(reply.from()))
-        .filter(reply -> !reply.isHeard() && isTold(reply.end()));
+  private List<Arrow> dropped(Predicate<Arrow> which) {
+    List<Arrow> replies = new ArrayList<>(exchange.messages());
+    replies.removeIf(reply ->
+        reply.isHeard()
+            || !isTold(reply.end())
+            || !Messages.isYes(run.carries(reply.start()))
+            || !which.test(reply)
+            || proposers.received(exchange.start(), end).stream()
+                .anyMatch(heard -> heard.from() == reply.from()));
+    return replies;
   }
 
   private void addDrops(List<Arrow> replies) {
@@ -207,7 +213,7 @@ final class PhaseClaims {
       byReason.computeIfAbsent(whyDropped(reply.end(), run), _ -> new ArrayList<>()).add(reply);
     }
     for (List<Arrow> alike : byReason.values()) {
-      add(Kind.DROPPED, grantsIn(alike.stream()), ends(alike.stream()));
+      add(Kind.DROPPED, grantsIn(alike), ends(alike.stream()));
     }
   }
 
@@ -239,19 +245,18 @@ final class PhaseClaims {
 
   /** The table has each acceptor's latest vote, so a caption about an earlier one must say so. */
   private void addOvertaking() {
-    add(
-        Kind.OVERTAKEN,
-        claims.stream()
-            .filter(claim -> claim.kind() != Kind.ADOPTED)
-            .flatMap(claim -> claim.votes().stream())
-            .filter(vote -> vote.granted() && !vote.isCopy())
-            .filter(vote -> votes.overtaking(vote, vote.acceptor(), end).isPresent())
-            .limit(1)
-            .flatMap(
-                vote -> run.peerLanes().stream().map(lane -> votes.overtaking(vote, lane, end)))
-            .flatMap(Optional::stream)
-            .toList(),
-        List.of());
+    for (Claim claim : claims) {
+      for (Vote vote : claim.kind() == Kind.ADOPTED ? List.<Vote>of() : claim.votes()) {
+        if (vote.granted()
+            && !vote.isCopy()
+            && votes.overtaking(vote, vote.acceptor(), end).isPresent()) {
+          List<Vote> later = new ArrayList<>();
+          run.peerLanes().forEach(lane -> votes.overtaking(vote, lane, end).ifPresent(later::add));
+          add(Kind.OVERTAKEN, later, List.of());
+          return;
+        }
+      }
+    }
   }
 
   private boolean isBareAcknowledgement(Arrow message) {
@@ -262,10 +267,11 @@ final class PhaseClaims {
 
   /** A step for stragglers has only their messages. */
   private List<Arrow> messages(boolean succeeds, List<Vote> named) {
-    List<Arrow> sent =
-        exchange.messages().stream()
-            .filter(message -> message.start() <= end && !isBareAcknowledgement(message))
-            .toList();
+    List<Arrow> sent = new ArrayList<>(exchange.messages());
+    sent.removeIf(message -> message.start() > end || isBareAcknowledgement(message));
+    if (succeeds || since < 0) {
+      return sent;
+    }
     List<Arrow> own =
         sent.stream()
             .filter(message ->
@@ -275,6 +281,6 @@ final class PhaseClaims {
                         .anyMatch(
                             vote -> vote.arrival() == message.end() && isTold(votes.castAt(vote))))
             .toList();
-    return succeeds || own.isEmpty() ? sent : own;
+    return own.isEmpty() ? sent : own;
   }
 }

@@ -33,8 +33,12 @@ final class Repetitions {
   private final Timeline run;
   private final BitSet faults;
 
-  /** The indexes at which the requests that have an effect are sent. */
+  private final List<Action> nodeActions;
+
+  /** The indexes at which the requests that have an effect are sent, once a series needs them. */
   private final BitSet effective = new BitSet();
+
+  private boolean knowsEffects;
 
   /** The calls and requests that have led to a request. Only the first counts, as in a flood. */
   private final Set<Integer> answered = new HashSet<>();
@@ -52,6 +56,11 @@ final class Repetitions {
   Repetitions(Timeline run, List<Action> nodeActions) {
     this.run = run;
     this.faults = run.where(NodeActions::isFault);
+    this.nodeActions = nodeActions;
+  }
+
+  private void findEffects() {
+    knowsEffects = true;
     nodeActions.forEach(action -> markCauses(action.index()));
     ForgettingTracker.of(run).changes().stream().forEach(this::markRequest);
     if (run.isPaxosAlone()) {
@@ -123,7 +132,9 @@ final class Repetitions {
   NavigableMap<Integer, Attempt> among(List<Round> rounds) {
     NavigableMap<Integer, Attempt> omitted = new TreeMap<>();
     for (List<Attempt> series : Attempt.series(rounds, run)) {
-      if (series.size() > 1) {
+      // Of retries, the first and the last always stay.
+      if (series.size() >= Attempt.MIN_OMITTED + 2
+          || series.getFirst().kind() == Attempt.Kind.HEARTBEAT) {
         inSeries(series).forEach(attempt -> omitted.put(attempt.start(), attempt));
       }
     }
@@ -135,6 +146,9 @@ final class Repetitions {
   }
 
   private List<Attempt> inSeries(List<Attempt> series) {
+    if (!knowsEffects) {
+      findEffects();
+    }
     List<Attempt> omitted = new ArrayList<>();
     List<Attempt> middle = new ArrayList<>();
     Set<Outcome> seen = new HashSet<>();

@@ -52,7 +52,7 @@ public final class Proposers {
   private final Set<Integer> selfCallers = new HashSet<>();
   private final Set<Ballot> wrongValues = new HashSet<>();
 
-  private record Proposer(int lane, int instance) {}
+  private record Proposer(int instance, int lane) {}
 
   private record Ballot(Proposer proposer, int number) {}
 
@@ -124,7 +124,7 @@ public final class Proposers {
   }
 
   private Proposer proposerAt(int index) {
-    return new Proposer(run.lane(index), run.matter().instance(index));
+    return new Proposer(run.matter().instance(index), run.lane(index));
   }
 
   private Ballot ballotAt(int index) {
@@ -163,9 +163,9 @@ public final class Proposers {
   }
 
   private List<Arrow> received(Ballot ballot, Phase phase, int last) {
-    return receivedVotes.getOrDefault(ballot, List.of()).stream()
-        .filter(vote -> vote.phase() == phase && vote.end() <= last)
-        .toList();
+    List<Arrow> votes = new ArrayList<>(receivedVotes.getOrDefault(ballot, List.of()));
+    votes.removeIf(vote -> vote.phase() != phase || vote.end() > last);
+    return votes;
   }
 
   /** By event, the votes that allowed an accept request, or a proposer's first decision. */
@@ -185,9 +185,9 @@ public final class Proposers {
 
   /** The promises that report a value, and arrive before the send of an accept. */
   public List<Arrow> reports(int accept) {
-    return promises(accept, accept).stream()
-        .filter(promise -> run.bringsValue(promise.start()))
-        .toList();
+    List<Arrow> reports = promises(accept, accept);
+    reports.removeIf(promise -> !run.bringsValue(promise.start()));
+    return reports;
   }
 
   /**
@@ -244,9 +244,11 @@ public final class Proposers {
 
   /** True if an accept has a reported value instead of the proposer's own. */
   public boolean adopts(int accept) {
-    Object value = run.matter().value(accept);
+    if (source(accept).isEmpty()) {
+      return false;
+    }
     List<Object> ownValues = ownValues(accept);
-    return !ownValues.isEmpty() && !ownValues.contains(value) && source(accept).isPresent();
+    return !ownValues.isEmpty() && !ownValues.contains(run.matter().value(accept));
   }
 
   /** The promise that reports the value of an accept from the highest ballot, if any reports it. */

@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.check.ballots.MajorityTracker;
@@ -130,16 +129,21 @@ public final class Votes {
   public List<Vote> forRequest(int send) {
     Phase phase = Objects.requireNonNull(run.phase(send));
     Object value = run.matter().value(send);
-    return inPhase(run.matter().instance(send), run.matter().ballot(send), phase).stream()
-        .filter(vote -> vote.proposer() == run.lane(send) && Objects.equals(vote.value(), value))
-        .toList();
+    List<Vote> votes =
+        new ArrayList<>(inPhase(run.matter().instance(send), run.matter().ballot(send), phase));
+    votes.removeIf(
+        vote -> vote.proposer() != run.lane(send) || !Objects.equals(vote.value(), value));
+    return votes;
   }
 
   /** An acceptor's latest grant up to an event, if that has a higher ballot than a vote. */
   public Optional<Vote> overtaking(Vote vote, int lane, int last) {
-    return grantsInForce(vote.instance(), lane, last).stream()
-        .filter(grant -> grant.ballot() > vote.ballot() && castAt(grant) <= last)
-        .reduce((earlier, later) -> later);
+    for (Vote grant : grantsInForce(vote.instance(), lane, last).reversed()) {
+      if (grant.ballot() > vote.ballot() && castAt(grant) <= last) {
+        return Optional.of(grant);
+      }
+    }
+    return Optional.empty();
   }
 
   /** True for a prepare whose acceptor has already accepted in the same ballot. */
@@ -204,10 +208,13 @@ public final class Votes {
 
   /** The peers that are known at an event to have accepted a proposal. */
   public Set<Integer> acceptors(AcceptArgs proposal, int last) {
-    return inPhase(proposal.seq(), proposal.n(), Phase.ACCEPT).stream()
-        .filter(vote -> vote.index() <= last && vote.accepts(proposal))
-        .map(Vote::acceptor)
-        .collect(Collectors.toSet());
+    Set<Integer> acceptors = new HashSet<>();
+    for (Vote vote : inPhase(proposal.seq(), proposal.n(), Phase.ACCEPT)) {
+      if (vote.index() <= last && vote.accepts(proposal)) {
+        acceptors.add(vote.acceptor());
+      }
+    }
+    return acceptors;
   }
 
   /** True if a vote accepts the proposal that has first chosen its value, up to an event. */

@@ -35,6 +35,9 @@ public final class Acceptors {
   private final BitSet learnings = new BitSet();
   private final boolean manyInstances;
 
+  /** A peer with a bug may ignore a decision. Only a store's peers aren't all asked for it. */
+  private final boolean messagesShowLearning;
+
   private record Acceptor(int instance, int peer) {}
 
   public static Acceptors of(Timeline timeline) {
@@ -43,6 +46,8 @@ public final class Acceptors {
 
   private Acceptors(Timeline timeline) {
     this.timeline = timeline;
+    this.messagesShowLearning =
+        timeline.isPaxos() && (timeline.hasClients() || timeline.trace().failure().isEmpty());
     ReconstructedDisks disks = ReconstructedDisks.of(timeline);
     Votes votes = Votes.of(timeline);
     for (int i = 0; i < timeline.size(); i++) {
@@ -61,7 +66,7 @@ public final class Acceptors {
         Acceptor acceptor = new Acceptor(result.seq(), result.peer());
         AcceptorState before = states.at(i, acceptor);
         // A proposer's status may be pending until its own announcement reaches it.
-        if (!(isPending(result) && before.chosen() != null && messagesShowLearning())) {
+        if (!(isPending(result) && before.chosen() != null && messagesShowLearning)) {
           states.set(i, acceptor, before.answered(result.fate(), result.value()));
         }
       } else if (disks.areUsed() && mayAcceptUnseen(i)) {
@@ -73,11 +78,6 @@ public final class Acceptors {
       }
     }
     manyInstances = areMany(ofInstances.stream());
-  }
-
-  /** A peer with a bug may ignore a decision. Only a store's peers aren't all asked for it. */
-  private boolean messagesShowLearning() {
-    return timeline.isPaxos() && (timeline.hasClients() || timeline.trace().failure().isEmpty());
   }
 
   private void learn(LearnedDecision decision, int index) {
@@ -97,12 +97,15 @@ public final class Acceptors {
    * A peer may ignore a decision once it is done. If it reports one immediately, it learns there.
    */
   private boolean learnsByMessage(LearnedDecision decision, int index) {
-    return messagesShowLearning()
+    for (int later = timeline.lastOfStep(index); later > index; later--) {
+      if (timeline.event(later) instanceof TraceEvent.Result
+          && LearnedDecision.at(timeline, later).equals(Optional.of(decision))) {
+        return false;
+      }
+    }
+    return messagesShowLearning
         && !timeline.isScripted(index, decision.lane())
-        && ForgettingTracker.of(timeline).done(index, decision.lane()) < decision.instance()
-        && IntStream.rangeClosed(index, timeline.lastOfStep(index))
-            .filter(later -> timeline.event(later) instanceof TraceEvent.Result)
-            .noneMatch(later -> LearnedDecision.at(timeline, later).equals(Optional.of(decision)));
+        && ForgettingTracker.of(timeline).done(index, decision.lane()) < decision.instance();
   }
 
   /** True where a peer learns a value, for the first time since it has last lost its memory. */
