@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -20,6 +21,7 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.MissedDeadline;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
@@ -113,6 +115,13 @@ final class BallotArrows extends DiagramPainter {
     messages.removeIf(message -> message.loopback() || plan.hasWhatIfArrow(message));
     List<Route> routes =
         Route.apart(messages.stream().map(this::route).toList(), sketch.px(CROSS_ROOM), plan);
+    if (plan.isReplay()) {
+      List<Route> straight = routes;
+      routes =
+          straight.stream()
+              .map(way -> way.around(obstacles(way, straight), sketch.px(3), 12))
+              .toList();
+    }
     // On low lanes, a box would hide where a message in flight ends.
     boolean areLow = SHORTFALL * view.laneHeight() < (VoteBox.HEIGHT / 2 + 5) * view.boxScale();
     List<Route> onTop = routes.stream().filter(way -> areLow && isInFlight(way.arrow())).toList();
@@ -125,9 +134,7 @@ final class BallotArrows extends DiagramPainter {
   private void draw(Route route, List<Arrow> current) {
     boolean bright =
         plan.lit() == null ? current.contains(route.arrow()) : plan.isLit(route.arrow().start());
-    drawArrow(
-        plan.isReplay() ? route.around(boxesOfOthers(route.arrow()), sketch.px(12), 3) : route,
-        bright ? 1 : OTHER_OPACITY);
+    drawArrow(route, bright ? 1 : OTHER_OPACITY);
   }
 
   /** A lasting label doesn't avoid a message in flight, so that one's end is drawn over it. */
@@ -140,7 +147,9 @@ final class BallotArrows extends DiagramPainter {
     }
   }
 
-  private List<Box> boxesOfOthers(Arrow message) {
+  /** The marks on which a message would seem to begin or end, if it ran through them. */
+  private List<Box> obstacles(Route route, List<Route> routes) {
+    Arrow message = route.arrow();
     VoteMarks boxes = new VoteMarks(plan);
     Stream<Box> votes =
         boxes.inSight().stream()
@@ -148,13 +157,24 @@ final class BallotArrows extends DiagramPainter {
             .filter(boxes::isVisible)
             .map(vote -> boxes.bounds(vote).grown(sketch.px(2)));
     double size = sketch.px(VoteBox.HEIGHT);
-    Stream<Box> diamonds =
+    Stream<Box> symbols =
         plan.inSight()
-            .filter(index -> plan.isVisible(index) && Acceptors.of(timeline).learns(index))
+            .filter(index -> plan.isVisible(index) && hasSymbol(index))
             .filter(index ->
                 timeline.lane(index) != message.from() && timeline.lane(index) != message.to())
             .mapToObj(index -> Box.around(view.at(index, timeline.lane(index)), size, size / 2));
-    return Stream.concat(votes, diamonds).toList();
+    Stream<Box> ends =
+        routes.stream()
+            .flatMap(other -> Stream.of(other.start(), other.end()))
+            .filter(end -> end.distance(route.start()) > size && end.distance(route.end()) > size)
+            .map(end -> Box.around(end, size / 2, size / 2));
+    return Stream.of(votes, symbols, ends).flatMap(Function.identity()).toList();
+  }
+
+  private boolean hasSymbol(int index) {
+    return Acceptors.of(timeline).learns(index)
+        || timeline.event(index) instanceof TraceEvent.Call
+        || Origins.isCrashOrRestart(timeline.event(index));
   }
 
   /** Equal requests share a label, but each numbered send and each done has its own. */
@@ -309,7 +329,7 @@ final class BallotArrows extends DiagramPainter {
           route(request).end(),
           sketch.px(VoteBox.HEIGHT / 2),
           LabelSide.AFTER,
-          "duplicated",
+          "duplicate",
           plainFont(14),
           ink,
           LABEL_RANK);

@@ -63,7 +63,7 @@ final class CutMarks extends DiagramPainter {
       return;
     }
     if (!plan.hasWalls()) {
-      drawOnPage(cut, Math.max(left, new VoteMarks(plan).axisStart()), right, over);
+      drawOnPage(cut, new VoteMarks(plan).leftOf(cut.start(), left), right, over);
       return;
     }
     Predicate<Arrow> stopped = a -> Route.isCut(a, timeline) && plan.isDrawn(a);

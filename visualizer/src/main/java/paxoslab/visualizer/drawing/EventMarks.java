@@ -227,7 +227,8 @@ final class EventMarks extends DiagramPainter {
     if (sketch.isDown() || !plan.hasRuler()) {
       return; // Beside columns there is no room, either.
     }
-    int[] events = plan.inSight().filter(index -> timeline.lane(index) >= 0).toArray();
+    int[] events =
+        plan.inSight().filter(index -> plan.isReplay() || timeline.lane(index) >= 0).toArray();
     if (events.length == 0) {
       return;
     }
@@ -242,11 +243,19 @@ final class EventMarks extends DiagramPainter {
                 plan.isVisible(index)
                     || (current >= 0 && timeline.column(index) == timeline.column(current)))
             .toArray();
+    // A vote's reply leaves no mark after its step.
+    int[] ticks =
+        IntStream.of(revealed)
+            .filter(index ->
+                !isPageOfBallots()
+                    || !(timeline.event(index) instanceof TraceEvent.Reply)
+                    || areInSameStep(current, index))
+            .toArray();
     Box area = view.area();
     double top = area.bottom() + (plan.hasObject() ? sketch.px(DiagramSizes.VALUE_ROW_HEIGHT) : 0);
     labels.band(new Box(area.x(), top, area.width(), sketch.px(DiagramSizes.RULER_HEIGHT)));
     new Ruler(sketch, timeline, new Box(area.x(), top, area.width(), 0), view::x)
-        .draw(revealed, view.dense() ? new int[0] : revealed, current);
+        .draw(ticks, view.dense() ? new int[0] : revealed, current);
   }
 
   /**
@@ -300,7 +309,10 @@ final class EventMarks extends DiagramPainter {
     if (protocol.drawsVoteBoxes() && matters) {
       rank = Labels.PROOF + 1 - (double) i / timeline.size(); // No later label moves it.
     } else if (plan.isReplay()) {
-      rank = plan.isCurrent(i) ? Labels.CURRENT : hasDiamond(i) ? Labels.PROOF : 1;
+      rank =
+          plan.isCurrent(i)
+              ? Labels.CURRENT
+              : hasDiamond(i) || hasOnlyInstance(i) ? Labels.PROOF : 1;
     } else if (hasOnlyInstance(i)) {
       rank = 3 * Labels.PROOF; // Nothing else says which instance it is.
     }
@@ -323,7 +335,8 @@ final class EventMarks extends DiagramPainter {
       if (hasOnlyInstance(i) && view.laneHeight() < sketch.px(2 * sign + 20) && sign == SIGN) {
         sign = DIAMOND_CORE; // Any further away, the number would be nearer to the next lane.
       }
-      LabelSide side = labelSide(e);
+      // Between two close lanes, a bare number could belong to either.
+      LabelSide side = plan.isReplay() && hasOnlyInstance(i) ? LabelSide.AFTER : labelSide(e);
       labels.at(view.at(i, lane), sketch.px(sign), side, text, font, ink, rank);
     }
     if (curtain.isCurrent(i)
@@ -357,7 +370,13 @@ final class EventMarks extends DiagramPainter {
     } else if (e instanceof TraceEvent.Call call && protocol.drawsVoteBoxes()) {
       return BallotAxis.callLabel(call, plan.manyInstances(), timeline);
     } else if (hasOnlyInstance(i)) {
-      return "#" + Acceptors.of(timeline).instance(i);
+      String client =
+          Operations.of(timeline)
+              .at(i)
+              .filter(_ -> e instanceof TraceEvent.Call)
+              .map(operation -> " for " + timeline.laneName(operation.client()))
+              .orElse("");
+      return "#" + Acceptors.of(timeline).instance(i) + client;
     } else if (e instanceof TraceEvent.Call c) {
       return c.op().equals("start") ? started(c, timeline) : "done " + c.seq();
     } else if (e instanceof TraceEvent.Result r && chosen(e)) {

@@ -7,6 +7,7 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Cut;
+import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.ValueLabel;
@@ -33,14 +34,26 @@ final class PageStatus extends DiagramPainter {
   }
 
   private String choice(Content.Replay page) {
-    Map.Entry<Integer, AcceptArgs> first = Votes.of(timeline).choices(page.instance()).firstEntry();
-    if (!protocol.drawsVoteBoxes() || first == null || first.getKey() > plan.present()) {
-
+    Votes votes = Votes.of(timeline);
+    Map.Entry<Integer, AcceptArgs> first = votes.choices(page.instance()).firstEntry();
+    if (!protocol.drawsVoteBoxes() || first == null) {
       return "";
     }
-    return ValueLabel.format(first.getValue().v(), Wording.LABEL_VALUE, timeline)
-        + " was chosen"
-        + (timeline.hasBallots() ? " in ballot " + first.getValue().n() : "");
+    AcceptArgs proposal = first.getValue();
+    String value = ValueLabel.format(proposal.v(), Wording.LABEL_VALUE, timeline);
+    String ballot = timeline.hasBallots() ? " in ballot " + proposal.n() : "";
+    if (first.getKey() <= plan.present()) {
+      return value + " was chosen" + ballot;
+    }
+    // A box may stand for a vote that waits for the disk, or that only a later event implies.
+    long boxes =
+        votes.inPhase(proposal.seq(), proposal.n(), Phase.ACCEPT).stream()
+            .filter(
+                vote -> vote.granted() && !vote.isCopy() && votes.castAt(vote) <= plan.present())
+            .count();
+    return boxes < votes.quorum()
+        ? ""
+        : "a majority accepts %s%s, but hasn't replied".formatted(value, ballot);
   }
 
   /** Returns the position from which the next text may begin. */

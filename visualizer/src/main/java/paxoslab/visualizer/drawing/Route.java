@@ -62,7 +62,8 @@ public record Route(Arrow arrow, List<Point> points) {
     double endX = stays ? least : Math.max(view.x(arrow.end()), least);
     if (arrow.loopback()) {
       double height = Math.min(view.laneHeight() * 0.3, Math.max(10, (endX - start.x()) * 0.35));
-      return new Route(arrow, List.of(start, new Point(endX, start.y()))).bow(0, -height);
+      return new Route(arrow, List.of(start, new Point(endX, start.y())))
+          .bow(0, -height, /* wave= */ 0);
     }
     double way = view.y(arrow.to()) - start.y();
     Timeline run = view.timeline();
@@ -146,6 +147,11 @@ public record Route(Arrow arrow, List<Point> points) {
     if (drop < 0) {
       return Double.MAX_VALUE;
     }
+    // What a cut stops is lost before that heals.
+    int heals = cut(arrow, run).filter(_ -> isCut(arrow, run)).map(Cut::end).orElse(run.size());
+    if (plan.isReplay() && heals < run.size() && run.time(heals) == run.time(drop)) {
+      return view.x(heals) - BEFORE_SIGN / 2 * view.scale();
+    }
     // It stays nearer to the drop, unless its label would have no room then.
     int end = view.end();
     double room = BEFORE_SIGN * view.scale();
@@ -209,7 +215,7 @@ public record Route(Arrow arrow, List<Point> points) {
     boolean hasRoom = Math.abs(rest) > plan.sketch().px(needed);
     List<Double> shares = plan.isReplay() && hasRoom ? List.of(0.0, 0.5) : List.of(0.0);
     return IntStream.range(0, ASIDE)
-        .mapToObj(k -> end().plus((k % 2 == 0 ? -k : k + 1) * stride / 2, 0))
+        .mapToObj(k -> end().plus(alternating(k) * stride, 0))
         .flatMap(end -> shares.stream().map(share -> end.plus(0, share * rest)))
         .filter(end -> end.x() > start().x() && end.x() <= latest)
         .filter(end ->
@@ -305,14 +311,30 @@ public record Route(Arrow arrow, List<Point> points) {
     return around(signsOfOthers(plan), far, plan.isReplay() && room > 3 * far ? 3 : 1);
   }
 
-  /** The same in the least bow that passes all boxes, if any of so many sizes does. */
+  /** The same in the least bow, or else S-curve, that passes the most boxes. */
   Route around(List<Box> boxes, double stride, int sizes) {
-    return IntStream.of(0, 1, -1, 2, -2, 3, -3)
-        .limit(2L * sizes + 1)
-        .mapToObj(size -> size == 0 ? this : bow(size * stride, 0))
-        .filter(route -> boxes.stream().noneMatch(route::cuts))
-        .findFirst()
-        .orElse(this);
+    Route best = this;
+    long fewest = boxes.stream().filter(this::cuts).count();
+    for (int wave = 0; wave <= sizes && fewest > 0; wave++) {
+      for (int size = 0; size <= 2 * sizes && fewest > 0; size++) {
+        Route bent = bow(alternating(size) * stride, 0, alternating(wave) * stride);
+        long cut = boxes.stream().filter(bent::cuts).count();
+        // Beyond its ends, a message would seem to go back in time.
+        double right = end().x() + (wave == 0 ? sizes : 1) * stride;
+        if (cut < fewest
+            && bent.points.stream()
+                .allMatch(at -> start().x() - stride < at.x() && at.x() < right)) {
+          best = bent;
+          fewest = cut;
+        }
+      }
+    }
+    return best;
+  }
+
+  /** The sequence 0, 1, -1, 2, -2 and so on. */
+  private static int alternating(int k) {
+    return (k % 2 == 0 ? -k : k + 1) / 2;
   }
 
   private boolean cuts(Box box) {
@@ -320,13 +342,14 @@ public record Route(Arrow arrow, List<Point> points) {
         .anyMatch(i -> box.isCutBy(points.get(i - 1), points.get(i)));
   }
 
-  /** The same way, with its middle so far to the right and down. */
-  private Route bow(double right, double down) {
+  /** The same way, with its middle so far to the right and down, and its halves so far apart. */
+  private Route bow(double right, double down, double wave) {
     List<Point> bow = new ArrayList<>();
     for (int i = 0; i <= LOOP_PIECES; i++) {
       double share = (double) i / LOOP_PIECES;
       double swing = Math.sin(Math.PI * share);
-      bow.add(along(share).plus(swing * right, swing * down));
+      bow.add(
+          along(share).plus(swing * right + Math.sin(2 * Math.PI * share) * wave, swing * down));
     }
     return new Route(arrow, bow);
   }

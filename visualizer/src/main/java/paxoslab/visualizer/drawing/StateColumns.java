@@ -121,8 +121,7 @@ final class StateColumns extends DiagramPainter {
       showsUnknown |= logs.showsUnknown(lane);
     }
     if (showsUnknown) {
-      addToLegend(
-          StateTable.UNKNOWN + (columnCount == 0 ? ": only its disk knows the vote" : ": unknown"));
+      addToLegend(StateTable.UNKNOWN + ": unknown");
     }
   }
 

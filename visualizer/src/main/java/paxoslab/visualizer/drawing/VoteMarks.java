@@ -102,11 +102,20 @@ final class VoteMarks extends DiagramPainter {
 
   void draw(List<Arrow> currentMessages) {
     List<Vote> inSight = inSight();
-    List<Vote> visible = inSight.stream().filter(this::isVisible).toList();
+    // Without its arrow, nothing on a page would say which request a copy repeats.
+    List<Vote> visible =
+        inSight.stream()
+            .filter(this::isVisible)
+            .filter(vote -> !vote.isCopy() || !plan.isReplay() || hasArrow(vote, currentMessages))
+            .toList();
     (plan.isReplay() ? visible : inSight)
         .forEach(vote -> labels.reserve(bounds(vote), plan.isReplay()));
     drawEarlierColumn();
     explainInstances();
+    if (plan.isReplay()
+        && visible.stream().anyMatch(vote -> !Proposers.of(timeline).asksItself(vote.proposer()))) {
+      addToLegend("own votes may be missing");
+    }
     for (Vote vote : visible) {
       boolean isAnswering = replies(vote, currentMessages).findAny().isPresent();
       drawTail(vote, visible, isAnswering || isCurrent(vote, currentMessages));
@@ -219,9 +228,12 @@ final class VoteMarks extends DiagramPainter {
     }
     return plan.isCurrent(vote.index())
         || curtain.isCurrent(vote.index())
-        || messages.stream()
-            .anyMatch(
-                message -> message.start() == vote.index() || message.end() == vote.arrival());
+        || hasArrow(vote, messages);
+  }
+
+  private static boolean hasArrow(Vote vote, List<Arrow> messages) {
+    return messages.stream()
+        .anyMatch(message -> message.start() == vote.index() || message.end() == vote.arrival());
   }
 
   private void drawVote(Vote vote, boolean bright, boolean current) {
@@ -232,7 +244,8 @@ final class VoteMarks extends DiagramPainter {
         && !content.asks()
         && !vote.isCopy()
         && (vote.inferred() || vote.index() <= plan.atStep().present())
-        && votes.hasChosen(vote, plan.atStep().present())) {
+        && votes.hasChosen(vote, plan.atStep().present())
+        && (!isCarried(vote) || showsMajorityOf(vote))) {
       sketch.box(place.grown(4 * view.boxScale()), 3, theme.decided());
       explainFrame();
     }
@@ -250,6 +263,15 @@ final class VoteMarks extends DiagramPainter {
     }
   }
 
+  /** Once the others have moved on, a frame would suggest that a minority has chosen the value. */
+  private boolean showsMajorityOf(Vote vote) {
+    return boxes.keySet().stream()
+            .filter(
+                other -> other.isAcceptance() && other.ballot() == vote.ballot() && !other.isCopy())
+            .count()
+        >= votes.quorum();
+  }
+
   /** Labels a box that would otherwise seem to contradict the others on its lane. */
   private void explain(Vote vote, String text) {
     labels.at(
@@ -264,13 +286,20 @@ final class VoteMarks extends DiagramPainter {
   }
 
   /** Where the time axis begins, after the votes and diamonds of earlier pages. */
-  double axisStart() {
+  private double axisStart() {
     double diamond = earlierLearners().isEmpty() ? 0 : BallotAxis.DIAMOND_ROOM;
     return carried()
         .mapToDouble(vote ->
             bounds(vote).right() + (votes.hasChosen(vote, timeline.size()) ? sketch.px(3) : 0))
         .map(right -> right + (diamond + BallotAxis.CARRIED_MARGIN) * view.boxScale())
         .reduce(view.area().x(), Math::max);
+  }
+
+  /**
+   * Where a shading begins. It includes the votes of earlier pages only if it is older than all.
+   */
+  double leftOf(int index, double x) {
+    return carried().allMatch(vote -> vote.place() > index) ? x : Math.max(x, axisStart());
   }
 
   private Stream<Vote> carried() {
@@ -288,11 +317,11 @@ final class VoteMarks extends DiagramPainter {
     double line = axisStart();
     if (line > view.area().x()) {
       sketch.line(
-          new Point(line, view.area().y()),
+          new Point(line, view.area().y() + view.laneHeight() / 4),
           new Point(line, view.area().bottom()),
           1,
           theme.muted());
-      addToLegend("left of the line: earlier, in no order");
+      addToLegend("left of the line: earlier");
     }
     double radius = BallotAxis.DIAMOND_RADIUS * view.boxScale();
     for (int lane : earlierLearners()) {

@@ -82,6 +82,11 @@ public record Arrow(
     return start <= index && (end < 0 || end > index);
   }
 
+  /** True for a duplicate that hasn't arrived up to an event, and so has made no difference. */
+  public boolean isIdleCopy(int index) {
+    return copy && !(isHeard() && end <= index);
+  }
+
   public boolean endsBefore(int index) {
     return 0 <= end && end < index;
   }

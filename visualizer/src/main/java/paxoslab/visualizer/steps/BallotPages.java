@@ -63,7 +63,7 @@ final class BallotPages implements Pages {
       step.claims().forEach(claim -> claim.votes().forEach(this::addSymbols));
     }
     BitSet sends = new BitSet();
-    for (Arrow message : chapter.arrows()) {
+    for (Arrow message : chapter.drawn().arrows()) {
       sends.set(message.start());
       Vote vote =
           Votes.of(run)
@@ -132,8 +132,15 @@ final class BallotPages implements Pages {
         .reduce(step.index(), Math::min);
   }
 
-  private BallotAxis layOut(double width, BitSet events, List<Gap> gaps, Page page) {
-    return BallotAxis.within(width, events, Set.of(), gaps, page.firstEvent, carried(page), run);
+  /** Only a single step can be too wide for an open layout. */
+  private Axis layOut(BitSet events, List<Gap> gaps, Page page) {
+    List<Vote> carried = carried(page);
+    BallotAxis open = BallotAxis.open(events, gaps, page.firstEvent, carried, run);
+    return open.width() <= BallotAxis.PAGE_WIDTH
+        ? open.page()
+        : BallotAxis.within(
+                BallotAxis.PAGE_WIDTH, events, Set.of(), gaps, page.firstEvent, carried, run)
+            .page();
   }
 
   private Page pageOf(int number) {
@@ -181,8 +188,9 @@ final class BallotPages implements Pages {
   private boolean fits(Page page, double share) {
     BitSet events = events(page);
     List<Gap> gaps = gaps(page, events);
-    double width = share * BallotAxis.PAGE_WIDTH;
-    return gaps.size() <= MAX_GAPS && layOut(width, events, gaps, page).width() <= width;
+    return gaps.size() <= MAX_GAPS
+        && BallotAxis.open(events, gaps, page.firstEvent, carried(page), run).width()
+            <= share * BallotAxis.PAGE_WIDTH;
   }
 
   /** The events that any step of a page draws. */
@@ -222,9 +230,7 @@ final class BallotPages implements Pages {
     Page shown = new Page(page.firstStep, page.endStep, firstEvent);
     int revealed = index >= chapter.indexBefore(steps.size()) ? run.size() : index;
     return new Content.Replay(
-        axes.get(
-            List.of(placed, shown),
-            () -> layOut(BallotAxis.PAGE_WIDTH, placed, gaps, shown).page()),
+        axes.get(List.of(placed, shown), () -> layOut(placed, gaps, shown)),
         Set.copyOf(run.peerLanes()),
         firstEvent,
         gaps.stream().filter(gap -> gap.after() <= revealed).toList(),

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Phase;
@@ -16,14 +17,11 @@ import paxoslab.visualizer.playback.selection.Round;
  * A part of a replay that runs in time order: one Paxos instance, or else the whole run.
  *
  * @param instance the Paxos instance that it follows, or -1
- * @param arrows the messages that it draws
+ * @param drawn its messages, and the symbols that belong to no step
  * @param omitted the {@link Repetitions} that it only counts, by the index of their first event
  */
 record Chapter(
-    int instance,
-    List<ActionGroup> steps,
-    List<Arrow> arrows,
-    NavigableMap<Integer, Attempt> omitted) {
+    int instance, List<ActionGroup> steps, Layer drawn, NavigableMap<Integer, Attempt> omitted) {
   /** The chapters of a whole run; at least one. */
   static List<Chapter> allOf(Timeline run) {
     if (GroupLanes.areUsed(run)) {
@@ -31,6 +29,7 @@ record Chapter(
     }
     List<Arrow> arrows = run.arrows();
     List<Action> nodeActions = NodeActions.find(run);
+    LogActions log = new LogActions(run);
     if (run.isPaxos() && run.hasClients()) {
       // A store and its Paxos have separate replays.
       arrows =
@@ -40,7 +39,7 @@ record Chapter(
       if (run.isPaxosAlone()) {
         nodeActions.removeIf(action -> run.isClient(action.lane()));
       } else {
-        nodeActions = new LogActions(run).replacePaxos(nodeActions);
+        nodeActions = log.replacePaxos(nodeActions);
       }
     }
     List<Round> rounds = Round.group(arrows, run);
@@ -63,7 +62,7 @@ record Chapter(
           new Chapter(
               part.instance(),
               ActionGroup.join(messages.actions(), run),
-              messages.drawn(),
+              new Layer(messages.drawn(), log.silentPoints),
               omitted));
     }
     return chapters;
@@ -83,14 +82,18 @@ record Chapter(
     phases.futileResends().forEach(resend -> omitted.put(resend.start(), resend));
     List<Arrow> messages = rounds.stream().flatMap(round -> round.messages().stream()).toList();
 
-    return new Chapter(part.instance(), ActionGroup.join(phases.actions(), run), messages, omitted);
+    return new Chapter(
+        part.instance(),
+        ActionGroup.join(phases.actions(), run),
+        new Layer(messages, List.of()),
+        omitted);
   }
 
   /** A chapter with only the messages of the given steps. */
   static Chapter ofSteps(List<ActionGroup> steps) {
     List<Arrow> arrows =
         steps.stream().flatMap(step -> step.layer().arrows().stream()).distinct().toList();
-    return new Chapter(/* instance= */ -1, steps, arrows, new TreeMap<>());
+    return new Chapter(/* instance= */ -1, steps, new Layer(arrows, List.of()), new TreeMap<>());
   }
 
   /** The event of the step before the given one, which counts from 0; -1 if there is none. */

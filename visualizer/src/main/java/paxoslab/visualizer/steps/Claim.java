@@ -31,6 +31,8 @@ public record Claim(Kind kind, List<Vote> votes, List<Integer> events) {
     ARRIVED,
     /** The replies of these votes are dropped, all for the same reason. */
     DROPPED,
+    /** The proposer stops waiting for these promises, which are still in flight. */
+    ABANDONED,
     /** The proposer of these votes is down. */
     STRANDED,
     /** The peers' votes in higher ballots, if an acceptor that another claim names has one. */

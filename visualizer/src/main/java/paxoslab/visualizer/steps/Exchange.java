@@ -4,14 +4,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.selection.Round;
+import paxoslab.wire.Messages;
 
 /**
  * One phase of a ballot, or one announcement: a peer's equal requests with their replies. The peer
@@ -67,6 +71,21 @@ record Exchange(List<Round> rounds, List<Arrow> messages, boolean isResend, List
       }
     }
     return null;
+  }
+
+  /** By the event at which the sender stops waiting for them, the promises that are too slow. */
+  NavigableMap<Integer, Arrow> overduePromises(Timeline run) {
+    NavigableMap<Integer, Arrow> promises = new TreeMap<>();
+    for (Arrow reply : phase() == Phase.PREPARE ? messages : List.<Arrow>of()) {
+      if (!reply.isHeard() && Messages.isYes(run.carries(reply.start()))) {
+        run.matter().requestSend(reply.start()).stream()
+            .flatMap(request -> run.run().eventsOfRequest(request, TraceEvent.Timeout.class))
+            .map(timeout -> run.indexOf(timeout.id()))
+            .filter(reply::isUnderWay)
+            .forEach(timeout -> promises.put(timeout, reply));
+      }
+    }
+    return promises;
   }
 
   int start() {

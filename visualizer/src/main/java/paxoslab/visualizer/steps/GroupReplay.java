@@ -62,7 +62,10 @@ final class GroupReplay {
     }
     addMoves(actions);
     return new Chapter(
-        /* instance= */ -1, ActionGroup.join(actions, run), messages.drawn(), omitted);
+        /* instance= */ -1,
+        ActionGroup.join(actions, run),
+        new Layer(messages.drawn(), List.of()),
+        omitted);
   }
 
   private NavigableMap<Integer, Attempt> repetitions(List<Round> rounds, List<Action> nodeActions) {

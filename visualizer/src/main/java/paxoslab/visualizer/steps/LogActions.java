@@ -21,6 +21,9 @@ final class LogActions {
 
   private final Timeline run;
 
+  /** The proposals and learned values that have a symbol, but no action. */
+  final List<Integer> silentPoints = new ArrayList<>();
+
   LogActions(Timeline run) {
     this.run = run;
   }
@@ -30,6 +33,7 @@ final class LogActions {
     List<Action> actions = new ArrayList<>();
     Map<Integer, List<Action>> proposals = new HashMap<>();
     Map<Integer, Integer> firstLearned = new HashMap<>();
+    Map<Integer, Integer> lateStartByLane = new HashMap<>();
     Action catchUp = null;
     for (Action action : nodeActions) {
       int index = action.index();
@@ -39,9 +43,12 @@ final class LogActions {
       } else if (instance < 0) {
         continue; // Forgetting has no step.
       } else if (run.event(index) instanceof TraceEvent.Call) {
-        if (!firstLearned.containsKey(instance)
-            && NodeActions.start(index, run) == NodeActions.Start.FIRST) {
+        if (NodeActions.start(index, run) != NodeActions.Start.FIRST) {
+          continue;
+        } else if (!firstLearned.containsKey(instance)) {
           proposals.computeIfAbsent(instance, any -> new ArrayList<>()).add(action);
+        } else if (!Objects.equals(lateStartByLane.put(action.lane(), instance), instance - 1)) {
+          silentPoints.add(index); // A server that catches up starts one instance after the other.
         }
       } else if (firstLearned.putIfAbsent(instance, index) == null) {
         List<Integer> points = new ArrayList<>();
@@ -68,6 +75,8 @@ final class LogActions {
         catchUp =
             new Action(Action.Kind.INSTANCE, index, action.lane(), new Layer(List.of(), points));
         actions.add(catchUp);
+      } else {
+        silentPoints.add(index);
       }
     }
     proposals.values().forEach(actions::addAll);

@@ -18,6 +18,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import paxoslab.api.AcceptArgs;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Replies;
@@ -211,7 +212,10 @@ final class PhaseActions {
     for (int index : candidates) {
       LearnedDecision.at(run, index)
           .map(announcements::get)
-          .map(sources -> sources.floorEntry(index))
+          // A peer that passes a decision on has learned it from the message that it received.
+          .map(sources ->
+              sources.floorEntry(
+                  sources.containsKey(run.firstOfStep(index)) ? run.firstOfStep(index) : index))
           .filter(source -> isPrompt(source.getKey(), index))
           .ifPresent(source -> {
             results.computeIfAbsent(source.getValue().start(), any -> new ArrayList<>()).add(index);
@@ -259,6 +263,17 @@ final class PhaseActions {
         news.add(message.end());
       }
     }
+    // Without this, no step would say why a ballot with enough promises goes no further.
+    exchange
+        .overduePromises(run)
+        .forEach((timeout, promise) -> {
+          if (timeout < proposers.nextBallot(exchange.start())
+              && proposers.lacks(promise.start(), timeout)
+              && isPromisedByEnough(exchange, timeout)
+              && !hasLearned(exchange, timeout)) {
+            news.add(timeout);
+          }
+        });
     news.removeIf(index -> !selected.test(index));
     return news;
   }
@@ -309,6 +324,7 @@ final class PhaseActions {
           || !exchange.phase().isVoting()
           || (bursts.size() == firstBurst
               ? isDecisive(exchange, event)
+                  || isStraggler(exchange, event, burst.isEmpty() ? event : burst.getLast())
               : isNotable(exchange, event, outcome))) {
         burst.add(event);
       }
@@ -386,25 +402,43 @@ final class PhaseActions {
         && (vote.granted() || run.peerLanes().size() - rejections >= votes.quorum());
   }
 
+  private boolean isPromisedByEnough(Exchange exchange, int event) {
+    return votes.forRequest(exchange.start()).stream()
+            .filter(vote -> vote.granted() && vote.arrival() >= 0 && votes.castAt(vote) < event)
+            .map(Vote::acceptor)
+            .distinct()
+            .count()
+        >= proposers.needed(exchange.start());
+  }
+
+  private boolean hasLearned(Exchange exchange, int event) {
+    return Acceptors.of(run)
+        .learners(event, run.matter().instance(event))
+        .contains(exchange.sender());
+  }
+
+  /** Long after the rest of its phase, a vote's box would seem to belong to another message. */
+  private boolean isStraggler(Exchange exchange, int event, int previous) {
+    Vote vote = exchange.voteAt(event, votes);
+    return vote != null
+        && !vote.isCopy()
+        && run.time(event) - run.time(previous) >= Pause.MIN_MICROS;
+  }
+
   /** True for an event that deserves an action after the exchange's first. */
   private boolean isNotable(Exchange exchange, int event, int outcome) {
     Vote vote = exchange.voteAt(event, votes);
     boolean isOpen = outcome < 0 || event < outcome;
     if (vote != null) {
-      boolean isLate = !isPrompt(bursts.get(bursts.size() - 1).last, event);
-      return !vote.isCopy()
-          && (vote.granted()
-              ? isOpen || isLate
-              : (isLate && vote.phase() == Phase.ACCEPT) || votes.trailsItsAccept(vote));
+      return isStraggler(exchange, event, bursts.getLast().last)
+          || (!vote.isCopy() && (vote.granted() ? isOpen : votes.trailsItsAccept(vote)));
     } else if (!Messages.isYes(run.carries(run.sent(event)))) {
-      return false;
+      return run.event(event) instanceof TraceEvent.Timeout;
     } else if (run.event(event) instanceof TraceEvent.Drop drop) {
       // A promise that merely comes too late is no news once its proposer has moved on.
       boolean hasMovedOn =
           (exchange.phase() == Phase.PREPARE && event > proposers.nextBallot(exchange.start()))
-              || Acceptors.of(run)
-                  .learners(event, run.matter().instance(event))
-                  .contains(exchange.sender());
+              || hasLearned(exchange, event);
       return proposers.lacks(run.sent(event), event)
           && !(hasMovedOn && drop.why() == TraceEvent.Why.LATE);
     }

@@ -91,6 +91,7 @@ final class PhaseCaptions {
           "%s gets a late reply to %s from %s"
               .formatted(sender, name, names(arrows(claim).stream().map(Arrow::from).toList()));
       case DROPPED -> drop(claim, voters, isFirst);
+      case ABANDONED -> "%s stops waiting for %s".formatted(sender, replies(voters, isFirst));
       case STRANDED -> sender + " has crashed";
       case OVERTAKEN -> overtaking(claim, voters);
       case LEARNED -> subject(lanes, "learn") + " " + label(run.matter().value(send));
@@ -170,7 +171,7 @@ final class PhaseCaptions {
     if (promises < proposers.needed(send)) {
       return ", and " + need();
     }
-    return promises >= votes.quorum() ? ", a majority" : "";
+    return promises >= votes.quorum() ? ", a majority" : ", enough with its own";
   }
 
   private String promiseCount(int promises) {
@@ -192,9 +193,7 @@ final class PhaseCaptions {
     } else if (ownValues.isEmpty() || ownValues.contains(value)) {
       int trigger = Origins.trigger(run, accept);
       boolean hasWaited = trigger >= 0 && Origins.isTimerOrTimeout(run.event(trigger));
-      return (hasWaited ? sender + " stops waiting; " : "")
-          + promiseCount(promises)
-          + (promises < votes.quorum() ? ", enough with its own" : "");
+      return (hasWaited ? sender + " stops waiting; " : "") + promiseCount(promises);
     }
     String change =
         "%s instead of %s for ballot %d"
@@ -236,12 +235,17 @@ final class PhaseCaptions {
     return first.equals(accept) ? text : text + ", although " + label(first.v()) + " already was";
   }
 
-  private String drop(Claim claim, List<Integer> voters, boolean isFirst) {
+  private String replies(List<Integer> voters, boolean namesBallot) {
     boolean isSingle = voters.size() == 1;
     String noun =
         isPrepare ? (isSingle ? "promise" : "promises") : (isSingle ? "reply" : "replies");
     String request = isPrepare ? " for ballot " + ballot : " to " + requestName();
-    String replies = "the %s from %s%s".formatted(noun, names(voters), isFirst ? request : "");
+    return "the %s from %s%s".formatted(noun, names(voters), namesBallot ? request : "");
+  }
+
+  private String drop(Claim claim, List<Integer> voters, boolean isFirst) {
+    boolean isSingle = voters.size() == 1;
+    String replies = replies(voters, isFirst);
     return switch (PhaseClaims.whyDropped(claim.events().get(0), run)) {
       case LOSS, PARTITION -> replies + (isSingle ? " is lost" : " are lost");
       case LATE ->

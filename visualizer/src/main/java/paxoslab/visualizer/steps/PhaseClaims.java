@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -39,6 +40,7 @@ final class PhaseClaims {
   /** By lane, the votes for the request so far, in this exchange or an earlier one. */
   private final Map<Integer, Vote> grants = new TreeMap<>();
 
+  private final NavigableMap<Integer, Arrow> overdue;
   private final List<Claim> claims = new ArrayList<>();
 
   PhaseClaims(Timeline run, Exchange exchange, int since, int end) {
@@ -48,6 +50,7 @@ final class PhaseClaims {
     this.exchange = exchange;
     this.since = since;
     this.end = end;
+    this.overdue = exchange.overduePromises(run);
     for (Vote vote : votes.forRequest(exchange.start())) {
       if (vote.granted() && !vote.isCopy() && votes.castAt(vote) <= end) {
         grants.put(vote.acceptor(), vote);
@@ -68,7 +71,8 @@ final class PhaseClaims {
       addSuccess(outcome);
       addDrops(dropped(reply -> proposers.lacks(reply.start(), reply.end())));
     } else if (exchange.phase().isVoting()) {
-      addVotes();
+      points = List.copyOf(overdue.subMap(since + 1, end + 1).keySet());
+      addVotes(points);
     } else if (!points.isEmpty()) {
       add(exchange.phase() == Phase.DECIDE ? Kind.LEARNED : Kind.FORGOT, List.of(), points);
     } else if (exchange.phase() == Phase.FORGET) {
@@ -77,7 +81,10 @@ final class PhaseClaims {
     if (claims.isEmpty() && since < 0) {
       boolean areDropped =
           requests().noneMatch(request -> request.isHeard() || request.isUnderWay(end));
-      add(Kind.MISSED, List.of(), areDropped ? ends(requests()) : List.of());
+      add(
+          Kind.MISSED,
+          List.of(),
+          areDropped ? ends(requests().filter(request -> !request.copy())) : List.of());
       add(Kind.SENT, List.of(), claims.isEmpty() ? List.of(exchange.start()) : List.of());
     }
     List<Vote> named = new ArrayList<>();
@@ -147,7 +154,7 @@ final class PhaseClaims {
     }
   }
 
-  private void addVotes() {
+  private void addVotes(List<Integer> timeouts) {
     List<Vote> granted = cast(vote -> vote.granted() && !vote.isCopy());
     List<Arrow> dropped = dropped(_ -> true);
     boolean hasCrashed =
@@ -158,7 +165,10 @@ final class PhaseClaims {
                         && kill.peer() == exchange.sender());
     // A count would suggest a failure while votes are on their way.
     boolean counts =
-        !hasCrashed && isOver() && (since < 0 ? !cast(any -> true).isEmpty() : !dropped.isEmpty());
+        !hasCrashed
+            && (!timeouts.isEmpty()
+                || (since >= 0 && completesPromises())
+                || (isOver() && (since < 0 ? !cast(any -> true).isEmpty() : !dropped.isEmpty())));
     Claim count = new Claim(Kind.COUNTED, promises(), List.of());
     boolean beginsWithCount = counts && since < 0 && exchange.phase() == Phase.PREPARE;
     if (beginsWithCount) {
@@ -175,11 +185,18 @@ final class PhaseClaims {
       add(Kind.REJECTED, cast(vote -> !vote.granted() && !vote.isCopy()), List.of());
     }
     addDrops(dropped);
+    add(
+        Kind.ABANDONED,
+        grantsIn(List.copyOf(overdue.subMap(since + 1, end + 1).values())),
+        timeouts);
     if (dropped.isEmpty() && run.faultsAfter(end).isDown(exchange.sender())) {
       add(Kind.STRANDED, granted, List.of());
     }
     if (claims.isEmpty()) {
-      add(Kind.REPEATED, cast(Vote::isCopy), List.of());
+      add(
+          Kind.REPEATED,
+          cast(vote -> vote.isCopy() && vote.acceptor() != vote.proposer()),
+          List.of());
     }
     if (claims.isEmpty()) {
       add(
@@ -192,6 +209,13 @@ final class PhaseClaims {
     if (counts && !beginsWithCount && exchange.phase() == Phase.PREPARE) {
       claims.add(count);
     }
+  }
+
+  /** True if the promise that the proposer needed arrives, although no phase 2 follows yet. */
+  private boolean completesPromises() {
+    List<Arrow> promises = proposers.promises(exchange.start(), end);
+    int needed = proposers.needed(exchange.start());
+    return needed > 0 && promises().size() >= needed && isTold(promises.get(needed - 1).end());
   }
 
   /** The votes that this step loses, unless the reply to a duplicate has brought them. */
@@ -219,6 +243,7 @@ final class PhaseClaims {
 
   private boolean isLostByChance(Arrow request) {
     return request.isLost()
+        && !request.copy()
         && ((TraceEvent.Drop) run.event(request.end())).why() == TraceEvent.Why.LOSS;
   }
 
@@ -268,7 +293,8 @@ final class PhaseClaims {
   /** A step for stragglers has only their messages. */
   private List<Arrow> messages(boolean succeeds, List<Vote> named) {
     List<Arrow> sent = new ArrayList<>(exchange.messages());
-    sent.removeIf(message -> message.start() > end || isBareAcknowledgement(message));
+    sent.removeIf(message ->
+        message.start() > end || isBareAcknowledgement(message) || message.isIdleCopy(end));
     if (succeeds || since < 0) {
       return sent;
     }

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
@@ -186,7 +187,7 @@ final class ReplaySteps implements Steps {
     return step(index(0), text, story.diagram(startIndex, Layer.EMPTY), List.of());
   }
 
-  private static Step step(int index, Slide text, Content.Stepwise diagram, List<Claim> claims) {
+  private Step step(int index, Slide text, Content.Stepwise diagram, List<Claim> claims) {
     List<Integer> events =
         diagram
             .current()
@@ -196,6 +197,14 @@ final class ReplaySteps implements Steps {
             .boxed()
             .toList();
     int shown = diagram instanceof Content.Reveal reveal ? Math.max(index, reveal.last()) : index;
+    if (run.isPaxosAlone()
+        && diagram instanceof Content.Replay
+        && run.event(index) instanceof TraceEvent.Call) {
+      // Of several peers that start together, the last would otherwise lack its own promise.
+      while (shown < run.lastOfStep(index) && run.carries(shown + 1) != null) {
+        shown++;
+      }
+    }
     return new Step(index, shown, events, text, diagram, /* code= */ null, claims);
   }
 

@@ -92,7 +92,7 @@ record StepCaptions(Timeline run) {
         text.append(new FaultCaptions(run).crashSuffix(action, followed));
       }
     }
-    text.append(raceSuffix(step)).append(unansweredSuffix(step.index(), followed));
+    text.append(raceSuffix(step));
     List<String> prefixes = new ArrayList<>();
     int instance =
         diagram instanceof Content.Replay ? diagram.instance() : step.subjectInstance(run);
@@ -152,23 +152,6 @@ record StepCaptions(Timeline run) {
       }
     }
     return "";
-  }
-
-  /** Says why nothing is chosen yet, although the lanes show a majority of acceptances. */
-  private String unansweredSuffix(int index, int instance) {
-    Votes votes = Votes.of(run);
-    if (votes.choices(instance).floorKey(index) != null) {
-      return "";
-    }
-    Map<Integer, Long> acceptancesByBallot =
-        votes.inInstance(instance).stream()
-            .filter(vote -> vote.isAcceptance() && !vote.isCopy() && votes.castAt(vote) <= index)
-            .collect(Collectors.groupingBy(Vote::ballot, Collectors.counting()));
-    return acceptancesByBallot.keySet().stream()
-        .filter(ballot -> acceptancesByBallot.getOrDefault(ballot, 0L) >= votes.quorum())
-        .min(Integer::compare)
-        .map("; only later events prove all acceptances of ballot %d"::formatted)
-        .orElse("");
   }
 
   private static String requestName(Vote vote) {
@@ -375,7 +358,10 @@ record StepCaptions(Timeline run) {
     if (lostReceivers.isEmpty()) {
       return "";
     } else if (requests.size() == 1 && others.isEmpty()) {
-      return "; the message is lost";
+      boolean isCut =
+          ((TraceEvent.Drop) run.event(requests.getFirst().end())).why()
+              == TraceEvent.Why.PARTITION;
+      return isCut ? "; the message is lost to the cut" : "; the message is lost";
     }
     return (lostReceivers.size() == 1
             ? "; the message to %s is lost"

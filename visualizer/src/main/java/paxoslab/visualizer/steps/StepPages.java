@@ -26,6 +26,7 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.selection.Attempt;
+import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
@@ -41,6 +42,9 @@ final class StepPages implements Pages {
 
   /** Enough for such a ballot among five peers. */
   private static final int MAX_ARROWS = 26;
+
+  /** A store's arrows are long, and its log takes much of the width. Its symbols count too. */
+  private static final int MAX_STORE_MARKS = 14;
 
   /** The number of steps after a gap, whose label needs room. */
   private static final int MAX_GAPS = 2;
@@ -78,12 +82,13 @@ final class StepPages implements Pages {
     this.chapter = chapter;
     this.steps = chapter.steps();
 
-    List<Arrow> awaitable = new ArrayList<>(chapter.arrows());
-    for (Arrow arrow : chapter.arrows()) {
+    List<Arrow> awaitable = new ArrayList<>(chapter.drawn().arrows());
+    for (Arrow arrow : chapter.drawn().arrows()) {
       for (int index : new int[] {arrow.start(), Math.max(arrow.start(), arrow.end())}) {
         arrowsByEvent.computeIfAbsent(index, any -> new ArrayList<>(1)).add(arrow);
       }
     }
+    chapter.drawn().points().forEach(point -> symbols.put(point, point));
     steps.forEach(step -> step.layer().points().forEach(point -> symbols.put(point, point)));
     for (Attempt attempt : chapter.omitted().values()) {
       for (Arrow message : attempt.messages()) {
@@ -108,14 +113,14 @@ final class StepPages implements Pages {
   /** Returns the step that begins the next page: of those that fit, the one that cuts the least. */
   private int nextPageStart(int first) {
     Set<Arrow> arrows = new HashSet<>();
+    double load = 0;
     int gaps = 0;
     int best = first + 1;
     double lowestCost = Double.MAX_VALUE;
     for (int step = first; step < steps.size(); step++) {
       if (step > first) {
         // A fuller page is worth a few cut messages.
-        double fullness =
-            Math.max((double) arrows.size() / MAX_ARROWS, (double) (step - first) / MAX_STEPS);
+        double fullness = Math.max(load, (double) (step - first) / MAX_STEPS);
         double cost = costOfTurningAt(step, arrows) - REACTION_COST * fullness;
         if (cost <= lowestCost) {
           best = step;
@@ -123,9 +128,12 @@ final class StepPages implements Pages {
         }
       }
       during(arrowsByEvent, step, step + 1).forEach(arrows::addAll);
+      load =
+          run.isPaxos()
+              ? (double) (arrows.size() + during(symbols, first, step + 1).size()) / MAX_STORE_MARKS
+              : (double) arrows.size() / MAX_ARROWS;
       gaps += during(chapter.omitted(), step, step + 1).isEmpty() ? 0 : 1;
-      if (step > first
-          && (arrows.size() > MAX_ARROWS || gaps > MAX_GAPS || step - first >= MAX_STEPS)) {
+      if (step > first && (load > 1 || gaps > MAX_GAPS || step - first >= MAX_STEPS)) {
         return best;
       }
     }
@@ -225,7 +233,9 @@ final class StepPages implements Pages {
     List<Gap> gaps = Gap.of(during(chapter.omitted(), first, end), placed);
     Layer earlier =
         new Layer(
-            page.arrows().stream().filter(arrow -> arrow.start() <= index).toList(),
+            page.arrows().stream()
+                .filter(arrow -> arrow.start() <= index && !isStray(arrow, index))
+                .toList(),
             page.points().stream().filter(point -> point <= index).toList());
     Map<Integer, Integer> numbers = new LinkedHashMap<>();
     for (ActionGroup step : steps.subList(first, end)) {
@@ -244,6 +254,21 @@ final class StepPages implements Pages {
         current,
         numbers,
         instance);
+  }
+
+  /**
+   * True for a message that is drawn only in its own step: a duplicate in flight, and one that
+   * outlives its operation and would seem to belong to the client's next.
+   */
+  private boolean isStray(Arrow message, int index) {
+    int last = message.isUnderWay(index) ? index : message.end();
+    return (message.copy() && message.isUnderWay(index))
+        || (message.isOfClient(run)
+            && Operations.of(run)
+                .at(message.start())
+                .filter(operation ->
+                    !operation.isPending() && operation.result() < run.firstOfStep(last))
+                .isPresent());
   }
 
   /** All pages have the same lanes, unless so many clients would leave the servers no room. */

@@ -52,7 +52,11 @@ final class ClaimAudit {
     this.step = step;
     this.layout = layout;
     this.diagram = (Content.Stepwise) step.diagram();
-    this.passes = run.trace().findings().isEmpty();
+    // The excerpt that proves a warning doesn't show every vote.
+    this.passes =
+        diagram instanceof Content.Replay
+            ? run.trace().failure().isEmpty()
+            : run.trace().findings().isEmpty();
     this.instance = diagram.instance();
     this.now = step.shown();
   }
@@ -74,6 +78,18 @@ final class ClaimAudit {
               || run.time(now) - run.time(index) < Pause.MIN_MICROS,
           "was called at another moment",
           run.lane(now));
+    }
+    for (Arrow message : passes ? diagram.current().arrows() : List.<Arrow>of()) {
+      if (message.isHeard()
+          && message.end() <= now
+          && run.carries(message.start()) instanceof ChooseArgs
+          && lastCrash(message.to()) < message.end()
+          && ForgettingTracker.of(run).done(now, message.to()) < instance) {
+        require(
+            table(message.to()).chosen() != null,
+            "has the decision, but hasn't learned",
+            message.to());
+      }
     }
     if (passes) {
       run.peerLanes().stream().filter(lane -> !isForgotten(lane)).forEach(this::checkLane);
@@ -145,6 +161,10 @@ final class ClaimAudit {
               Collections.disjoint(lanes, voters(send, TraceEvent.DeliverReply.class))
                   && claim.events().stream()
                       .allMatch(index -> run.event(index) instanceof TraceEvent.Drop);
+          case ABANDONED ->
+              Collections.disjoint(lanes, voters(send, TraceEvent.DeliverReply.class))
+                  && claim.events().stream()
+                      .allMatch(index -> run.event(index) instanceof TraceEvent.Timeout);
           case LEARNED ->
               !passes
                   || claim.events().stream()

@@ -37,6 +37,8 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.steps.Claim;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.Steps;
 
@@ -100,14 +102,20 @@ class CorrectPeersReplayTest {
   }
 
   @Test
-  void aMessageInFlightStaysWhenThePageTurns(@TempDir Path sources) throws IOException {
+  void aPendingOperationsMessageInFlightStaysWhenThePageTurns(@TempDir Path sources)
+      throws IOException {
     Timeline run = new Timeline(Runs.of("N12", store("eachhandler", sources), 66711));
     Steps steps = Steps.all(run, RunSources.NONE);
     Diagram diagram = new Diagram(run, ImagePainter.measure());
     List<Arrow> drawn = List.of();
     for (int number = 1; number < 30; number++) {
       Step step = steps.get(number);
-      List<Arrow> inFlight = drawn.stream().filter(arrow -> arrow.end() > step.shown()).toList();
+      List<Arrow> inFlight =
+          drawn.stream()
+              .filter(arrow -> arrow.end() > step.shown() && !arrow.copy())
+              .filter(arrow ->
+                  Operations.of(run).at(arrow.start()).orElseThrow().result() > step.shown())
+              .toList();
       DiagramLayout layout = diagram.layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
       drawn = layout.routes().stream().map(Route::arrow).toList();
       assertThat(drawn).as(step.text().sentence()).containsAll(inFlight);
@@ -153,6 +161,25 @@ class CorrectPeersReplayTest {
         .filteredOn(pause -> pause.before() < partition && partition < pause.after())
         .singleElement()
         .satisfies(pause -> assertThat(view.x(pause)).isLessThan(view.x(partition)));
+  }
+
+  @Test
+  void aProposerThatAMajorityHasPromisedIsSeenToStopWaiting() {
+    Timeline run = new Timeline(Runs.of("D11", solution("peers/polling"), 3222));
+    Steps steps = Steps.all(run, RunSources.NONE);
+
+    assertThat(IntStream.range(1, steps.instances().higherKey(1)).mapToObj(steps::get))
+        .filteredOn(step -> run.event(step.index()) instanceof TraceEvent.Timeout)
+        .flatMap(Step::claims)
+        .flatMap(Claim::votes)
+        .anyMatch(vote -> vote.ballot() == 23 && vote.acceptor() == 4);
+    check(run, IntStream.range(18, 28));
+  }
+
+  @Test
+  void aPeerThatPassesADecisionOnLearnsItWhereItArrives() {
+    Timeline run = new Timeline(Runs.of("C09", solution("peers/ring"), 39794));
+    check(run, IntStream.range(1, 27));
   }
 
   private static Solution store(String style, Path sources) throws IOException {

@@ -69,8 +69,15 @@ class ManualFiguresTest {
     Timeline run = galleryRun("05-duel");
     Steps steps = Steps.all(run, RunSources.NONE);
     Step step = steps.get(steps.firstStepFrom(Votes.of(run).choices(0).firstKey()));
-    DiagramLayout layout =
-        new Diagram(run, SvgPainter.measure()).layOut(FRAME, step.shown(), step.diagram());
+    // A replay would divide the three ballots into pages.
+    Content duel =
+        new Content.Lecture(
+            EventSelection.of(run).forWholeRun().get(0, step.shown() + 1),
+            Set.of(),
+            step.events(),
+            /* numbered= */ false,
+            /* asks= */ false);
+    DiagramLayout layout = new Diagram(run, SvgPainter.measure()).layOut(FRAME, step.shown(), duel);
     Sketch page = new Sketch(FRAME, SvgPainter.measure());
     layout.drawing().marks().forEach(page::add);
     callOut(page, layout, vote -> vote.acceptor() == 2, "p2 promises ballot 3");

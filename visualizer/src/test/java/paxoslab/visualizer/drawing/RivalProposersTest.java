@@ -77,15 +77,18 @@ class RivalProposersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"B16", "B04"})
-  void aDuelOfFivePeersFitsOnePageAtFullSize(String test) throws IOException {
+  void aDuelOfFivePeersShowsEachVoteAtFullSize(String test) throws IOException {
     open(test);
     List<Step> duel = stepsOf(0);
-    DiagramLayout last = slide(duel.get(duel.size() - 1));
+    List<DiagramLayout> slides = duel.stream().map(this::slide).toList();
 
     assertThat(duel).hasSizeLessThan(15);
-    assertThat(last.boxes().keySet())
-        .containsExactlyInAnyOrderElementsOf(Votes.of(run).inInstance(0));
-    assertThat(last.boxes().values()).allMatch(box -> box.height() == 1.5 * VoteBox.HEIGHT);
+    assertThat(slides)
+        .flatMap(slide -> slide.boxes().keySet())
+        .hasSameElementsAs(Votes.of(run).inInstance(0));
+    assertThat(slides)
+        .flatMap(slide -> slide.boxes().values())
+        .allMatch(box -> box.height() == 1.5 * VoteBox.HEIGHT);
   }
 
   @Test

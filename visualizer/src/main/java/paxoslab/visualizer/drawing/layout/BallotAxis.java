@@ -35,7 +35,7 @@ import paxoslab.wire.Value;
  */
 public final class BallotAxis {
   /** The width of the lanes on a replay's slide, which has a cell of the log beside them. */
-  public static final double PAGE_WIDTH = 650;
+  public static final double PAGE_WIDTH = 620;
 
   /** The width of a column at which boxes have their full size. */
   public static final double COLUMN = 34;
@@ -50,7 +50,6 @@ public final class BallotAxis {
   private static final double MIN_SLIDE_WIDTH = 525;
   private static final double SPACING = 3;
   private static final double REQUEST_FLIGHT = 24;
-  private static final double REPLY_FLIGHT = 12;
   public static final double DIAMOND_RADIUS = 10;
   public static final double DIAMOND_ROOM = 2 * DIAMOND_RADIUS + SPACING;
   private static final double MIN_TAIL = 9;
@@ -94,11 +93,28 @@ public final class BallotAxis {
   private double edge;
 
   private enum Density {
-    ROOMY,
+    /** Arrows can pass between the symbols of a lane. */
+    OPEN(/* gap= */ 15, /* flight= */ 40, /* tick= */ 11),
+    ROOMY(SPACING, REQUEST_FLIGHT, /* tick= */ 1),
     /** A ballot's later acceptances repeat its value only where there is room. */
-    FEWER_VALUES,
+    FEWER_VALUES(SPACING, REQUEST_FLIGHT, /* tick= */ 1),
     /** Arrows are also steeper, and only the ruler and the captions show pauses. */
-    TIGHT
+    TIGHT(SPACING, REQUEST_FLIGHT / 2, SPACING);
+
+    /** The least distance between two symbols of a lane. */
+    final double gap;
+
+    /** The least width of a request's arrow, which is twice that of a reply's. */
+    final double flight;
+
+    /** The least distance between events at different times. */
+    final double tick;
+
+    Density(double gap, double flight, double tick) {
+      this.gap = gap;
+      this.flight = flight;
+      this.tick = tick;
+    }
   }
 
   /** An acceptance whose value may be left out, and where its whole box would end. */
@@ -131,6 +147,15 @@ public final class BallotAxis {
             /* stretch= */ 1);
     layout.placeSkippedTimes();
     return layout.whole().withLength(Math.max(1, layout.width() / COLUMN - 1));
+  }
+
+  /**
+   * The layout with which a replay's page is filled. Its arguments are those of {@link #within}.
+   */
+  public static BallotAxis open(
+      BitSet events, List<Gap> gaps, int firstEvent, List<Vote> carried, Timeline run) {
+    return new BallotAxis(
+        events, Set.of(), gaps, firstEvent, carried, run, Density.OPEN, /* stretch= */ 1);
   }
 
   /**
@@ -194,9 +219,11 @@ public final class BallotAxis {
     selected.stream().forEach(index -> collectVotes(index, firstEvent));
     carry(carried, firstEvent);
     this.pauses =
-        Pause.find(events, run, Pause.Detail.FEW).stream()
-            .filter(pause -> density != Density.TIGHT || pause.after() == run.size())
-            .toList();
+        density == Density.OPEN
+            ? Pause.ofAtLeast(LONG_WAIT_MICROS, events, run)
+            : Pause.find(events, run, Pause.Detail.FEW).stream()
+                .filter(pause -> density != Density.TIGHT || pause.after() == run.size())
+                .toList();
     Set<Integer> breaks = new HashSet<>();
     pauses.forEach(pause -> breaks.add(pause.after()));
     gaps.forEach(gap -> breaks.add(gap.after()));
@@ -222,7 +249,7 @@ public final class BallotAxis {
                 || IntStream.of(previous, index)
                     .mapToObj(run::event)
                     .anyMatch(Origins::isCrashOrRestart);
-        position += isApart ? FAULT_WIDTH : density == Density.TIGHT ? SPACING : 1;
+        position += isApart ? FAULT_WIDTH : density.tick;
       }
       place(index);
       previous = index;
@@ -235,7 +262,8 @@ public final class BallotAxis {
 
   private void collectVotes(int index, int firstEvent) {
     for (Vote vote : Votes.of(run).touching(index)) {
-      if (vote.place() >= firstEvent) {
+      // A proposer that has voted by a method call may still send itself the request.
+      if (vote.place() >= firstEvent && !(vote.isCopy() && vote.acceptor() == vote.proposer())) {
         events.set(vote.place());
         votesByColumn
             .computeIfAbsent(run.column(vote.place()), any -> new LinkedHashSet<>())
@@ -290,8 +318,7 @@ public final class BallotAxis {
     TraceEvent event = run.event(first);
     int sent = run.sent(first);
     if (sent >= 0 && run.arrows().leaving(sent).noneMatch(Arrow::loopback)) {
-      double flight = run.event(sent) instanceof TraceEvent.Send ? REQUEST_FLIGHT : REPLY_FLIGHT;
-      flight *= density == Density.TIGHT ? 0.5 : 1;
+      double flight = density.flight / (run.event(sent) instanceof TraceEvent.Send ? 1 : 2);
       position = Math.max(position, positionOf(sent) + flight);
     } else if (event instanceof TraceEvent.Call call) {
       // The calls of one instant line up.
@@ -326,7 +353,7 @@ public final class BallotAxis {
       // The peer learns from this request, and its diamond follows the box.
       repeatedValueByLane.remove(run.lane(first));
       after += DIAMOND_ROOM;
-      freeFromByLane.put(run.lane(first), position + after + SPACING);
+      freeFromByLane.put(run.lane(first), position + after + density.gap);
     }
     positionByColumn.put(run.column(first), position);
     // A message in flight needs room for its arrow.
@@ -356,7 +383,7 @@ public final class BallotAxis {
     votes.sort(Vote.BY_PLACE);
     List<VoteBox> row = new ArrayList<>();
     double right = 0;
-    double origin = -radius - SPACING;
+    double origin = -radius - density.gap;
     for (Vote vote : votes) {
       VoteBox box = VoteBox.of(vote, namesInstances, run).beginningAt(right + frame(vote));
       row.add(box);
@@ -365,13 +392,13 @@ public final class BallotAxis {
       right += (isShort ? box.withoutValue() : box).width() + 2 * frame(vote) + SPACING;
     }
     double before = Math.max(radius, origin);
-    double after = Math.max(radius, right - SPACING - origin);
+    double after = votes.isEmpty() ? radius : Math.max(radius, right - SPACING - origin);
     if (before > 0) {
       position = Math.max(position, freeFromByLane.getOrDefault(lane, 0.0) + before);
-      endRepeatedValue(lane, position - before - SPACING);
+      endRepeatedValue(lane, position - before - density.gap);
     }
     if (before > 0 || !votes.isEmpty()) {
-      freeFromByLane.put(lane, position + after + SPACING);
+      freeFromByLane.put(lane, position + after + density.gap);
     }
     for (int i = 0; i < votes.size(); i++) {
       VoteBox box = row.get(i).beginningAt(row.get(i).offset() - row.get(i).lead() - origin);
@@ -399,7 +426,7 @@ public final class BallotAxis {
 
   /** True if an earlier box shows the value, and no bug gives the ballot a second one. */
   private boolean mayOmitValue(Vote vote) {
-    return density != Density.ROOMY
+    return density.compareTo(Density.ROOMY) > 0
         && run.hasBallots()
         && vote.isAcceptance()
         && vote.kind() == Vote.Kind.REPLIED

@@ -25,6 +25,7 @@ public final class PageAxis {
 
   private static final double MARGIN = 2;
   private static final double MESSAGE_WIDTH = 2;
+  private static final double NUMBER_WIDTH = 3;
   private static final double STEP_GAP = 0.5;
   private static final double WIDE_GAP = 1.5;
   private static final double OMISSION_WIDTH = 4;
@@ -85,9 +86,14 @@ public final class PageAxis {
           Origins.isCrashOrRestart(event)
               || event instanceof TraceEvent.Drop
               || event instanceof TraceEvent.Call;
+      // A store's proposals and diamonds have their instance's number after them.
+      boolean hasNumber = run.isPaxos() && Acceptors.of(run).instance(index) >= 0;
       nextFreeByLane.merge(
           lane,
-          position + (hasWideSymbol ? MESSAGE_WIDTH : STEP_GAP + overhang(index, numbered, run)),
+          position
+              + (hasNumber
+                  ? NUMBER_WIDTH + (event instanceof TraceEvent.Call ? MESSAGE_WIDTH : 0)
+                  : hasWideSymbol ? MESSAGE_WIDTH : STEP_GAP + overhang(index, numbered, run)),
           Math::max);
       positions[column] = position;
       previous = index;

@@ -73,17 +73,29 @@ public record Pause(int before, int after) {
     return pauses;
   }
 
-  /**
-   * Returns up to {@code maxCount} unusually long gaps between the events, or more if there is a
-   * tie.
-   */
-  private static List<Pause> longestGaps(int[] events, int maxCount, Timeline timeline) {
+  /** Returns all pauses of some length between the given events. */
+  static List<Pause> ofAtLeast(long micros, BitSet events, Timeline timeline) {
+    List<Pause> gaps = gaps(events.stream().toArray(), timeline);
+    gaps.removeIf(gap -> gap.micros(timeline) < micros);
+    return gaps;
+  }
+
+  private static List<Pause> gaps(int[] events, Timeline timeline) {
     List<Pause> gaps = new ArrayList<>();
     for (int i = 1; i < events.length; i++) {
       if (timeline.time(events[i]) > timeline.time(events[i - 1])) {
         gaps.add(new Pause(events[i - 1], events[i]));
       }
     }
+    return gaps;
+  }
+
+  /**
+   * Returns up to {@code maxCount} unusually long gaps between the events, or more if there is a
+   * tie.
+   */
+  private static List<Pause> longestGaps(int[] events, int maxCount, Timeline timeline) {
+    List<Pause> gaps = gaps(events, timeline);
     long[] durations = gaps.stream().mapToLong(gap -> gap.micros(timeline)).sorted().toArray();
     if (durations.length > 0) {
       long lowerQuartile = durations.length > 1 ? durations[durations.length / 4] : 0;

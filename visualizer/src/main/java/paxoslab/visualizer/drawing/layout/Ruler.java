@@ -2,7 +2,6 @@ package paxoslab.visualizer.drawing.layout;
 
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -44,7 +43,7 @@ public record Ruler(Sketch sketch, Timeline run, Box row, IntToDoubleFunction ev
       boolean crowdsFavoured = index < favoured && right + spacing > left(favoured, font);
       if (left >= free - spacing
           && !crowdsFavoured
-          && (index == favoured || !misdates(index, marked))) {
+          && (index == favoured || !misdates(index, right, marked))) {
         Point top = new Point(eventX.applyAsDouble(index), row.y() + sketch.px(2));
         sketch.line(top, top.plus(0, sketch.px(5)), 1, sketch.theme().muted());
         sketch.words(left, row.y() + sketch.px(22), text(index), font, sketch.theme().muted());
@@ -54,18 +53,17 @@ public record Ruler(Sketch sketch, Timeline run, Box row, IntToDoubleFunction ev
   }
 
   /**
-   * True if an event's tick would also seem to be that of a much earlier or later event, or a send.
+   * True if an event's tick would also seem to be that of another time, or its text would lie below
+   * a much later event.
    */
-  private boolean misdates(int index, int[] events) {
+  private boolean misdates(int index, double textEnd, int[] events) {
     double tick = eventX.applyAsDouble(index);
     return IntStream.of(events)
         .anyMatch(other -> {
-          double distance = Math.abs(eventX.applyAsDouble(other) - tick);
-          boolean hasDot = run.event(other) instanceof TraceEvent.Send && distance < sketch.px(4);
-          return hasDot
-              ? !text(other).equals(text(index))
-              : distance < sketch.px(10)
-                  && Math.abs(run.time(other) - run.time(index)) >= Pause.MIN_MICROS;
+          double x = eventX.applyAsDouble(other);
+          return Math.abs(run.time(other) - run.time(index)) >= Pause.MIN_MICROS
+              ? x > tick - sketch.px(10) && x < textEnd
+              : Math.abs(x - tick) < sketch.px(4) && !text(other).equals(text(index));
         });
   }
 

@@ -11,6 +11,7 @@ import paxoslab.check.ballots.Handling;
 import paxoslab.check.ballots.MajorityTracker;
 import paxoslab.check.ballots.Round;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -49,6 +50,7 @@ final class Ballots {
     unanswered.values().forEach(this::addUnanswered);
     rounds.values().forEach(this::addOwnVotes);
     majorities.forEach(this::inferOwnVote);
+    proposers.votesByAction().forEach(this::inferOwnAcceptance);
     List<Vote> all = new ArrayList<>();
     histories.values().forEach(history -> all.addAll(history.resolve()));
     all.sort(Vote.BY_PLACE);
@@ -136,6 +138,17 @@ final class Ballots {
                 /* granted= */ true,
                 phase == Phase.ACCEPT ? round.value() : null,
                 Vote.Kind.INFERRED));
+  }
+
+  /** The engine finds only a value's first majority, but a proposer relies on a later one too. */
+  private void inferOwnAcceptance(int decision, List<Arrow> counted) {
+    if (run.trace().failure().isEmpty()
+        && !counted.isEmpty()
+        && counted.getFirst().phase() == Phase.ACCEPT
+        && counted.stream().map(Arrow::from).distinct().count() == run.peerLanes().size() / 2) {
+      history(run.matter().instance(decision), run.lane(decision))
+          .infer(run.matter().ballot(counted.getFirst().start()), Phase.ACCEPT, decision);
+    }
   }
 
   /** The engine counts an unseen vote at an event of its proposer. */

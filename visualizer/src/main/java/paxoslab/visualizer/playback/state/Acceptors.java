@@ -1,8 +1,10 @@
 package paxoslab.visualizer.playback.state;
 
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
@@ -32,6 +34,9 @@ public final class Acceptors {
   /** Those events, without the results that say "pending". */
   private final BitSet active = new BitSet();
 
+  /** The acceptors that have an accept request to which they never reply. */
+  private final Set<Acceptor> interrupted = new HashSet<>();
+
   private final BitSet learnings = new BitSet();
   private final boolean manyInstances;
 
@@ -58,6 +63,12 @@ public final class Acceptors {
       for (Vote vote : votes.touching(i)) {
         Acceptor acceptor = new Acceptor(vote.instance(), vote.acceptor());
         states.set(i, acceptor, after(states.at(i, acceptor), vote, i));
+      }
+      if (timeline.hasCrashes()
+          && event instanceof TraceEvent.Deliver
+          && timeline.phase(i) == Phase.ACCEPT
+          && timeline.answer(i).isEmpty()) {
+        interrupted.add(new Acceptor(instance, event.peer()));
       }
       LearnedDecision decision = LearnedDecision.at(timeline, i).orElse(null);
       if (decision != null) {
@@ -136,10 +147,16 @@ public final class Acceptors {
   /** What a peer has told in a life that has ended says nothing of what it knows in the next. */
   private void forget(int crash) {
     boolean saved = !ReconstructedDisks.of(timeline).at(crash, timeline.lane(crash)).isEmpty();
-    AcceptorState next = saved ? AcceptorState.ON_DISK : AcceptorState.UNKNOWN;
-    states.keys().stream()
-        .filter(acceptor -> acceptor.peer() == timeline.lane(crash))
-        .forEach(acceptor -> states.set(crash, acceptor, next));
+    for (Acceptor acceptor : states.keys()) {
+      if (acceptor.peer() == timeline.lane(crash)) {
+        AcceptorState before = states.at(crash, acceptor);
+        AcceptorState next = saved ? AcceptorState.ON_DISK : AcceptorState.UNKNOWN;
+        // Without a violation, the disk has each acceptance that a reply has shown.
+        boolean isKept =
+            saved && timeline.trace().findings().isEmpty() && !interrupted.remove(acceptor);
+        states.set(crash, acceptor, isKept ? next.accepted(before.na(), before.va()) : next);
+      }
+    }
   }
 
   /** The indexes of the events that changed the state of a peer's acceptor. */
