@@ -117,7 +117,7 @@ public record ExcludedLabFiles(List<String> prefixes) {
   }
 
   /** The anchor that links use for a section's heading. */
-  private static String anchor(String heading) {
+  static String anchor(String heading) {
     return heading
         .toLowerCase(Locale.ROOT)
         .replaceAll("[^\\p{L}\\p{N}_\\- ]", "")

@@ -1,8 +1,12 @@
 package paxoslab.bundle;
 
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.lab.InstalledLab;
@@ -36,9 +40,18 @@ final class RulesPage {
           "§6", "6-the-network",
           "§11", "11-what-may-be-used");
 
+  /** A source such as "Raft handout §3", or "the handout, section 3" for the lab's own. */
+  private static final Pattern HANDOUT_SECTION =
+      Pattern.compile("(\\w+) handout(?: §|, section )(\\d+)");
+
   private RulesPage() {}
 
-  static String render(InstalledLab lab) {
+  /** Renders a lab's page. Sources link to the handouts of the {@code taught} labs. */
+  static String render(InstalledLab lab, List<InstalledLab> taught) throws IOException {
+    Map<String, String> links = new HashMap<>();
+    for (RuleEntry law : lab.taughtLaws()) {
+      links.put(law.source(), linkedSource(law.source(), lab, taught));
+    }
     String invariantsSection =
         lab.taughtLaws().isEmpty()
             ? ""
@@ -49,7 +62,7 @@ final class RulesPage {
 
             %s
             """
-                .formatted(table(lab.taughtLaws(), lab.safetyRules()));
+                .formatted(table(lab.taughtLaws(), lab.safetyRules(), links));
     return """
     # The rules of the lab "%s"
 
@@ -73,7 +86,7 @@ final class RulesPage {
             lab.title(),
             InstalledLab.HANDOUT,
             invariantsSection,
-            table(CLIENT_RESULT_RULES, lab.safetyRules()),
+            table(CLIENT_RESULT_RULES, lab.safetyRules(), links),
             HostRules.ALL.stream()
                 .filter(rule -> !PAXOS_ONLY_RULES.contains(rule))
                 // No code can violate it, because the simulator copies each message.
@@ -82,7 +95,28 @@ final class RulesPage {
                 .collect(Collectors.joining()));
   }
 
-  private static String table(List<RuleEntry> rules, Set<String> safetyRules) {
+  private static String linkedSource(String source, InstalledLab lab, List<InstalledLab> taught)
+      throws IOException {
+    Matcher cited = HANDOUT_SECTION.matcher(source);
+    for (InstalledLab other : cited.matches() ? taught : List.<InstalledLab>of()) {
+      if (other
+          .name()
+          .equalsIgnoreCase(cited.group(1).equals("the") ? lab.name() : cited.group(1))) {
+        return FileTexts.read(other.folder().resolve(InstalledLab.HANDOUT))
+            .lines()
+            .filter(line -> line.startsWith("## " + cited.group(2) + ". "))
+            .map(heading -> ExcludedLabFiles.anchor(heading.substring("## ".length())))
+            .map(anchor ->
+                "[%s](../%s/%s#%s)".formatted(source, other.name(), InstalledLab.HANDOUT, anchor))
+            .findFirst()
+            .orElse(source);
+      }
+    }
+    return source;
+  }
+
+  private static String table(
+      List<RuleEntry> rules, Set<String> safetyRules, Map<String, String> links) {
     return Stream.concat(
             Stream.of("| id | the rule | source |\n|---|---|---|\n"),
             rules.stream()
@@ -92,7 +126,7 @@ final class RulesPage {
                             rule.id(),
                             mark(rule, safetyRules),
                             cell(rule.sentence()),
-                            cell(rule.source()))))
+                            cell(links.getOrDefault(rule.source(), rule.source())))))
         .collect(Collectors.joining());
   }
 

@@ -81,7 +81,8 @@ public final class StudentLabs {
       throws IOException {
     Predicate<String> isWithheld = withheldFiles(lab);
     String folder = Labs.FOLDER + "/" + lab.name() + "/";
-    files.put(folder + RulesPage.NAME, RulesPage.render(lab).getBytes(StandardCharsets.UTF_8));
+    files.put(
+        folder + RulesPage.NAME, RulesPage.render(lab, taught).getBytes(StandardCharsets.UTF_8));
     List<String> untaught = untaughtClasses(lab, taught);
     boolean hidesLaterLab = !untaught.isEmpty();
 

@@ -93,6 +93,15 @@ class StudentLabsTest {
   }
 
   @Test
+  void aRuleLinksToTheSectionThatItCites() throws IOException {
+    InstalledLab raft = Labs.find("raft", ProjectRoot.ofProcess());
+    Map<String, byte[]> files = StudentLabs.files(List.of(raft), ProjectRoot.ofProcess());
+
+    assertThat(new String(files.get("labs/raft/rules.md"), StandardCharsets.UTF_8))
+        .contains("[Raft handout §3](../raft/handout.md#3-execute-each-command-exactly-once)");
+  }
+
+  @Test
   void handoutLinksToTheRulesPage() throws IOException {
     InstalledLab backup = Labs.find("backup", ProjectRoot.ofProcess());
     Map<String, byte[]> files = StudentLabs.files(List.of(backup), ProjectRoot.ofProcess());

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -25,6 +26,7 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
+import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.selection.BallotEvents;
 import paxoslab.visualizer.playback.state.Acceptors;
 
@@ -36,6 +38,8 @@ final class BallotArrows extends DiagramPainter {
   private static final double LABEL_RANK = Labels.PASSING - 1;
   private static final double OTHER_OPACITY = 0.35;
   private static final double CROSS_ROOM = 16;
+  private static final double BEND_STRIDE = 3;
+  private static final int BEND_SIZES = 12;
 
   /** In columns, the least length of a message that doesn't arrive. */
   private static final double STUMP = 0.45;
@@ -45,6 +49,8 @@ final class BallotArrows extends DiagramPainter {
 
   private final BallotEvents ballots = new BallotEvents(timeline);
   private final int now = plan.atStep().present();
+  private final VoteMarks boxes = new VoteMarks(plan);
+  private final List<Vote> shownVotes = boxes.inSight().stream().filter(boxes::isVisible).toList();
 
   BallotArrows(Plan plan) {
     super(plan);
@@ -92,17 +98,25 @@ final class BallotArrows extends DiagramPainter {
     return List.copyOf(current);
   }
 
-  /** Adds the messages that leave no box, and the last phase before a stall. */
+  /** Adds the replies' requests, the messages that leave no box, and the phase before a stall. */
   private void addContextOfProof(List<Arrow> candidates, Set<Arrow> current) {
     if (!candidates.isEmpty() && (current.isEmpty() || MissedDeadline.endsAt(now, timeline))) {
       current.addAll(ballots.phaseAt(candidates.get(candidates.size() - 1).start(), candidates));
     }
+    Set<Integer> answered =
+        current.stream()
+            .filter(message -> message.kind() == Arrow.Kind.REPLY)
+            .map(reply -> timeline.cause(reply.start()))
+            .collect(Collectors.toSet());
     candidates.stream()
-        .filter(message -> message.phase() == Phase.FORGET && message.kind() == Arrow.Kind.REQUEST)
+        .filter(message -> message.kind() == Arrow.Kind.REQUEST)
+        .filter(request ->
+            request.phase() == Phase.FORGET
+                || (request.isHeard() && answered.contains(request.end())))
         .forEach(current::add);
   }
 
-  void draw(List<Arrow> current, Runnable boxes) {
+  void draw(List<Arrow> current, Runnable votes) {
     reserveEnds();
     List<Arrow> messages = new ArrayList<>();
     if (content instanceof Content.Run || plan.lit() != null) {
@@ -113,20 +127,23 @@ final class BallotArrows extends DiagramPainter {
     messages.addAll(current);
     // For a peer's message to itself, the box is enough.
     messages.removeIf(message -> message.loopback() || plan.hasWhatIfArrow(message));
-    List<Route> routes =
+    List<Route> straight =
         Route.apart(messages.stream().map(this::route).toList(), sketch.px(CROSS_ROOM), plan);
-    if (plan.isReplay()) {
-      List<Route> straight = routes;
-      routes =
-          straight.stream()
-              .map(way -> way.around(obstacles(way, straight), sketch.px(3), 12))
-              .toList();
-    }
     // On low lanes, a box would hide where a message in flight ends.
     boolean areLow = SHORTFALL * view.laneHeight() < (VoteBox.HEIGHT / 2 + 5) * view.boxScale();
-    List<Route> onTop = routes.stream().filter(way -> areLow && isInFlight(way.arrow())).toList();
+    List<Route> routes = new ArrayList<>();
+    List<Route> onTop = new ArrayList<>();
+    for (Route way : straight) {
+      Route route = plan.isReplay() ? bent(way, straight) : way;
+      routes.add(route);
+      // From under another peer's box, a message would seem to be that peer's.
+      if ((areLow && isInFlight(way.arrow()))
+          || (plan.isReplay() && boxesOfOthers(way.arrow()).anyMatch(route::cuts))) {
+        onTop.add(route);
+      }
+    }
     routes.stream().filter(route -> !onTop.contains(route)).forEach(route -> draw(route, current));
-    boxes.run();
+    votes.run();
     onTop.forEach(route -> draw(route, current));
     labelRequests(current);
   }
@@ -147,15 +164,10 @@ final class BallotArrows extends DiagramPainter {
     }
   }
 
-  /** The marks on which a message would seem to begin or end, if it ran through them. */
-  private List<Box> obstacles(Route route, List<Route> routes) {
+  /** Bends a route around the marks at which its message would seem to begin or end. */
+  private Route bent(Route route, List<Route> routes) {
     Arrow message = route.arrow();
-    VoteMarks boxes = new VoteMarks(plan);
-    Stream<Box> votes =
-        boxes.inSight().stream()
-            .filter(vote -> vote.acceptor() != message.from() && vote.acceptor() != message.to())
-            .filter(boxes::isVisible)
-            .map(vote -> boxes.bounds(vote).grown(sketch.px(2)));
+    Stream<Box> votes = boxesOfOthers(message).map(box -> box.grown(sketch.px(2)));
     double size = sketch.px(VoteBox.HEIGHT);
     Stream<Box> symbols =
         plan.inSight()
@@ -168,7 +180,19 @@ final class BallotArrows extends DiagramPainter {
             .flatMap(other -> Stream.of(other.start(), other.end()))
             .filter(end -> end.distance(route.start()) > size && end.distance(route.end()) > size)
             .map(end -> Box.around(end, size / 2, size / 2));
-    return Stream.of(votes, symbols, ends).flatMap(Function.identity()).toList();
+    // A flat line must move further to clear a box.
+    double flatness =
+        (route.end().x() - route.start().x())
+            / Math.max(size, Math.abs(route.end().y() - route.start().y()));
+    List<Box> obstacles = Stream.of(votes, symbols, ends).flatMap(Function.identity()).toList();
+    return route.around(
+        obstacles, sketch.px(BEND_STRIDE) * Math.max(1, 1.5 * flatness), BEND_SIZES);
+  }
+
+  private Stream<Box> boxesOfOthers(Arrow message) {
+    return shownVotes.stream()
+        .filter(vote -> vote.acceptor() != message.from() && vote.acceptor() != message.to())
+        .map(boxes::bounds);
   }
 
   private boolean hasSymbol(int index) {
@@ -218,16 +242,26 @@ final class BallotArrows extends DiagramPainter {
     Point start = view.at(message.start(), message.from());
     double down = Math.signum(view.y(message.to()) - start.y());
     if (plan.isReplay() && !view.shows(message.start())) {
-      start = new Point(view.area().x(), start.y() + down * view.laneHeight() / 4);
-    } else if (message.kind() == Arrow.Kind.REQUEST
-        && new VoteMarks(plan).shownBy(timeline.firstOfStep(message.start())) != null) {
-      // A request that a peer sends as it votes would begin under that vote's box.
-      start = start.plus(0, down * (VoteBox.HEIGHT / 2 + 5) * view.boxScale());
+      // A reply of an earlier page leaves its vote's box, and any other message that page's edge.
+      Vote vote = Votes.of(timeline).at(message.start());
+      start =
+          vote != null && view.axis().boxes().containsKey(vote)
+              ? boxes.anchor(vote)
+              : new Point(boxes.axisStart(), start.y() + down * view.laneHeight() / 8);
+    } else if (boxes.shownBy(timeline.firstOfStep(message.start())) instanceof Vote vote
+        && !vote.isCopy()
+        && areInSameStep(vote.place(), message.start())
+        && (plan.isReplay() || message.kind() == Arrow.Kind.REQUEST)) {
+      // What a peer sends as it votes would begin under that vote's box.
+      double half = boxes.bounds(vote).height() / 2;
+      start =
+          message.kind() == Arrow.Kind.REQUEST
+              ? start.plus(0, down * (half + 5 * view.boxScale()))
+              : start.plus(0.7 * half, down * half);
     }
     double endX = view.x(inFlight ? Math.max(now, message.start()) : message.end());
     if (message.isHeard() && !inFlight) {
       Point end = new Point(endX, view.y(message.to()));
-      VoteMarks boxes = new VoteMarks(plan);
       Vote vote = boxes.shownBy(message.end());
       double half = VoteBox.HEIGHT / 2 * view.boxScale();
       if (vote != null

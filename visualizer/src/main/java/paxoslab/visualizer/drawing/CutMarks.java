@@ -29,8 +29,8 @@ final class CutMarks extends DiagramPainter {
   private static final double STOP = 7;
 
   private static final double HATCH = 8;
-  private static final double CUT_OFF_SHADE = 0.1;
-  private static final double EARLIER_SHADE = 0.04;
+  private static final double CUT_OFF_SHADE = 0.13;
+  private static final double EARLIER_SHADE = 0.055;
   private static final int MAX_TINTS = 3;
   private static final double EARLIER_OPACITY = 0.3;
 

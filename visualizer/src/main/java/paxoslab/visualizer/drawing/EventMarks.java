@@ -158,9 +158,11 @@ final class EventMarks extends DiagramPainter {
     }
     // A ring would merge with a loss's cross, a crash's bolt or the text of a client's bar.
     boolean covered = plan.hasBars() && timeline.isClient(timeline.lane(i));
+    // In a store's proof, it would cut through the number beside a diamond.
     boolean endsPhase =
         protocol.drawsVoteBoxes()
-            && (e instanceof TraceEvent.Send || LearnedDecision.at(timeline, i).isPresent());
+            ? e instanceof TraceEvent.Send || LearnedDecision.at(timeline, i).isPresent()
+            : hasOnlyInstance(i) && !plan.isReplay();
     boolean done =
         !covered && !endsPhase && !(e instanceof TraceEvent.Drop || e instanceof TraceEvent.Kill);
     // A lecture's stop at a call or a timeout may have no arrow to mark it.
@@ -243,12 +245,13 @@ final class EventMarks extends DiagramPainter {
                 plan.isVisible(index)
                     || (current >= 0 && timeline.column(index) == timeline.column(current)))
             .toArray();
-    // A vote's reply leaves no mark after its step.
+    // A vote's reply and a repeated request leave no mark after their step.
     int[] ticks =
         IntStream.of(revealed)
             .filter(index ->
                 !isPageOfBallots()
-                    || !(timeline.event(index) instanceof TraceEvent.Reply)
+                    || !(Votes.of(timeline).shownBy(index) instanceof Vote vote
+                        && (vote.isCopy() || vote.place() != index))
                     || areInSameStep(current, index))
             .toArray();
     Box area = view.area();
@@ -312,7 +315,7 @@ final class EventMarks extends DiagramPainter {
       rank =
           plan.isCurrent(i)
               ? Labels.CURRENT
-              : hasDiamond(i) || hasOnlyInstance(i) ? Labels.PROOF : 1;
+              : hasOnlyInstance(i) ? Labels.PROOF - 1 : hasDiamond(i) ? Labels.PROOF : 1;
     } else if (hasOnlyInstance(i)) {
       rank = 3 * Labels.PROOF; // Nothing else says which instance it is.
     }
@@ -323,7 +326,7 @@ final class EventMarks extends DiagramPainter {
       String fits = sketch.fit(text, font, view.area().width());
       double half = sketch.width(fits, font) / 2 + sketch.px(8);
       double x = Math.max(Math.min(view.x(i), view.area().right() - half), view.area().x() + half);
-      Point above = new Point(x, view.area().y() - sketch.px(12));
+      Point above = new Point(x, view.area().y() - sketch.px(2));
       labels.near(List.of(above), fits, font, plan.inkAt(i, theme.muted()), rank);
     } else {
       boolean disc = plan.hasDisc(i) || evidence.contains(i) || plan.cited().contains(i);
@@ -341,6 +344,7 @@ final class EventMarks extends DiagramPainter {
     }
     if (curtain.isCurrent(i)
         || plan.isCurrent(i)
+        || (hasOnlyInstance(i) && !plan.isReplay())
         || (starts && protocol.drawsVoteBoxes() && !(content instanceof Content.Run))) {
       labels.requireFrom(labels.size() - 1);
     }

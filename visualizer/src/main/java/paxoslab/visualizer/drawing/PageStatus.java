@@ -1,5 +1,6 @@
 package paxoslab.visualizer.drawing;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import paxoslab.api.AcceptArgs;
@@ -9,6 +10,7 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
@@ -45,15 +47,18 @@ final class PageStatus extends DiagramPainter {
     if (first.getKey() <= plan.present()) {
       return value + " was chosen" + ballot;
     }
-    // A box may stand for a vote that waits for the disk, or that only a later event implies.
-    long boxes =
+    List<Vote> boxes =
         votes.inPhase(proposal.seq(), proposal.n(), Phase.ACCEPT).stream()
             .filter(
                 vote -> vote.granted() && !vote.isCopy() && votes.castAt(vote) <= plan.present())
-            .count();
-    return boxes < votes.quorum()
-        ? ""
-        : "a majority accepts %s%s, but hasn't replied".formatted(value, ballot);
+            .toList();
+    if (boxes.size() < votes.quorum()) {
+      return "";
+    }
+    // Nothing shows when an implied vote took effect.
+    return boxes.stream().anyMatch(Vote::inferred)
+        ? value + " may already be chosen" + ballot
+        : value + " will be chosen" + ballot + " once a majority replies";
   }
 
   /** Returns the position from which the next text may begin. */

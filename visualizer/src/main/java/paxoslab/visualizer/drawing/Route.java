@@ -337,7 +337,7 @@ public record Route(Arrow arrow, List<Point> points) {
     return (k % 2 == 0 ? -k : k + 1) / 2;
   }
 
-  private boolean cuts(Box box) {
+  boolean cuts(Box box) {
     return IntStream.range(1, points.size())
         .anyMatch(i -> box.isCutBy(points.get(i - 1), points.get(i)));
   }

@@ -190,8 +190,7 @@ final class VoteMarks extends DiagramPainter {
       legend.sign(name, sample(vote.phase(), vote.granted(), Vote.Kind.REPLIED));
     }
     if (vote.inferred()) {
-      legend.sign(
-          "vote that other events imply", sample(vote.phase(), vote.granted(), vote.kind()));
+      legend.sign("vote without a reply", sample(vote.phase(), vote.granted(), vote.kind()));
     }
   }
 
@@ -245,7 +244,7 @@ final class VoteMarks extends DiagramPainter {
         && !vote.isCopy()
         && (vote.inferred() || vote.index() <= plan.atStep().present())
         && votes.hasChosen(vote, plan.atStep().present())
-        && (!isCarried(vote) || showsMajorityOf(vote))) {
+        && (!isCarried(vote) || showsWholeBallot(vote))) {
       sketch.box(place.grown(4 * view.boxScale()), 3, theme.decided());
       explainFrame();
     }
@@ -263,13 +262,11 @@ final class VoteMarks extends DiagramPainter {
     }
   }
 
-  /** Once the others have moved on, a frame would suggest that a minority has chosen the value. */
-  private boolean showsMajorityOf(Vote vote) {
-    return boxes.keySet().stream()
-            .filter(
-                other -> other.isAcceptance() && other.ballot() == vote.ballot() && !other.isCopy())
-            .count()
-        >= votes.quorum();
+  /** Once some have moved on, frames would suggest that only the others have chosen the value. */
+  private boolean showsWholeBallot(Vote vote) {
+    return votes.inPhase(vote.instance(), vote.ballot(), Phase.ACCEPT).stream()
+        .filter(other -> other.granted() && !other.isCopy() && isCarried(other))
+        .allMatch(boxes::containsKey);
   }
 
   /** Labels a box that would otherwise seem to contradict the others on its lane. */
@@ -286,7 +283,7 @@ final class VoteMarks extends DiagramPainter {
   }
 
   /** Where the time axis begins, after the votes and diamonds of earlier pages. */
-  private double axisStart() {
+  double axisStart() {
     double diamond = earlierLearners().isEmpty() ? 0 : BallotAxis.DIAMOND_ROOM;
     return carried()
         .mapToDouble(vote ->
@@ -369,7 +366,7 @@ final class VoteMarks extends DiagramPainter {
             .count();
     int ink = theme.faint(box(vote).ink(theme), TAIL_OPACITY);
     legend.fate(
-        ReconstructedDisks.of(timeline).areUsed() ? "disk sync" : "wait",
+        ReconstructedDisks.of(timeline).areUsed() ? "disk sync" : "delay before the reply",
         (page, at) -> page.box(Box.around(at, page.px(18), page.px(TAIL_WIDTH)), 0, ink));
     if (passed == 0) {
       sketch.line(start, new Point(Math.max(end.x(), start.x()), end.y()), TAIL_WIDTH, ink);

@@ -31,7 +31,7 @@ import paxoslab.util.Markup;
  */
 final class MarkdownPages {
   /** A page with this many sections and subsections gets a list of them. */
-  private static final int MIN_LISTED_SECTIONS = 4;
+  private static final int MIN_LISTED_SECTIONS = 3;
 
   /** A rendered heading of a section or subsection, with its level, its id and its content. */
   private static final Pattern SECTION = Pattern.compile("<h([23]) id=\"([^\"]*)\">(.*?)</h\\1>");

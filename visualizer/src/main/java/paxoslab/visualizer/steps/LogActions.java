@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.RequestedOperation;
 
 /**
  * Gives each Paxos instance of a store one action, from its proposals to the first server that
@@ -94,6 +97,15 @@ final class LogActions {
         && run.matter().instance(action.layer().points().get(0)) != action.instance(run);
   }
 
+  /** Servers may wrap the same operations in different values, which look alike on a slide. */
+  private @Nullable Object content(int index) {
+    Object value = run.matter().value(index);
+    List<RequestedOperation> operations = Operations.of(run).encodedIn(value);
+    return operations.isEmpty()
+        ? value
+        : operations.stream().map(RequestedOperation::operation).toList();
+  }
+
   /** The caption names only the proposals that the diagram marks. */
   String describe(Action action, Content.Stepwise diagram) {
     List<Integer> points = action.layer().points();
@@ -107,12 +119,12 @@ final class LogActions {
       return "%s learns instances %d to %d"
           .formatted(server, run.matter().instance(points.get(0)), action.instance(run));
     }
-    Object chosen = run.matter().value(action.index());
+    Object chosen = content(action.index());
     Map<Boolean, List<Integer>> proposers =
         starts.stream()
             .collect(
                 Collectors.partitioningBy(
-                    start -> Objects.equals(run.matter().value(start), chosen),
+                    start -> Objects.equals(content(start), chosen),
                     Collectors.mapping(run::lane, Collectors.toList())));
     List<Integer> winners = proposers.getOrDefault(true, List.of());
     List<Integer> losers = proposers.getOrDefault(false, List.of());
@@ -130,7 +142,7 @@ final class LogActions {
     if (losers.size() == 1) {
       int start =
           starts.stream()
-              .filter(index -> !Objects.equals(run.matter().value(index), chosen))
+              .filter(index -> !Objects.equals(content(index), chosen))
               .findFirst()
               .orElseThrow();
       return "%s; %s had proposed %s"

@@ -176,7 +176,9 @@ final class PhaseActions {
     }
     int end = burst.last;
     for (int index : events.subSet(burst.last, false, next, false)) {
-      if (isPrompt(burst.last, index) && selected.test(index)) {
+      if (run.event(index) instanceof TraceEvent.Deliver && run.lastOfStep(index) >= next) {
+        break; // The next action tells this request's effect.
+      } else if (isPrompt(burst.last, index) && selected.test(index)) {
         end = index;
         if (exchange.phase().isVoting()
             && run.event(index) instanceof TraceEvent.DeliverReply

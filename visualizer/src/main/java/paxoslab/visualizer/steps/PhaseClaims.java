@@ -137,7 +137,9 @@ final class PhaseClaims {
 
   private void addSuccess(int outcome) {
     if (run.carries(exchange.start()) instanceof AcceptArgs accept) {
-      add(Kind.MAJORITY, grantsOf(votes.acceptors(accept, end)), List.of(outcome));
+      Set<Integer> members = votes.acceptors(accept, end);
+      grants.values().stream().filter(Vote::inferred).forEach(vote -> members.add(vote.acceptor()));
+      add(Kind.MAJORITY, grantsOf(members), List.of(outcome));
       return;
     }
     add(Kind.PROPOSED, promises(), List.of(outcome));
@@ -290,6 +292,19 @@ final class PhaseClaims {
         && !(message.isHeard() && ForgettingTracker.of(run).bringsNewDone(message));
   }
 
+  private boolean isNews(Arrow message, List<Vote> named) {
+    boolean isTold = isTold(message.start()) || isTold(message.end());
+    if (!exchange.phase().isVoting()
+        || claims.stream().anyMatch(claim -> claim.events().contains(message.end()))) {
+      return isTold;
+    }
+    return named.stream()
+        .anyMatch(vote ->
+            vote.arrival() == message.end()
+                ? isTold || isTold(votes.castAt(vote))
+                : isTold && vote.index() == message.start());
+  }
+
   /** A step for stragglers has only their messages. */
   private List<Arrow> messages(boolean succeeds, List<Vote> named) {
     List<Arrow> sent = new ArrayList<>(exchange.messages());
@@ -298,15 +313,8 @@ final class PhaseClaims {
     if (succeeds || since < 0) {
       return sent;
     }
-    List<Arrow> own =
-        sent.stream()
-            .filter(message ->
-                isTold(message.start())
-                    || isTold(message.end())
-                    || named.stream()
-                        .anyMatch(
-                            vote -> vote.arrival() == message.end() && isTold(votes.castAt(vote))))
-            .toList();
+    List<Arrow> own = new ArrayList<>(sent);
+    own.removeIf(message -> !isNews(message, named));
     return own.isEmpty() ? sent : own;
   }
 }

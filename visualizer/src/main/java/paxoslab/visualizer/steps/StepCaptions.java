@@ -104,7 +104,8 @@ record StepCaptions(Timeline run) {
     long waitedMicros = run.time(step.index()) - run.time(Math.max(0, previousIndex));
     String now = VirtualTime.formatPrecise(run.time(step.index()));
     if (waitedMicros < 0) {
-      prefixes.add("back at " + now);
+      prefixes.add(
+          "back at " + VirtualTime.formatPrecise(run.time(step.actions().getFirst().firstEvent())));
     }
     if (previousIndex < 0 || previousIndex > step.index()) {
       List<String> faults = new FaultCaptions(run).inForce(step.actions().get(0).firstEvent() - 1);

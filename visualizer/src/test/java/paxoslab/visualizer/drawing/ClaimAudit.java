@@ -22,6 +22,7 @@ import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
+import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.AcceptorState;
@@ -79,22 +80,28 @@ final class ClaimAudit {
           "was called at another moment",
           run.lane(now));
     }
-    for (Arrow message : passes ? diagram.current().arrows() : List.<Arrow>of()) {
-      if (message.isHeard()
-          && message.end() <= now
-          && run.carries(message.start()) instanceof ChooseArgs
-          && lastCrash(message.to()) < message.end()
-          && ForgettingTracker.of(run).done(now, message.to()) < instance) {
-        require(
-            table(message.to()).chosen() != null,
-            "has the decision, but hasn't learned",
-            message.to());
-      }
+    if (passes && !step.claims().isEmpty()) {
+      diagram.current().arrows().stream()
+          .filter(message -> message.isHeard() && message.end() <= now)
+          .forEach(this::checkEffect);
     }
     if (passes) {
       run.peerLanes().stream().filter(lane -> !isForgotten(lane)).forEach(this::checkLane);
     }
     return problems;
+  }
+
+  /** A request that has arrived has had its effect on the same slide. */
+  private void checkEffect(Arrow message) {
+    int lane = message.to();
+    Vote vote = Votes.of(run).shownBy(message.end());
+    if (vote != null && !vote.isCopy() && vote.place() == message.end()) {
+      require(layout.boxes().containsKey(vote), "has a request, but no box for its vote", lane);
+    } else if (run.carries(message.start()) instanceof ChooseArgs
+        && lastCrash(lane) < message.end()
+        && ForgettingTracker.of(run).done(now, lane) < instance) {
+      require(table(lane).chosen() != null, "has the decision, but hasn't learned", lane);
+    }
   }
 
   private void require(boolean holds, String problem, int lane) {

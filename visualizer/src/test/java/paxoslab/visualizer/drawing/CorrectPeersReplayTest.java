@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
@@ -150,7 +151,7 @@ class CorrectPeersReplayTest {
   @Test
   void noTimePassesInAPartitionThatBeginsWithTheNextStep() {
     Timeline run = new Timeline(Runs.of("S04", solution("durable"), 65120));
-    Step step = Steps.all(run, RunSources.NONE).get(19);
+    Step step = Steps.all(run, RunSources.NONE).get(18);
     Viewport view =
         new Diagram(run, ImagePainter.measure())
             .layOutSlide(SLIDE, step.shown(), step.diagram(), true, null)
@@ -158,7 +159,7 @@ class CorrectPeersReplayTest {
     int partition = Cut.after(step.shown(), run).getFirst().start();
 
     assertThat(view.axis().pauses())
-        .filteredOn(pause -> pause.before() < partition && partition < pause.after())
+        .filteredOn(pause -> pause.before() < partition && partition <= pause.after())
         .singleElement()
         .satisfies(pause -> assertThat(view.x(pause)).isLessThan(view.x(partition)));
   }
@@ -176,10 +177,19 @@ class CorrectPeersReplayTest {
     check(run, IntStream.range(18, 28));
   }
 
+  @ParameterizedTest
+  @CsvSource({"peers/ring, C09, 39794", "peers/votesfirst, C12, 21797"})
+  void aRequestThatArrivesHasItsEffectOnTheSameSlide(String style, String test, long seed) {
+    check(new Timeline(Runs.of(test, solution(style), seed)), IntStream.range(1, 27));
+  }
+
   @Test
-  void aPeerThatPassesADecisionOnLearnsItWhereItArrives() {
-    Timeline run = new Timeline(Runs.of("C09", solution("peers/ring"), 39794));
-    check(run, IntStream.range(1, 27));
+  void aServerThatProposedTheChosenOperationInAnotherWrapperHasNotLost(@TempDir Path sources)
+      throws IOException {
+    Timeline run = new Timeline(Runs.of("N12", store("askall", sources), 58393));
+    Step step = Steps.all(run, RunSources.NONE).get(43);
+
+    assertThat(step.text().sentence()).contains("s1", "s3").doesNotContain("not");
   }
 
   private static Solution store(String style, Path sources) throws IOException {
@@ -241,17 +251,21 @@ class CorrectPeersReplayTest {
   void eachPartitionDuringAPauseHasItsOwnBand() {
     Timeline run = new Timeline(Runs.of("D11", solution("reference"), 58846));
     Steps steps = Steps.all(run, RunSources.NONE);
-    Step step = steps.get(17);
+    Step step = steps.get(14);
     DiagramLayout layout =
         new Diagram(run, ImagePainter.measure())
             .layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
+    int first = ((Content.Replay) step.diagram()).firstEvent();
+    long cutsOnPage =
+        run.cuts().stream().filter(cut -> cut.end() > first && cut.start() <= step.shown()).count();
 
+    assertThat(cutsOnPage).isGreaterThan(4);
     assertThat(
             layout.drawing().marks(Mark.Box.class).stream()
                 .filter(band -> band.height() == layout.view().laneHeight() + 1)
                 .map(Mark.Box::x)
                 .distinct())
-        .hasSize(5);
+        .hasSize((int) cutsOnPage);
   }
 
   @Test

@@ -122,7 +122,8 @@ class DiagramTest {
 
   @Test
   void aPeerThatIsBackHasItsDiskIfThereIsSomethingOnIt() throws IOException {
-    assertThat(texts(draw(gallery("17-all-crash"), 60))).containsSequence("p1", "?", "?", "disk");
+    assertThat(texts(draw(gallery("17-all-crash"), 60)))
+        .containsSequence("p1", "?", "3", "ballot", "first", "disk");
     TraceBuilder builder = new TraceBuilder("T", "test", 3);
     builder.kill(1);
     int back = builder.restart(1, false);

@@ -94,7 +94,7 @@ final class MarginAudit {
   private boolean isDrawn(String entry) {
     Stream<Arrow> arrows = layout.routes().stream().map(Route::arrow);
     return switch (entry) {
-      case "lost", "lost to a crash", "lost: asked for before a crash" ->
+      case "lost" ->
           layout.drawing().marks(Mark.Cross.class).stream()
               .anyMatch(cross -> cross.centre().y() <= view.area().bottom());
       case "too late" -> arrows.anyMatch(arrow -> Route.isTooLate(arrow, run));

@@ -55,9 +55,6 @@ public final class BallotAxis {
   private static final double MIN_TAIL = 9;
   private static final double FAULT_WIDTH = 16;
 
-  /** Events that are so far apart must not seem simultaneous, even without the mark of a pause. */
-  private static final long LONG_WAIT_MICROS = 100_000;
-
   /** After so many changes of the network with nothing in between, the rest get little room. */
   private static final int MAX_WIDE_FAULTS = 6;
 
@@ -220,7 +217,7 @@ public final class BallotAxis {
     carry(carried, firstEvent);
     this.pauses =
         density == Density.OPEN
-            ? Pause.ofAtLeast(LONG_WAIT_MICROS, events, run)
+            ? Pause.onPage(events, run)
             : Pause.find(events, run, Pause.Detail.FEW).stream()
                 .filter(pause -> density != Density.TIGHT || pause.after() == run.size())
                 .toList();
@@ -240,7 +237,7 @@ public final class BallotAxis {
         position += SPACING;
       } else if (run.lane(index) < 0 || (previous >= 0 && run.lane(previous) < 0)) {
         position += FAULT_WIDTH;
-      } else if (previous >= 0 && run.time(index) - run.time(previous) >= LONG_WAIT_MICROS) {
+      } else if (previous >= 0 && run.time(index) - run.time(previous) >= Pause.LONG_MICROS) {
         position = Math.max(position + REQUEST_FLIGHT, edge);
       } else if (previous >= 0 && run.time(index) > run.time(previous)) {
         // Each place on the ruler has one time, and so has the width of a crash's symbol.

@@ -26,6 +26,9 @@ public record Pause(int before, int after) {
   /** The minimum length of a pause, in microseconds. */
   public static final long MIN_MICROS = 10_000;
 
+  /** Events that are so far apart must not seem simultaneous, even without the mark of a pause. */
+  static final long LONG_MICROS = 100_000;
+
   /** The usual number of pauses to show; more would take the room from the events. */
   private static final int MAX_PAUSES = 3;
 
@@ -73,11 +76,14 @@ public record Pause(int before, int after) {
     return pauses;
   }
 
-  /** Returns all pauses of some length between the given events. */
-  static List<Pause> ofAtLeast(long micros, BitSet events, Timeline timeline) {
-    List<Pause> gaps = gaps(events.stream().toArray(), timeline);
-    gaps.removeIf(gap -> gap.micros(timeline) < micros);
-    return gaps;
+  /** Returns the unusual pauses between the given events, and all that are longer or long. */
+  static List<Pause> onPage(BitSet events, Timeline timeline) {
+    int[] indexes = events.stream().toArray();
+    long least =
+        longestGaps(indexes, MAX_PAUSES, timeline).stream()
+            .mapToLong(gap -> gap.micros(timeline))
+            .reduce(LONG_MICROS, Math::min);
+    return gaps(indexes, timeline).stream().filter(gap -> gap.micros(timeline) >= least).toList();
   }
 
   private static List<Pause> gaps(int[] events, Timeline timeline) {

@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing.layout;
 
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -53,8 +54,8 @@ public record Ruler(Sketch sketch, Timeline run, Box row, IntToDoubleFunction ev
   }
 
   /**
-   * True if an event's tick would also seem to be that of another time, or its text would lie below
-   * a much later event.
+   * True if an event's tick would also seem to be that of a send at another time, or its text would
+   * lie below a much later event.
    */
   private boolean misdates(int index, double textEnd, int[] events) {
     double tick = eventX.applyAsDouble(index);
@@ -63,7 +64,9 @@ public record Ruler(Sketch sketch, Timeline run, Box row, IntToDoubleFunction ev
           double x = eventX.applyAsDouble(other);
           return Math.abs(run.time(other) - run.time(index)) >= Pause.MIN_MICROS
               ? x > tick - sketch.px(10) && x < textEnd
-              : Math.abs(x - tick) < sketch.px(4) && !text(other).equals(text(index));
+              : run.event(other) instanceof TraceEvent.Send
+                  && Math.abs(x - tick) < sketch.px(4)
+                  && !text(other).equals(text(index));
         });
   }
 

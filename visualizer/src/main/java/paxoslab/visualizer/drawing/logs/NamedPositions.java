@@ -42,7 +42,10 @@ public final class NamedPositions {
           .map(run::indexOf)
           .filter(event -> event >= 0 && run.event(event) instanceof TraceEvent.Result)
           .forEach(proof::add);
-      List<Integer> ofProof = new ArrayList<>(ofEvents(run, run.indexOf(violation), proof));
+      List<Integer> ofProof =
+          new ArrayList<>(
+              ofEvents(
+                  run, content instanceof Content.Reveal ? index : run.indexOf(violation), proof));
       ofViolation(run, index, violation).ifPresent(position -> ofProof.add(0, position));
       positions.addAll(Math.min(positions.size(), MAX_BEFORE_PROOF), ofProof);
     }
