@@ -171,7 +171,6 @@ public record ManualRunCaptions(String heading, String detail) {
     return describeUserAction(change, timeline, first);
   }
 
-  /** True if the event sends a request or a reply. */
   private static String describeUserAction(WhatIfChange change, Timeline run, int firstEvent) {
     String text = change.spoken() + " " + change.fate();
     if (run.arrows()

@@ -175,7 +175,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
         totalEvents += Math.max(MIN_EVENTS_PER_RUN, run.events());
         if (run.passed() == shouldPass && run.events() > 0) {
           ScriptMatch match = new ScriptMatch(script, run.trace());
-          if (hasAllEvents(match)) {
+          if (match.missingQuery() == null) {
             return shouldPass ? match : shortenedRun(script, runner, test, run);
           } else if (bestMatch == null || match.notes().size() > bestMatch.notes().size()) {
             bestMatch = match;
@@ -184,10 +184,6 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
       }
     }
     throw noMatchingRunError(script, test, attempt - 1, bestMatch);
-  }
-
-  private static boolean hasAllEvents(ScriptMatch match) {
-    return match.missingQuery() == null;
   }
 
   /**
@@ -201,7 +197,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     LessonResult fullRun = runner.run(test, onlyFailingSeed);
     Trace shortenedTrace = new FailureShortener().shorten(runner, fullRun).told().orElseThrow();
     ScriptMatch match = new ScriptMatch(script, shortenedTrace);
-    return hasAllEvents(match)
+    return match.missingQuery() == null
         ? match
         : new ScriptMatch(script, fullRun.firstFailure().orElseThrow().trace());
   }

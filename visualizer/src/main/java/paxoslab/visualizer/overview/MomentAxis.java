@@ -96,14 +96,11 @@ final class MomentAxis {
     double free = positions[0];
     for (int i = 0; i < times.length; i++) {
       if (positions[i] >= free) {
-        events.add(firstEventAt(times[i]));
+        long time = times[i];
+        events.add(BinarySearch.firstIndex(run.size() - 1, event -> run.time(event) >= time));
         free = positions[i] + distance;
       }
     }
     return events;
-  }
-
-  private int firstEventAt(long time) {
-    return BinarySearch.firstIndex(run.size() - 1, event -> run.time(event) >= time);
   }
 }

@@ -14,7 +14,6 @@ import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.FindingText;
@@ -78,7 +77,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
   private TreeMap<Integer, String> defaultCaptions(String reason) {
     // Don't blame a missing event on the node that happened to act last.
     boolean isTestAssertion = finding.rule().equals(Rules.LESSON.id());
-    boolean testExpectedEvent = isTestAssertion || missedDeadline();
+    boolean testExpectedEvent = isTestAssertion || finding.isStall();
     boolean eventIsMissing =
         isLivenessViolation(finding) || (testExpectedEvent && finding.evidence().isEmpty());
     int detectedAt = eventIsMissing || isAtOtherNode() ? NO_EVENT : timeline.indexOf(finding.at());
@@ -91,7 +90,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
       }
       if (eventIsMissing) {
         // Show the calls that are still waiting for it.
-        if (step.stream().anyMatch(this::isCall)) {
+        if (step.stream().anyMatch(i -> timeline.event(i) instanceof TraceEvent.Call)) {
           candidates.add(step.get(0));
         }
       } else if (hasKeyEvent(step) || substitutesForKeyEvent(step)) {
@@ -103,11 +102,6 @@ record ProofSteps(Finding finding, Timeline timeline) {
     candidates.stream().skip(skipped).forEach(index -> captions.put(index, caption(index)));
     addFinalCaption(captions, detectedAt, reason);
     return captions;
-  }
-
-  /** True if the test waited in vain for something. */
-  private boolean missedDeadline() {
-    return finding.isStall();
   }
 
   /** Adds the violation's reason, at the detecting event if it is already true there. */
@@ -130,7 +124,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
   private boolean isDetectedAfter(int index) {
     boolean concernsResult =
         finding.kind() == Finding.Kind.WRONG_ANSWER || finding.kind() == Finding.Kind.REPEATED;
-    boolean later = missedDeadline() || timeline.time(timeline.size() - 1) > timeline.time(index);
+    boolean later = finding.isStall() || timeline.time(timeline.size() - 1) > timeline.time(index);
     return later
         && !concernsResult
         && timeline.trace().failure().filter(finding::equals).isPresent();
@@ -165,12 +159,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
     boolean answered =
         finding.evidence().stream()
             .map(timeline::indexOf)
-            .anyMatch(i -> i > last && eventMessages().requestIndex(i) == last);
+            .anyMatch(i -> i > last && timeline.matter().requestIndex(i) == last);
     return finding.marks().isEmpty() && !answered;
-  }
-
-  private boolean isCall(int index) {
-    return timeline.event(index) instanceof TraceEvent.Call;
   }
 
   private String caption(int index) {
@@ -226,10 +216,5 @@ record ProofSteps(Finding finding, Timeline timeline) {
    */
   private static boolean isLivenessViolation(Finding finding) {
     return finding.kind() == Finding.Kind.PROGRESS && !finding.evidence().isEmpty();
-  }
-
-  /** Looks up the message that an event sends, delivers, drops or replies to. */
-  private EventMessages eventMessages() {
-    return timeline.matter();
   }
 }

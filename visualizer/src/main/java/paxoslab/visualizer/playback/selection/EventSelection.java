@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent.Call;
@@ -180,7 +181,8 @@ public final class EventSelection {
    * if all lanes fit or the proof counts votes.
    */
   public List<Integer> bystanders(BitSet events) {
-    return ProofEvents.bystanders(events, timeline);
+    Facts facts = Findings.mainViolation(timeline.trace()).map(Finding::facts).orElse(Facts.NONE);
+    return ProofEvents.bystanders(events, Evidence.of(timeline), facts, timeline);
   }
 
   /**

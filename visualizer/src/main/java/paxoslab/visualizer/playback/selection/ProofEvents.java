@@ -143,13 +143,7 @@ final class ProofEvents {
    * The servers that a crowded diagram omits, because no step names them or involves their
    * messages. A proof that counts votes needs all servers.
    */
-  static List<Integer> bystanders(BitSet kept, Timeline run) {
-    Evidence proof = Evidence.of(run);
-    Facts facts = Findings.mainViolation(run.trace()).map(Finding::facts).orElse(Facts.NONE);
-    return bystanders(kept, proof, facts, run);
-  }
-
-  private static List<Integer> bystanders(BitSet kept, Evidence proof, Facts facts, Timeline run) {
+  static List<Integer> bystanders(BitSet kept, Evidence proof, Facts facts, Timeline run) {
     long clients = kept.stream().map(run::lane).filter(run::isClient).distinct().count();
     if (run.peerLanes().size() + clients <= MAX_LANES || facts.countsVotes()) {
       return List.of();

@@ -107,7 +107,7 @@ record ReplicationEvents(Timeline timeline) {
     Predicate<Arrow> changesSlot =
         arrow ->
             log.hasSlots()
-                && isDelivered(arrow)
+                && arrow.isHeard()
                 && arrow.kind() == Arrow.Kind.REQUEST
                 && log.updateAt(arrow.end(), arrow.to()).action() != LogHistory.Action.NONE;
     Predicate<Arrow> ended = arrow -> !arrow.loopback() && arrow.end() >= 0 && arrow.end() <= last;
@@ -138,7 +138,7 @@ record ReplicationEvents(Timeline timeline) {
     boolean isServerRequest =
         arrow.kind() == Arrow.Kind.REQUEST && arrow.end() >= 0 && !arrow.isOfClient(timeline);
     boolean changesNothing =
-        !isDelivered(arrow)
+        !arrow.isHeard()
             || ServerTable.of(timeline).log().updateAt(arrow.end(), arrow.to()).action()
                 == LogHistory.Action.NONE;
     return isServerRequest
@@ -166,8 +166,8 @@ record ReplicationEvents(Timeline timeline) {
     BitSet events =
         timeline
             .arrows()
-            .events(arrow ->
-                arrow.kind() == Arrow.Kind.REPLY && isDelivered(arrow) && filter.test(arrow));
+            .events(
+                arrow -> arrow.kind() == Arrow.Kind.REPLY && arrow.isHeard() && filter.test(arrow));
     // A reply's cause is the arrival of its request; an arrival has none.
     int[] handled = events.stream().map(timeline::cause).filter(i -> i >= 0).toArray();
     IntStream.of(handled).forEach(events::set);
@@ -188,7 +188,7 @@ record ReplicationEvents(Timeline timeline) {
         : timeline
             .arrows()
             .events(
-                arrow -> isDelivered(arrow) && arrow.end() < shown.length() && matters.test(arrow));
+                arrow -> arrow.isHeard() && arrow.end() < shown.length() && matters.test(arrow));
   }
 
   private boolean raisesTerm(Arrow arrow, BitSet shown) {
@@ -210,9 +210,5 @@ record ReplicationEvents(Timeline timeline) {
   private boolean answersClient(int arrival, BitSet shown) {
     IntStream step = IntStream.rangeClosed(arrival, timeline.lastOfStep(arrival));
     return step.filter(shown::get).anyMatch(timeline::answersClient);
-  }
-
-  private static boolean isDelivered(Arrow arrow) {
-    return arrow.isHeard();
   }
 }

@@ -62,6 +62,10 @@ public sealed class LogHistory permits SlotLog {
     public boolean isHole() {
       return equals(HOLE);
     }
+
+    private String quoted() {
+      return '"' + text + '"';
+    }
   }
 
   /**
@@ -313,31 +317,14 @@ public sealed class LogHistory permits SlotLog {
       return new Update(Action.SNAPSHOTS, "", "snapshot up to " + count);
     }
 
-    private static Update adds(Entry added) {
-      return new Update(Action.ADDS, added.text(), "adds " + quoted(added));
-    }
-
     private static Update replaces(Entry added, Entry old, String epochName) {
       boolean differsOnlyInEpoch =
           added.text().equals(old.text())
               && old.epoch() != NO_EPOCH
               && added.epoch() != old.epoch();
       String replaced =
-          differsOnlyInEpoch ? "that of " + epochName + " " + old.epoch() : quoted(old);
-      return new Update(Action.REPLACES, added.text(), quoted(added) + " replaces " + replaced);
-    }
-
-    private static Update loses(Entry first, int count) {
-      return new Update(
-          Action.LOSES, first.text(), "loses " + (count > 1 ? count + " entries" : quoted(first)));
-    }
-
-    private static Update commits(Entry last) {
-      return new Update(Action.COMMITS, last.text(), "commits " + quoted(last));
-    }
-
-    private static String quoted(Entry entry) {
-      return '"' + entry.text() + '"';
+          differsOnlyInEpoch ? "that of " + epochName + " " + old.epoch() : old.quoted();
+      return new Update(Action.REPLACES, added.text(), added.quoted() + " replaces " + replaced);
     }
   }
 
@@ -352,15 +339,19 @@ public sealed class LogHistory permits SlotLog {
     if (unchanged < now.size()) {
       Entry added = now.get(unchanged);
       return unchanged == before.size()
-          ? Update.adds(added)
+          ? new Update(Action.ADDS, added.text(), "adds " + added.quoted())
           : Update.replaces(added, before.get(unchanged), epochName);
     } else if (unchanged < before.size()) {
-      return Update.loses(before.get(unchanged), before.size() - unchanged);
+      Entry first = before.get(unchanged);
+      int lost = before.size() - unchanged;
+      return new Update(
+          Action.LOSES, first.text(), "loses " + (lost > 1 ? lost + " entries" : first.quoted()));
     }
     int count = commitIndex(index, lane);
     // A buggy server's commit index may be beyond its log, and then names no entry.
     if (ownCommits.get(index) && count > 0 && count <= now.size()) {
-      return Update.commits(now.get(count - 1));
+      Entry last = now.get(count - 1);
+      return new Update(Action.COMMITS, last.text(), "commits " + last.quoted());
     }
     return Update.NONE;
   }

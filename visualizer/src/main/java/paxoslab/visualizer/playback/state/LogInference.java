@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.lab.LabelTemplates;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Value;
@@ -58,11 +57,7 @@ final class LogInference {
    * @param before how many entries come before them
    * @param committed the sender's commit index; empty if the lab declares none
    */
-  private record SentEntries(int before, List<Value> entries, Optional<Integer> committed) {
-    int end() {
-      return before + entries.size();
-    }
-  }
+  private record SentEntries(int before, List<Value> entries, Optional<Integer> committed) {}
 
   LogInference(
       Timeline timeline,
@@ -134,7 +129,7 @@ final class LogInference {
 
   /** A reply to a client may show that the operation's entry is committed. */
   private void onSuccessfulReply(int index, TraceEvent.Reply reply) {
-    Value.Struct request = Records.body((Record) eventMessages().requestMessage(index));
+    Value.Struct request = Records.body((Record) timeline.matter().requestMessage(index));
     if (request != null && timeline.isClient(reply.to())) {
       int term = Roles.of(timeline).at(index, reply.from()).epoch();
       RequestedOperation.id(request)
@@ -157,12 +152,13 @@ final class LogInference {
    * because the server may reply to a client before it sends that acknowledgement.
    */
   private void onEntriesDelivered(int index, TraceEvent.Deliver delivery) {
-    SentEntries sent = entriesIn(messageSentAt(timeline.sent(index)));
+    SentEntries sent = entriesIn(timeline.carries(timeline.sent(index)));
     if (sent != null && timeline.answer(index).filter(r -> Replies.isOk(r.msg())).isPresent()) {
       inferEntries(index, delivery.to(), delivery.from(), sent);
       // The server's entries beyond the request's last one may be stale.
+      int end = sent.before() + sent.entries().size();
       sent.committed()
-          .ifPresent(count -> log.learnCommit(index, delivery.to(), Math.min(count, sent.end())));
+          .ifPresent(count -> log.learnCommit(index, delivery.to(), Math.min(count, end)));
     }
   }
 
@@ -232,15 +228,5 @@ final class LogInference {
         .flatMap(Optional::stream)
         .filter(count -> count <= Math.max(LogHistory.MAX_ENTRIES, timeline.size()))
         .max(Integer::compare);
-  }
-
-  /** The request or reply that an event sends; null if it sends none. */
-  private @Nullable Record messageSentAt(int index) {
-    return timeline.carries(index);
-  }
-
-  /** Looks up the message that an event sends, delivers, drops or replies to. */
-  private EventMessages eventMessages() {
-    return timeline.matter();
   }
 }

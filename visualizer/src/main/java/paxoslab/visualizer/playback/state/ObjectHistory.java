@@ -166,7 +166,9 @@ public record ObjectHistory(String name, List<Version> values) {
 
   /** A client's result as text; "–" for none. */
   public static String resultText(Timeline timeline, TimelineOperation operation) {
-    return SerialReplay.resultText(timeline, operation);
+    TraceEvent end = operation.isPending() ? null : timeline.event(operation.result());
+    return Wording.value(
+        end instanceof TraceEvent.Result result ? result.value() : null, Integer.MAX_VALUE);
   }
 
   /** The operations that wrote and overwrote the value which the given operation returned. */

@@ -20,7 +20,6 @@ import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.LearnedDecision;
@@ -235,7 +234,7 @@ public final class Operations {
 
   /** The label for a request that reaches the store on Paxos after its operation is chosen. */
   public Optional<String> alreadyChosenLabel(int index) {
-    RequestedOperation requested = bySend.get(eventMessages().requestIndex(index));
+    RequestedOperation requested = bySend.get(timeline.matter().requestIndex(index));
     if (requested == null || !timeline.isPaxos() || !(timeline.event(index) instanceof Deliver)) {
       return Optional.empty();
     }
@@ -296,9 +295,9 @@ public final class Operations {
           .filter(operation -> operation.call() == index || operation.result() == index)
           .findFirst();
     }
-    RequestedOperation sent = bySend.get(eventMessages().requestIndex(index));
+    RequestedOperation sent = bySend.get(timeline.matter().requestIndex(index));
     return Optional.ofNullable(sent)
-        .or(() -> encodedIn(eventMessages().value(index)).stream().findFirst())
+        .or(() -> encodedIn(timeline.matter().value(index)).stream().findFirst())
         .map(RequestedOperation::operation);
   }
 
@@ -337,11 +336,6 @@ public final class Operations {
 
   /** True if the event is about an instance rather than about a client's request. */
   public boolean concernsInstance(int index) {
-    return eventMessages().instance(index) >= 0;
-  }
-
-  /** Looks up the message that an event sends, delivers, drops or replies to. */
-  private EventMessages eventMessages() {
-    return timeline.matter();
+    return timeline.matter().instance(index) >= 0;
   }
 }

@@ -60,7 +60,7 @@ record SerialReplay(Timeline timeline) {
   /** False if the sequential model's result differs from the one that the client got. */
   boolean confirms(TimelineOperation operation) {
     String expected = expectedResult(operation);
-    return expected.isEmpty() || expected.equals(resultText(timeline, operation));
+    return expected.isEmpty() || expected.equals(ObjectHistory.resultText(timeline, operation));
   }
 
   /**
@@ -75,7 +75,7 @@ record SerialReplay(Timeline timeline) {
       String value = resultAfter(order, repeated);
       order.add(repeated);
       order.addAll(operationsBetween(laterReply, end));
-      if (resultAfter(order, wrong).equals(resultText(timeline, wrong))) {
+      if (resultAfter(order, wrong).equals(ObjectHistory.resultText(timeline, wrong))) {
         return Optional.of(new Version(value, laterReply, repeated, true));
       }
     }
@@ -142,13 +142,6 @@ record SerialReplay(Timeline timeline) {
         .filter(i -> timeline.lane(i) == timeline.lane(sent))
         .findFirst()
         .orElse(sent);
-  }
-
-  /** A client's result as text; "–" for none. */
-  static String resultText(Timeline timeline, TimelineOperation operation) {
-    TraceEvent end = operation.isPending() ? null : timeline.event(operation.result());
-    return Wording.value(
-        end instanceof TraceEvent.Result result ? result.value() : null, Integer.MAX_VALUE);
   }
 
   /** An operation as the lab's model knows it. */

@@ -31,11 +31,7 @@ public final class ServerStores {
 
   /** The operations chosen in an instance, and the event at which a server knows of them. */
   private record LearnedInstance(
-      int lane,
-      int instance,
-      @Nullable Object value,
-      List<RequestedOperation> operations,
-      int at) {}
+      int instance, @Nullable Object value, List<RequestedOperation> operations, int at) {}
 
   public static ServerStores of(Timeline timeline) {
     return timeline.cached(ServerStores.class, () -> new ServerStores(timeline));
@@ -58,7 +54,6 @@ public final class ServerStores {
         List<RequestedOperation> operations = Operations.of(timeline).encodedIn(decision.value());
         learned.add(
             new LearnedInstance(
-                decision.lane(),
                 decision.instance(),
                 decision.value(),
                 operations,

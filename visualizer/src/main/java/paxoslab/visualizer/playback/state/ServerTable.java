@@ -19,7 +19,6 @@ import paxoslab.lab.Lab;
 import paxoslab.lab.LabelTemplates;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
@@ -201,7 +200,7 @@ public final class ServerTable {
   private SortedMap<Integer, Cell> sentValues(int position) {
     SortedMap<Integer, Cell> sent = new TreeMap<>();
     for (int i = 0; i < timeline.size(); i++) {
-      Record message = messageSentAt(i);
+      Record message = timeline.carries(i);
       if (message == null
           || timeline.isClient(timeline.lane(i))
           || timeline.isScripted(i, timeline.lane(i))) {
@@ -211,7 +210,7 @@ public final class ServerTable {
       if (!replies || Replies.isOk(message)) {
         Optional<Cell> accepted =
             replies
-                ? cellIn((Record) eventMessages().requestMessage(i), position)
+                ? cellIn((Record) timeline.matter().requestMessage(i), position)
                 : Optional.empty();
         Cell cell = accepted.or(() -> cellIn(message, position)).orElse(null);
         if (cell != null) {
@@ -264,20 +263,21 @@ public final class ServerTable {
 
   /** True for any event of a request that proposes values for slots, or of its reply. */
   public boolean belongsToPhase2(int index) {
-    return log.hasSlots() && slotInference.proposes((Record) eventMessages().requestMessage(index));
+    return log.hasSlots()
+        && slotInference.proposes((Record) timeline.matter().requestMessage(index));
   }
 
   /** The positions, from 0, of the slots in the request or reply that an event concerns. */
   public IntStream slotPositions(int index) {
-    Record reply = eventMessages().replyMessage(index);
-    return Stream.of(reply, (Record) eventMessages().requestMessage(index))
+    Record reply = timeline.matter().replyMessage(index);
+    return Stream.of(reply, (Record) timeline.matter().requestMessage(index))
         .flatMap(message -> slotInference.slotsIn(message).stream())
         .mapToInt(slot -> slot.number() - 1);
   }
 
   /** True for any event of a request that announces chosen slots, or of its reply. */
   public boolean belongsToDecision(int index) {
-    return slotInference.announces((Record) eventMessages().requestMessage(index));
+    return slotInference.announces((Record) timeline.matter().requestMessage(index));
   }
 
   /** True for a column that holds a server's vote, which lasts for one term. */
@@ -324,12 +324,12 @@ public final class ServerTable {
 
   /** True for any event of a vote request or of its reply. */
   public boolean belongsToElection(int index) {
-    return asksForVote(eventMessages().requestIndex(index));
+    return asksForVote(timeline.matter().requestIndex(index));
   }
 
   /** True for a message with which a server asks for a vote. */
   public boolean asksForVote(int sent) {
-    Record request = messageSentAt(sent);
+    Record request = timeline.carries(sent);
     return columnsOf(request).stream().anyMatch(Column::isVote)
         || Roles.of(timeline).asksToLead(request);
   }
@@ -390,15 +390,5 @@ public final class ServerTable {
     }
     boolean crashed = timeline.last(lastAlive, lane, Origins::isCrashOrRestart).isPresent();
     return crashed ? StateTable.UNKNOWN : StateTable.NOTHING;
-  }
-
-  /** The request or reply that an event sends; null if it sends none. */
-  private @Nullable Record messageSentAt(int index) {
-    return timeline.carries(index);
-  }
-
-  /** Looks up the message that an event sends, delivers, drops or replies to. */
-  private EventMessages eventMessages() {
-    return timeline.matter();
   }
 }

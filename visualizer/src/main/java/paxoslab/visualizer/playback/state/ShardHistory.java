@@ -191,7 +191,7 @@ public final class ShardHistory {
 
   /** The moves of all shards in order of arrival, without duplicates. */
   public List<Move> moves() {
-    return scanner.moves();
+    return scanner.moves;
   }
 
   /** The periods in which a group owns any shards, in time order. */
@@ -239,12 +239,12 @@ public final class ShardHistory {
 
   /** Duplicate handovers to a group that already had the shards. */
   List<Move> duplicateMoves() {
-    return scanner.duplicateMoves();
+    return scanner.duplicateMoves;
   }
 
   /** The writes to the followed objects, in time order. */
   public List<Effect> effects() {
-    return scanner.effects();
+    return scanner.effects;
   }
 
   /** The last change of an object up to an event. */
@@ -260,7 +260,7 @@ public final class ShardHistory {
   }
 
   public List<Wait> waits() {
-    return scanner.waits();
+    return scanner.waits;
   }
 
   /**

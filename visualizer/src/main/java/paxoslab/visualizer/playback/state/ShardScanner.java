@@ -15,7 +15,6 @@ import paxoslab.lab.Parts;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Header.Group;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
@@ -62,10 +61,10 @@ final class ShardScanner {
   private final Set<List<Object>> completedMoves = new HashSet<>();
 
   // The results.
-  private final List<Move> moves = new ArrayList<>();
-  private final List<Move> duplicateMoves = new ArrayList<>();
-  private final List<Effect> effects = new ArrayList<>();
-  private final List<Wait> waits = new ArrayList<>();
+  final List<Move> moves = new ArrayList<>();
+  final List<Move> duplicateMoves = new ArrayList<>();
+  final List<Effect> effects = new ArrayList<>();
+  final List<Wait> waits = new ArrayList<>();
 
   /**
    * A message that carries shards.
@@ -105,7 +104,7 @@ final class ShardScanner {
             .filter(handover -> groupOf(send.to()) == handover.to())
             .ifPresent(handover -> pendingOffers.putIfAbsent(handover, offer));
       } else if (event instanceof TraceEvent.Reply reply
-          && eventMessages().requestMessage(i) instanceof LabRequest request) {
+          && timeline.matter().requestMessage(i) instanceof LabRequest request) {
         if (Replies.isOk(reply.msg())) {
           recordIfHandover(i, reply, request);
           recordIfWrite(i, reply, request);
@@ -130,7 +129,7 @@ final class ShardScanner {
       return;
     }
     if (groupOf(reply.from()) == handover.to()) {
-      Offer pushed = new Offer(eventMessages().requestIndex(index), request.body(), request);
+      Offer pushed = new Offer(timeline.matter().requestIndex(index), request.body(), request);
       recordMove(handover, pendingOffers.getOrDefault(handover, pushed), index);
     } else if (groupOf(reply.to()) == handover.to()) {
       Offer pulled = new Offer(index, Records.body(reply.msg()), request);
@@ -265,26 +264,5 @@ final class ShardScanner {
   /** The group of a node; -1 if it is in none, like a client. */
   int groupOf(int lane) {
     return timeline.group(lane).map(groups::indexOf).orElse(-1);
-  }
-
-  List<Move> moves() {
-    return moves;
-  }
-
-  List<Move> duplicateMoves() {
-    return duplicateMoves;
-  }
-
-  List<Effect> effects() {
-    return effects;
-  }
-
-  List<Wait> waits() {
-    return waits;
-  }
-
-  /** Looks up the message that an event sends, delivers, drops or replies to. */
-  private EventMessages eventMessages() {
-    return timeline.matter();
   }
 }

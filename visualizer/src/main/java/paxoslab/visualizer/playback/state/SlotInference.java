@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.LabelTemplates;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.SlotTemplate.Slot;
@@ -180,7 +179,7 @@ final class SlotInference {
         timeline.answer(index).filter(reply -> Replies.isOk(reply.msg())).isPresent();
     if (isAcknowledged) {
       int lane = timeline.lane(index);
-      Record request = messageSentAt(timeline.sent(index));
+      Record request = timeline.carries(timeline.sent(index));
       for (Slot slot : proposalsIn(request)) {
         log.accept(index, lane, slot.number(), slot.value(), slot.ballot(), "accepts");
       }
@@ -190,10 +189,10 @@ final class SlotInference {
   }
 
   private void onReplyDelivered(int index, TraceEvent.DeliverReply delivery, SlotLog log) {
-    Record reply = eventMessages().replyMessage(index);
+    Record reply = timeline.matter().replyMessage(index);
     if (reply != null && Replies.isOk(reply)) {
       learnChosen(index, reply, log);
-      for (Slot slot : proposalsIn((Record) eventMessages().requestMessage(index))) {
+      for (Slot slot : proposalsIn((Record) timeline.matter().requestMessage(index))) {
         countVote(index, delivery, slot, log);
       }
     }
@@ -282,7 +281,7 @@ final class SlotInference {
   private void learnChosen(int index, @Nullable Record message, SlotLog log) {
     int lane = timeline.lane(index);
     // The trace doesn't show what a server does with a decision that it receives.
-    String verb = messageSentAt(index) == null ? "is told of" : "announces";
+    String verb = timeline.carries(index) == null ? "is told of" : "announces";
     slotsIn(message).stream()
         .filter(Slot::chosen)
         .forEach(slot -> log.learn(index, lane, slot.number(), slot.value(), verb));
@@ -320,15 +319,5 @@ final class SlotInference {
   private Stream<Slot> extractSlots(List<SlotTemplate> templates, Value.Struct record) {
     int maxNumber = Math.max(LogHistory.MAX_ENTRIES, timeline.size());
     return templates.stream().flatMap(template -> template.slotsIn(record, maxNumber).stream());
-  }
-
-  /** The request or reply that an event sends; null if it sends none. */
-  private @Nullable Record messageSentAt(int index) {
-    return timeline.carries(index);
-  }
-
-  /** Looks up the message that an event sends, delivers, drops or replies to. */
-  private EventMessages eventMessages() {
-    return timeline.matter();
   }
 }
