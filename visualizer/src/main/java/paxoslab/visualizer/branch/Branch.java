@@ -35,9 +35,6 @@ public final class Branch {
   private final Timeline timeline;
   private final MessageChoices messageChoices;
 
-  /** The cached result of {@link #findOutcomeCauses}. */
-  private @Nullable BitSet outcomeCauses;
-
   /**
    * If the peers' code is missing, the user can change only these messages, whose other fates were
    * recorded in advance. Null if the code is available.
@@ -92,8 +89,7 @@ public final class Branch {
 
   /** The in-flight message that a change applies to. */
   public InFlightMessage message(WhatIfChange fate) {
-    Stream<InFlightMessage> waiting = optionsAt(fate.lastSharedEvent()).waiting().stream();
-    return waiting
+    return optionsAt(fate.lastSharedEvent()).waiting().stream()
         .filter(message -> message.sendId() == fate.messageId())
         .findFirst()
         .orElseThrow();
@@ -190,10 +186,7 @@ public final class Branch {
    * reports a result. A client's messages count only if there is a single server.
    */
   public boolean outcomeDependsOn(InFlightMessage message) {
-    if (outcomeCauses == null) {
-      outcomeCauses = findOutcomeCauses();
-    }
-    BitSet causes = outcomeCauses;
+    BitSet causes = timeline.cached(Branch.class, this::findOutcomeCauses);
     boolean isBetweenServers =
         !timeline.isClient(message.from()) && !timeline.isClient(message.to());
     int sendIndex = timeline.indexOf(message.sendId());

@@ -35,8 +35,7 @@ public record InFlightMessage(
 
   /** True if it is the next message to arrive in the recorded run. */
   public boolean comesNext() {
-    return fates.get(0).isUnchanged()
-        && fates.get(fates.size() - 1).kind() != WhatIfChange.Kind.SOONER;
+    return fates.getFirst().isUnchanged() && fates.getLast().kind() != WhatIfChange.Kind.SOONER;
   }
 
   /** False if the user has delayed it, or if nothing depends on it. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import paxoslab.explore.LiveStep;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
@@ -79,10 +78,9 @@ public record ManualRunCaptions(String heading, String detail) {
    * Explains why a rival proposer didn't get its value chosen: it adopted another, or was outbid.
    */
   private static Optional<String> whyNoSecondValue(Timeline run) {
-    for (int index = 0; index < run.size(); index++) {
-      if (Proposal.at(index, run).filter(Proposal::adopts).isPresent()) {
-        return describeAdoption(run, index);
-      }
+    Optional<Proposal> adoption = Proposal.firstAdoption(run, /* from= */ 0);
+    if (adoption.isPresent()) {
+      return Optional.of(adoption.get().describe() + ".");
     }
     return run.peerLanes().stream()
         .flatMap(peer -> BallotProgress.last(run, peer).stream())
@@ -94,14 +92,11 @@ public record ManualRunCaptions(String heading, String detail) {
 
   /** Describes the last step, if a value is chosen or adopted in it. */
   public static Optional<String> describeDecisionOrAdoption(Branch run) {
-    Timeline timeline = run.timeline();
-    Stream<String> adoptions =
-        IntStream.range(firstNewEvent(run), timeline.size())
-            .boxed()
-            .flatMap(i -> describeAdoption(timeline, i).stream());
     return decisionInLastStep(run)
-        .map(decision -> decision.detailedSentence() + ".")
-        .or(adoptions::findFirst);
+        .map(Milestone::detailedSentence)
+        .or(() ->
+            Proposal.firstAdoption(run.timeline(), firstNewEvent(run)).map(Proposal::describe))
+        .map(sentence -> sentence + ".");
   }
 
   /** True if a value is chosen in the last step. */
@@ -223,13 +218,6 @@ public record ManualRunCaptions(String heading, String detail) {
       }
     }
     return new Captions(run).clause(index);
-  }
-
-  /** The sentence for an event at which a proposer sends a reported value instead of its own. */
-  static Optional<String> describeAdoption(Timeline run, int index) {
-    return Proposal.at(index, run)
-        .filter(Proposal::adopts)
-        .map(proposal -> proposal.describe() + ".");
   }
 
   /** Describes a step as a lecturer would, rather than as a method call. */

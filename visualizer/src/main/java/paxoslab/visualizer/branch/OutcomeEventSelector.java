@@ -207,7 +207,8 @@ final class OutcomeEventSelector {
         arrow ->
             arrivesBefore(arrow, end)
                 && events.isVoteRequest(arrow)
-                && (kept.get(events.electionTimeoutOf(arrow)) || racesWithTarget.test(arrow)));
+                && (kept.get(events.electionTimeoutOf(arrow.start()))
+                    || racesWithTarget.test(arrow)));
   }
 
   /** Adds the target and the numbered requests, with other messages that left in the same steps. */

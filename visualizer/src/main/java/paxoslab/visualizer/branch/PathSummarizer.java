@@ -150,9 +150,8 @@ final class PathSummarizer {
     String noViolation = isUnchecked && path.isChangedRun() ? "No verdict" : HIDDEN_BUG_VERDICT;
     if (hidesBug && path.isChangedRun() && !run.isPaxosAlone()) {
       // Except in plain Paxos (without a store), the path would lead through unrelated elections.
-      Map<Integer, String> noCaptions = Map.of();
       return RunSummary.of(
-          title, noViolation, Ending.HIDDEN_BUG, noCaptions, Set.of(), RunSummary.NO_EVENT);
+          title, noViolation, Ending.HIDDEN_BUG, Map.of(), Set.of(), RunSummary.NO_EVENT);
     }
     Map<Integer, String> captions = new HashMap<>();
     addGoal(captions);

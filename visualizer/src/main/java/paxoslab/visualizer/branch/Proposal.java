@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.visualizer.playback.Arrow;
@@ -30,6 +30,15 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
       return Optional.empty();
     }
     return Optional.of(new Proposal(run, index, accept, Proposers.of(run).reports(index)));
+  }
+
+  /** The first proposal, from an event on, whose proposer gives up its own value. */
+  static Optional<Proposal> firstAdoption(Timeline run, int from) {
+    return IntStream.range(from, run.size())
+        .boxed()
+        .flatMap(index -> at(index, run).stream())
+        .filter(Proposal::adopts)
+        .findFirst();
   }
 
   /**
@@ -85,11 +94,6 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
         .map(promise -> run.laneName(promise.from()));
   }
 
-  /** The value that the proposer's application passed to start. */
-  private @Nullable Object ownValue() {
-    return Proposers.of(run).ownValues(index).stream().findFirst().orElse(null);
-  }
-
   /** True if the proposer gives up its own value for one that a promise has reported. */
   boolean adopts() {
     return Proposers.of(run).adopts(index);
@@ -98,7 +102,8 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
   /** Says which value the proposer sends, and why. */
   String describe() {
     String peerName = run.laneName(proposer());
-    String ownLabel = ValueLabel.format(ownValue(), Wording.LABEL_VALUE, run);
+    Object ownValue = Proposers.of(run).ownValues(index).stream().findFirst().orElse(null);
+    String ownLabel = ValueLabel.format(ownValue, Wording.LABEL_VALUE, run);
     String action =
         adopts() ? peerName + " gives up its own " + ownLabel : peerName + " proposes " + value();
     return reporter()

@@ -127,14 +127,13 @@ public record RunSummary(
     steps.stream()
         .filter(step -> step.index() >= divergence)
         .forEach(step -> captions.put(step.index(), step.caption()));
-    other.steps.stream()
-        .filter(step -> step.index() < divergence)
-        .forEach(step ->
-            captions.put(
-                step.index(),
-                isLecture
-                    ? step.caption()
-                    : Sentence.of(new Captions(run).at(step.index())).text()));
+    for (ProofPoint step : other.steps) {
+      if (step.index() < divergence) {
+        String caption =
+            isLecture ? step.caption() : Sentence.of(new Captions(run).at(step.index())).text();
+        captions.put(step.index(), caption);
+      }
+    }
     int earliestBug = isLecture ? other.steps.get(0).index() + 1 : 0;
     List<Integer> firstBuggyStep =
         other.buggyEvents.stream()

@@ -93,13 +93,8 @@ public final class TwoClusters {
     } else {
       captions.put(divergence, ManualRunCaptions.describeEvent(reference, divergence));
     }
-    for (int i = divergence; i < reference.size(); i++) {
-      Optional<String> adoption = ManualRunCaptions.describeAdoption(reference, i);
-      if (adoption.isPresent()) {
-        captions.put(i, adoption.get());
-        break;
-      }
-    }
+    Proposal.firstAdoption(reference, divergence)
+        .ifPresent(adoption -> captions.put(adoption.index(), adoption.describe() + "."));
     for (Arrow reply : reference.arrows()) {
       if (reply.rejected() && !reply.loopback() && reply.start() > divergence) {
         captions.put(reply.start(), new Captions(reference).at(reply.start()));

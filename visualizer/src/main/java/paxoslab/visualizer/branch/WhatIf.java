@@ -79,8 +79,7 @@ public final class WhatIf {
       return true;
     } else if (solutionSpec == null && header.solution() == null) {
       // Such a run is a lecture, recorded with the reference solution, which students don't have.
-      boolean hasReferenceSolutions = SolutionFinder.hasDurable(projectRoot);
-      return hasReferenceSolutions;
+      return SolutionFinder.hasDurable(projectRoot);
     }
     boolean hasUnchangedCode = !code.files().isEmpty() && !code.changed();
     return (solutionSpec != null || hasUnchangedCode) && Scenario.exists(header, projectRoot);

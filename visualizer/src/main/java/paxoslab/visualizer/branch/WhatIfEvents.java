@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -105,12 +106,12 @@ public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSumm
   }
 
   boolean isVoteRequest(Arrow arrow) {
-    return electionTimeoutOf(arrow) >= 0;
+    return electionTimeoutOf(arrow.start()) >= 0;
   }
 
-  /** The election timeout that made a server send this message, or -1 if it has another cause. */
-  int electionTimeoutOf(Arrow arrow) {
-    int cause = Origins.trigger(run, arrow.start());
+  /** The election timeout that made a server send at an event, or -1 if it has another cause. */
+  int electionTimeoutOf(int send) {
+    int cause = Origins.trigger(run, send);
     return cause >= 0 && ServerTable.of(run).beginsElection(cause) ? cause : -1;
   }
 
@@ -137,9 +138,8 @@ public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSumm
     if (requestSend < 0) {
       return run.size();
     }
-    int cause = Origins.trigger(run, requestSend);
-    boolean isElection = cause >= 0 && ServerTable.of(run).beginsElection(cause);
-    return run.firstOfStep(isElection ? cause : requestSend);
+    int timeout = electionTimeoutOf(requestSend);
+    return run.firstOfStep(timeout >= 0 ? timeout : requestSend);
   }
 
   /**
@@ -219,13 +219,8 @@ public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSumm
 
   /** Adds the timeout behind each selected vote request. */
   void addElectionTimeouts(BitSet kept) {
-    List<Integer> timeouts =
-        run.arrows().stream()
-            .filter(arrow -> kept.get(arrow.start()))
-            .map(this::electionTimeoutOf)
-            .filter(i -> i >= 0)
-            .toList();
-    timeouts.forEach(kept::set);
+    int[] sends = run.arrows().stream().mapToInt(Arrow::start).filter(kept::get).toArray();
+    IntStream.of(sends).map(this::electionTimeoutOf).filter(i -> i >= 0).forEach(kept::set);
   }
 
   /** If the event at {@code index} sends a reply, adds the send and the arrival of its request. */

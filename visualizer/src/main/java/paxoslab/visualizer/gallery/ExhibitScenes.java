@@ -36,8 +36,7 @@ final class ExhibitScenes {
   private static final String REJECTS_FRESH_BALLOT = "refuses-fresh-ballot";
 
   static LessonMethod forExhibit(Exhibit exhibit) {
-    List<LessonMethod> all = LessonMethod.in(List.of(ExhibitScenes.class));
-    return all.stream()
+    return LessonMethod.in(List.of(ExhibitScenes.class)).stream()
         .filter(scene -> scene.id().equals(exhibit.name()))
         .findFirst()
         .orElseThrow();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.overview.RowItem.Kind;
@@ -110,13 +111,9 @@ final class InstanceRows {
   }
 
   private List<Integer> forgottenAt(int instance) {
-    List<Integer> events = new ArrayList<>();
-    for (int lane : run.peerLanes()) {
-      Map.Entry<Integer, Integer> rise = minRises(lane).higherEntry(instance);
-      if (rise != null) {
-        events.add(rise.getValue());
-      }
-    }
-    return events;
+    return run.peerLanes().stream()
+        .flatMap(lane -> Stream.ofNullable(minRises(lane).higherEntry(instance)))
+        .map(Map.Entry::getValue)
+        .toList();
   }
 }

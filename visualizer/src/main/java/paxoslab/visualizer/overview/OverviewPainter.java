@@ -123,9 +123,7 @@ final class OverviewPainter {
   private void countPartitions(List<Box> bars) {
     if (bars.size() > 1) {
       Box first = bars.get(0);
-      Box all =
-          new Box(
-              first.x(), first.y(), bars.get(bars.size() - 1).right() - first.x(), first.height());
+      Box all = new Box(first.x(), first.y(), bars.getLast().right() - first.x(), first.height());
       symbols.label(
           RowItem.period(
               Kind.PARTITION,

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile;
@@ -196,11 +195,11 @@ public final class Notes {
     int lastId = run.events().stream().mapToInt(TraceEvent::id).max().orElse(TraceEvent.NONE);
     missingIds.forEach(id -> warnings.add(missingEventWarning(id, lastId)));
 
-    List<Map.Entry<Integer, Note>> uncertainNotes = new ArrayList<>();
+    List<String> uncertainNotes = new ArrayList<>();
     for (Map.Entry<Integer, Note> entry : notes.entrySet()) {
       if (referencedIds(entry.getKey(), entry.getValue())
           .anyMatch(id -> uncertainIds.contains(id) && !missingIds.contains(id))) {
-        uncertainNotes.add(entry);
+        uncertainNotes.add(entry.getKey() + " (" + excerpt(entry.getValue()) + ")");
       }
     }
     if (!uncertainNotes.isEmpty()) {
@@ -215,14 +214,10 @@ public final class Notes {
         .formatted(file, lineByEventId.get(id), verb, id, lastId);
   }
 
-  private String changedRunWarning(List<Map.Entry<Integer, Note>> uncertainNotes) {
-    String list =
-        uncertainNotes.stream()
-            .map(entry -> entry.getKey() + " (" + excerpt(entry.getValue()) + ")")
-            .collect(Collectors.joining(", "));
+  private String changedRunWarning(List<String> uncertainNotes) {
     return ("%s: the run may have changed since your notes on these events: %s; correct their numbers"
             + " in the file, and confirm each in the visualizer with Ctrl+N and Enter")
-        .formatted(file, list);
+        .formatted(file, String.join(", ", uncertainNotes));
   }
 
   /** The first 30 characters of a note, in quotes. */
@@ -277,13 +272,7 @@ public final class Notes {
       addMissingAnchors(runAnchors);
     }
     List<String> anchorTexts = anchors.values().stream().map(Anchor::text).toList();
-    new FileContents(
-            FORMAT,
-            VERSION,
-            /* lecture= */ null,
-            toJson(notes),
-            anchorTexts.isEmpty() ? null : anchorTexts)
-        .writeTo(file);
+    write(file, /* lecture= */ null, notes, anchorTexts.isEmpty() ? null : anchorTexts);
   }
 
   /** Computes an anchor for each referenced id that has none, unless the id is uncertain. */
@@ -299,12 +288,19 @@ public final class Notes {
 
   /** Writes a notes file that ships with Paxos Lab. The notes are keyed by event id. */
   public static void writeShipped(Path file, Map<Integer, Note> notes) throws IOException {
-    new FileContents(FORMAT, VERSION, /* lecture= */ true, toJson(notes), /* anchors= */ null)
-        .writeTo(file);
+    write(file, /* lecture= */ true, notes, /* anchors= */ null);
   }
 
-  private static List<JsonObject> toJson(Map<Integer, Note> notes) {
-    return notes.entrySet().stream().map(entry -> entry.getValue().toJson(entry.getKey())).toList();
+  private static void write(
+      Path file,
+      @Nullable Boolean lecture,
+      Map<Integer, Note> notes,
+      @Nullable List<String> anchors)
+      throws IOException {
+    List<JsonObject> json =
+        notes.entrySet().stream().map(entry -> entry.getValue().toJson(entry.getKey())).toList();
+    FileContents contents = new FileContents(FORMAT, VERSION, lecture, json, anchors);
+    WholeFile.write(file, ResultsFile.GSON.toJson(contents) + "\n");
   }
 
   /** The JSON structure of a notes file. Null fields are omitted. */
@@ -313,9 +309,5 @@ public final class Notes {
       int version,
       @Nullable Boolean lecture,
       List<JsonObject> notes,
-      @Nullable List<String> anchors) {
-    void writeTo(Path file) throws IOException {
-      WholeFile.write(file, ResultsFile.GSON.toJson(this) + "\n");
-    }
-  }
+      @Nullable List<String> anchors) {}
 }

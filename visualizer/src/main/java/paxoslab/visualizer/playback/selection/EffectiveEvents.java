@@ -15,7 +15,6 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
-import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 
@@ -43,10 +42,6 @@ record EffectiveEvents(Timeline timeline) {
     if (!table.log().hasSlots()) {
       return new BitSet();
     }
-    Predicate<Arrow> changesSlot =
-        arrow ->
-            arrow.isHeard()
-                && table.log().updateAt(arrow.end(), arrow.to()).action() != LogHistory.Action.NONE;
     Predicate<Arrow> isRequest = arrow -> arrow.kind() == Arrow.Kind.REQUEST && !arrow.loopback();
     BitSet roleChanges = Roles.of(timeline).changes(timeline);
     Predicate<Arrow> elects =
@@ -56,7 +51,7 @@ record EffectiveEvents(Timeline timeline) {
         timeline
             .arrows()
             .withReplies(isRequest.and(elects.or(arrow -> table.belongsToPhase2(arrow.start()))));
-    events.or(timeline.arrows().events(isRequest.and(changesSlot)));
+    events.or(timeline.arrows().events(isRequest.and(table.log()::isChangedBy)));
     return events;
   }
 

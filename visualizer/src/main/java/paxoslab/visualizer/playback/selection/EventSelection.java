@@ -289,9 +289,8 @@ public final class EventSelection {
     // Add the messages that leave these events or arrive at a kept one.
     Arrows arrows = timeline.arrows();
     kept.or(
-        arrows.events(arrow ->
-            events.contains(arrow.start())
-                || (arrow.outcome() == Arrow.Outcome.DELIVERED && kept.get(arrow.end()))));
+        arrows.events(
+            arrow -> events.contains(arrow.start()) || (arrow.isHeard() && kept.get(arrow.end()))));
     return withCrashes(withRequests(kept));
   }
 

@@ -202,7 +202,7 @@ final class ProofEvents {
       boolean endsInTime = arrow.end() >= 0 && arrow.end() <= last;
       if (!(isOwn || inBroadcast) || !endsInTime || arrow.copy()) {
         return false;
-      } else if (arrow.outcome() == Arrow.Outcome.DELIVERED) {
+      } else if (arrow.isHeard()) {
         return true;
       }
       // A lost message can only explain a later step, and only if the diagram is about it or its
@@ -223,8 +223,7 @@ final class ProofEvents {
       List<Arrow> copies =
           run.arrows()
               .leaving(requestSend)
-              .filter(arrow ->
-                  arrow.outcome() == Arrow.Outcome.DELIVERED && arrow.end() < reply.start())
+              .filter(arrow -> arrow.isHeard() && arrow.end() < reply.start())
               .toList();
       // If the request was duplicated, prefer the copy that triggered this reply.
       int handledArrival = copies.size() > 1 ? Origins.trigger(run, reply.start()) : -1;

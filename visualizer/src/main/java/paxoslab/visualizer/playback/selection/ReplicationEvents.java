@@ -105,11 +105,7 @@ record ReplicationEvents(Timeline timeline) {
     Set<Phase> votingPhases = Set.of(Phase.PREPARE, Phase.ACCEPT);
     LogHistory log = ServerTable.of(timeline).log();
     Predicate<Arrow> changesSlot =
-        arrow ->
-            log.hasSlots()
-                && arrow.isHeard()
-                && arrow.kind() == Arrow.Kind.REQUEST
-                && log.updateAt(arrow.end(), arrow.to()).action() != LogHistory.Action.NONE;
+        arrow -> log.hasSlots() && arrow.kind() == Arrow.Kind.REQUEST && log.isChangedBy(arrow);
     Predicate<Arrow> ended = arrow -> !arrow.loopback() && arrow.end() >= 0 && arrow.end() <= last;
     return timeline
         .arrows()
@@ -137,12 +133,8 @@ record ReplicationEvents(Timeline timeline) {
   private boolean hasNoEffect(Arrow arrow, Collection<Integer> focusEvents) {
     boolean isServerRequest =
         arrow.kind() == Arrow.Kind.REQUEST && arrow.end() >= 0 && !arrow.isOfClient(timeline);
-    boolean changesNothing =
-        !arrow.isHeard()
-            || ServerTable.of(timeline).log().updateAt(arrow.end(), arrow.to()).action()
-                == LogHistory.Action.NONE;
     return isServerRequest
-        && changesNothing
+        && !ServerTable.of(timeline).log().isChangedBy(arrow)
         && !(arrow.isLost() && focusEvents.contains(arrow.start()));
   }
 

@@ -56,12 +56,7 @@ public record Round(List<Arrow> requests, List<Arrow> messages) {
   }
 
   public boolean asks(int lane) {
-    for (Arrow request : requests) {
-      if (request.to() == lane) {
-        return true;
-      }
-    }
-    return false;
+    return requests.stream().anyMatch(request -> request.to() == lane);
   }
 
   public Arrow first() {

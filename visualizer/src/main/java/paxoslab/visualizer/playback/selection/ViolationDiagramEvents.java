@@ -172,10 +172,7 @@ final class ViolationDiagramEvents {
   private void addTimedOutRequests(BitSet events) {
     for (int index : evidence) {
       if (events.get(index) && run.event(index) instanceof TraceEvent.Timeout) {
-        run.arrows()
-            .leaving(run.sent(index))
-            .filter(request -> !request.copy() && request.end() <= end)
-            .forEach(request -> request.addTo(events));
+        addMessage(run.sent(index), events);
       }
     }
   }
@@ -212,10 +209,7 @@ final class ViolationDiagramEvents {
       if (run.lane(index) == run.lane(start)
           && run.carries(index) instanceof PrepareArgs prepare
           && prepare.seq() == Acceptors.of(run).instance(start)) {
-        run.arrows()
-            .leaving(index)
-            .filter(request -> !request.copy() && request.end() <= end)
-            .forEach(request -> request.addTo(events));
+        addMessage(index, events);
       }
     }
   }
@@ -232,11 +226,16 @@ final class ViolationDiagramEvents {
             .toList();
     for (int index : cited.subList(Math.max(0, cited.size() - MAX_STALL_EVENTS), cited.size())) {
       events.set(index);
-      run.arrows()
-          .leaving(run.sent(index) < 0 ? index : run.sent(index))
-          .filter(arrow -> !arrow.copy() && arrow.end() <= end)
-          .forEach(arrow -> arrow.addTo(events));
+      addMessage(run.sent(index) < 0 ? index : run.sent(index), events);
     }
+  }
+
+  /** Adds the message that an event sends, without duplicates, unless it ends after the diagram. */
+  private void addMessage(int send, BitSet events) {
+    run.arrows()
+        .leaving(send)
+        .filter(arrow -> !arrow.copy() && arrow.end() <= end)
+        .forEach(arrow -> arrow.addTo(events));
   }
 
   /** For each accept, decision or new leader in the evidence, adds the votes that allowed it. */
@@ -285,9 +284,7 @@ final class ViolationDiagramEvents {
    */
   private void removeOwnVotes(BitSet events) {
     for (Arrow request : events.stream().boxed().flatMap(run.arrows()::leaving).toList()) {
-      if (!request.loopback()
-          || request.outcome() != Arrow.Outcome.DELIVERED
-          || run.peerLanes().size() == 1) {
+      if (!request.loopback() || !request.isHeard() || run.peerLanes().size() == 1) {
         continue;
       }
       TraceEvent.Reply reply = run.answer(request.end()).orElse(null);

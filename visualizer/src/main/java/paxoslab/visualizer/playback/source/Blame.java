@@ -1,5 +1,6 @@
 package paxoslab.visualizer.playback.source;
 
+import java.util.Objects;
 import java.util.Optional;
 import paxoslab.diagnose.LineLabel;
 import paxoslab.rules.Cause;
@@ -52,10 +53,7 @@ public record Blame(
     // Without the line's text, only the digest of the whole solution shows that it is the same.
     boolean changed =
         recordedText == null ? code.changed() : fileExists && !recordedText.equals(currentText);
-    String textAsRun = recordedText;
-    if (textAsRun == null) {
-      textAsRun = changed ? "" : currentText;
-    }
+    String textAsRun = Objects.requireNonNullElse(recordedText, changed ? "" : currentText);
     boolean isProvedCause = finding.origin().proved() && fileExists && !changed;
     Blame singleLine =
         new Blame(

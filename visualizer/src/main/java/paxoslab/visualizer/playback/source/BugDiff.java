@@ -2,6 +2,7 @@ package paxoslab.visualizer.playback.source;
 
 import java.util.ArrayList;
 import java.util.List;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.source.Snippet.Kind;
 import paxoslab.visualizer.playback.source.Snippet.Row;
 
@@ -61,7 +62,7 @@ public record BugDiff(String description, List<Snippet> pages) {
   private static List<List<Row>> splitToFit(List<List<Row>> hunks) {
     List<List<Row>> parts = new ArrayList<>();
     for (List<Row> hunk : hunks) {
-      int count = (int) Math.ceil(hunk.size() / (MAX_PAGE_LINES - 1.0));
+      int count = Math.ceilDiv(hunk.size(), MAX_PAGE_LINES - 1);
       for (int i = 0; i < count; i++) {
         parts.add(hunk.subList(i * hunk.size() / count, (i + 1) * hunk.size() / count));
       }
@@ -89,8 +90,7 @@ public record BugDiff(String description, List<Snippet> pages) {
         next++;
         count++;
       }
-      String text =
-          "(" + count + (count == 1 ? " hidden line" : " hidden lines") + " of the reference)";
+      String text = "(" + Phrases.count(count, "hidden line") + " of the reference)";
       kept.add(new Row(first.number(), first.indent(), text, first.kind(), first.gap()));
     }
     return new Snippet(kept);

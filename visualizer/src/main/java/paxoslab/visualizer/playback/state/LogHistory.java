@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
@@ -127,7 +128,7 @@ public sealed class LogHistory permits SlotLog {
       log.addAll(sourceLog.subList(log.size(), Math.min(before, sourceLog.size())));
     }
     // A student's servers may count entries from 0, or leave some out.
-    List<Entry> rest = log.subList(Math.max(0, Math.min(before, log.size())), log.size());
+    List<Entry> rest = log.subList(Math.clamp(before, 0, log.size()), log.size());
     List<Entry> sent = entries.stream().map(this::toEntry).toList();
     if (commonPrefixLength(rest, sent) < sent.size()) {
       rest.clear();
@@ -170,11 +171,8 @@ public sealed class LogHistory permits SlotLog {
 
   private Entry toEntry(Value value) {
     if (!(value instanceof Value.Struct record)) {
-      return new Entry(
-          value instanceof Value.Text string ? string.text() : Brief.of(value),
-          NO_EPOCH,
-          value,
-          /* chosen= */ false);
+      String text = value instanceof Value.Text string ? string.text() : Brief.of(value);
+      return new Entry(text, NO_EPOCH, value, /* chosen= */ false);
     }
     String text =
         Records.stringFields(record).stream().findFirst().orElseGet(() -> Brief.of(record));
@@ -354,6 +352,11 @@ public sealed class LogHistory permits SlotLog {
       return new Update(Action.COMMITS, last.text(), "commits " + last.quoted());
     }
     return Update.NONE;
+  }
+
+  /** True if the delivery of a message changes its receiver's log. */
+  public boolean isChangedBy(Arrow message) {
+    return message.isHeard() && updateAt(message.end(), message.to()).action() != Action.NONE;
   }
 
   /** The indexes of the events that change a log, a commit index or a snapshot. */
