@@ -198,19 +198,17 @@ record ExhibitRecorder(Path root) {
 
   /** The event without its source line, which is the null or omitted last argument in each case. */
   private static TraceEvent withoutLine(TraceEvent event) {
-    if (event instanceof Send s) {
-      return new Send(s.id(), s.t(), s.rpc(), s.from(), s.to(), s.msg(), s.cause(), null);
-    } else if (event instanceof Reply r) {
-      return new Reply(r.id(), r.t(), r.rpc(), r.from(), r.to(), r.msg(), r.cause(), null);
-    } else if (event instanceof Disk d) {
-      return new Disk(d.id(), d.t(), d.peer(), d.op(), d.name(), d.value(), d.cause(), null);
-    } else if (event instanceof Log l) {
-      return new Log(l.id(), l.t(), l.peer(), l.text(), l.name(), l.value(), l.cause(), null);
-    } else if (event instanceof Result r) {
-      return r.answeredAt(null);
-    } else if (event instanceof Call c) {
-      return new Call(c.id(), c.t(), c.peer(), c.op(), c.seq(), c.value(), c.key(), c.cause());
-    }
-    return event;
+    return switch (event) {
+      case Send s -> new Send(s.id(), s.t(), s.rpc(), s.from(), s.to(), s.msg(), s.cause(), null);
+      case Reply r -> new Reply(r.id(), r.t(), r.rpc(), r.from(), r.to(), r.msg(), r.cause(), null);
+      case Disk d ->
+          new Disk(d.id(), d.t(), d.peer(), d.op(), d.name(), d.value(), d.cause(), null);
+      case Log l ->
+          new Log(l.id(), l.t(), l.peer(), l.text(), l.name(), l.value(), l.cause(), null);
+      case Result r -> r.answeredAt(null);
+      case Call c ->
+          new Call(c.id(), c.t(), c.peer(), c.op(), c.seq(), c.value(), c.key(), c.cause());
+      default -> event;
+    };
   }
 }

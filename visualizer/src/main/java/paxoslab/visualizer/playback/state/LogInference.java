@@ -98,18 +98,15 @@ final class LogInference {
 
   /** Updates the log for one event. Call this for all events, in order. */
   void process(int index) {
-    TraceEvent event = timeline.event(index);
-    if (event instanceof TraceEvent.Send send) {
-      onSend(index, send);
-    } else if (event instanceof TraceEvent.Deliver delivery) {
-      onEntriesDelivered(index, delivery);
-    } else if (event instanceof TraceEvent.Reply reply && Replies.isOk(reply.msg())) {
-      onSuccessfulReply(index, reply);
-    } else if (event instanceof TraceEvent.Disk write && write.op() == TraceEvent.DiskOp.WRITE) {
-      onWrite(index, write);
-    } else if (event instanceof TraceEvent.Kill kill
-        && ReconstructedDisks.of(timeline).erasesMemory(index)) {
-      onCrash(index, kill);
+    switch (timeline.event(index)) {
+      case TraceEvent.Send send -> onSend(index, send);
+      case TraceEvent.Deliver delivery -> onEntriesDelivered(index, delivery);
+      case TraceEvent.Reply reply when Replies.isOk(reply.msg()) -> onSuccessfulReply(index, reply);
+      case TraceEvent.Disk write when write.op() == TraceEvent.DiskOp.WRITE ->
+          onWrite(index, write);
+      case TraceEvent.Kill kill when ReconstructedDisks.of(timeline).erasesMemory(index) ->
+          onCrash(index, kill);
+      default -> {}
     }
   }
 

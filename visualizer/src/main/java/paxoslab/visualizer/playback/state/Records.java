@@ -56,8 +56,7 @@ final class Records {
 
   /** The value of a numeric field; empty if the field is missing or isn't a number. */
   static Optional<Integer> intField(Value.Struct record, String name) {
-    return record.field(name).orElse(null) instanceof Value.Scalar scalar
-            && scalar.boxed() instanceof Number number
+    return record.field(name).orElse(null) instanceof Value.Scalar(Number number)
         ? Optional.of(number.intValue())
         : Optional.empty();
   }

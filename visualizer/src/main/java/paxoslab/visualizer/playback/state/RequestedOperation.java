@@ -20,8 +20,7 @@ public record RequestedOperation(Id id, TimelineOperation operation) {
     Value client = record.field("clientId").orElse(null);
     String name = client instanceof Value.Text text ? text.text() : String.valueOf(client);
     return client != null
-            && record.field("opId").orElse(null) instanceof Value.Scalar scalar
-            && scalar.boxed() instanceof Number number
+            && record.field("opId").orElse(null) instanceof Value.Scalar(Number number)
         ? Optional.of(new Id(name, number.longValue()))
         : Optional.empty();
   }

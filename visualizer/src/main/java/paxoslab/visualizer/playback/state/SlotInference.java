@@ -110,24 +110,19 @@ final class SlotInference {
 
   /** Updates the log for one event. Call this for all events, in order. */
   void process(int index, SlotLog log) {
-    TraceEvent event = timeline.event(index);
     int lane = timeline.lane(index);
     if (lane < 0 || timeline.isClient(lane)) {
       return;
     }
-    if (event instanceof TraceEvent.Send send) {
-      onSend(index, send, log);
-    } else if (event instanceof TraceEvent.Disk disk && disk.name() != null) {
-      onDiskChange(index, disk, log);
-    } else if (event instanceof TraceEvent.Kill kill
-        && ReconstructedDisks.of(timeline).erasesMemory(index)) {
-      onCrash(index, kill, log);
-    } else if (event instanceof TraceEvent.Reply reply) {
-      onReply(index, reply, log);
-    } else if (event instanceof TraceEvent.Deliver) {
-      onRequestDelivered(index, log);
-    } else if (event instanceof TraceEvent.DeliverReply delivery) {
-      onReplyDelivered(index, delivery, log);
+    switch (timeline.event(index)) {
+      case TraceEvent.Send send -> onSend(index, send, log);
+      case TraceEvent.Disk disk when disk.name() != null -> onDiskChange(index, disk, log);
+      case TraceEvent.Kill kill when ReconstructedDisks.of(timeline).erasesMemory(index) ->
+          onCrash(index, kill, log);
+      case TraceEvent.Reply reply -> onReply(index, reply, log);
+      case TraceEvent.Deliver _ -> onRequestDelivered(index, log);
+      case TraceEvent.DeliverReply delivery -> onReplyDelivered(index, delivery, log);
+      default -> {}
     }
   }
 

@@ -84,10 +84,7 @@ record SlotTemplate(
   /** The values of a placeholder, with -1 for each that isn't a number. */
   private static List<Integer> integers(String placeholder, Value.Struct record) {
     return RecordLabels.values(placeholder, record).stream()
-        .map(value ->
-            value instanceof Value.Scalar scalar && scalar.boxed() instanceof Number number
-                ? number.intValue()
-                : -1)
+        .map(value -> value instanceof Value.Scalar(Number number) ? number.intValue() : -1)
         .toList();
   }
 }
