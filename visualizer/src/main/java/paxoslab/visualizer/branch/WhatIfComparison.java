@@ -128,12 +128,8 @@ final class WhatIfComparison {
    * none.
    */
   private static List<ProofPoint> sharedProof(Timeline parent, int divergence) {
-    List<ProofPoint> steps =
-        parent
-            .trace()
-            .failure()
-            .map(violation -> ProofPoint.listFor(violation, parent))
-            .orElse(List.of());
+    Finding violation = parent.trace().failure().orElse(null);
+    List<ProofPoint> steps = violation == null ? List.of() : ProofPoint.listFor(violation, parent);
     return steps.stream().allMatch(step -> step.index() < divergence) ? steps : List.of();
   }
 

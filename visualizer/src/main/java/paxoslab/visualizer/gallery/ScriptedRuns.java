@@ -141,14 +141,14 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
       LessonChoice.labs(root)
           .forEach(name -> candidates.addAll(LessonMethod.withScenes(Labs.find(name, root))));
     }
-    List<LessonMethod> found =
-        candidates.stream().filter(test -> test.id().equalsIgnoreCase(id)).toList();
-    if (found.isEmpty()) {
-      String suggestion = Nearest.of(id, candidates.stream().map(LessonMethod::id).toList());
-      throw new UserError(
-          "no file and no test %s; did you mean the test %s?".formatted(id, suggestion));
+    for (LessonMethod test : candidates) {
+      if (test.id().equalsIgnoreCase(id)) {
+        return test;
+      }
     }
-    return found.get(0);
+    String suggestion = Nearest.of(id, candidates.stream().map(LessonMethod::id).toList());
+    throw new UserError(
+        "no file and no test %s; did you mean the test %s?".formatted(id, suggestion));
   }
 
   /**

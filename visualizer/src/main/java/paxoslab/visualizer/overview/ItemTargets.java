@@ -49,13 +49,8 @@ record ItemTargets(OverviewLayout layout, OverviewRow row, Box area) {
                     item.labels().get(0),
                     layout.time(item.start()),
                     layout.time(item.end()));
-        targets.add(
-            new OverviewTarget(
-                new Box(box.x() - (width - box.width()) / 2, top, width, height),
-                OverviewTarget.Kind.ITEM,
-                -1,
-                item.start(),
-                text));
+        Box target = new Box(box.x() - (width - box.width()) / 2, top, width, height);
+        targets.add(OverviewTarget.item(target, item.start(), text));
       }
     }
     return targets;
@@ -78,13 +73,7 @@ record ItemTargets(OverviewLayout layout, OverviewRow row, Box area) {
               : run.arrows().leaving(reply).mapToInt(Arrow::end).max().orElseThrow();
       String text =
           "%s: %s, %s".formatted(run.laneName(run.lane(reply)), kind.legend, layout.time(reply));
-      targets.add(
-          new OverviewTarget(
-              new Box(left, top, right - left, bottom - top),
-              OverviewTarget.Kind.ITEM,
-              -1,
-              event,
-              text));
+      targets.add(OverviewTarget.item(new Box(left, top, right - left, bottom - top), event, text));
     });
     return targets;
   }

@@ -17,4 +17,8 @@ public record OverviewTarget(Box box, Kind kind, int instance, int index, String
     /** The background, which leads to the next step. */
     MOMENT
   }
+
+  static OverviewTarget item(Box box, int index, String description) {
+    return new OverviewTarget(box, Kind.ITEM, -1, index, description);
+  }
 }

@@ -57,7 +57,7 @@ record RowItem(Kind kind, int start, int end, int epoch, List<String> labels) {
     return new RowItem(kind, start, end, -1, List.of(labels));
   }
 
-  static RowItem moment(Kind kind, int index, String... labels) {
-    return period(kind, index, index, labels);
+  static RowItem moment(Kind kind, int index) {
+    return period(kind, index, index);
   }
 }

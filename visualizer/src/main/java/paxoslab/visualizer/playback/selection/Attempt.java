@@ -46,8 +46,8 @@ public record Attempt(Kind kind, List<Round> rounds) {
           new Purpose(
               round.first().from(), Acceptors.of(run).instance(round.start()), content(round, run));
       List<Attempt> series = byPurpose.computeIfAbsent(purpose, any -> new ArrayList<>());
-      if (!series.isEmpty() && series.get(series.size() - 1).isContinuedBy(round, run)) {
-        series.get(series.size() - 1).rounds.add(round);
+      if (!series.isEmpty() && series.getLast().isContinuedBy(round, run)) {
+        series.getLast().rounds.add(round);
         continue;
       }
       Kind kind = round.isHeartbeat(run) ? Kind.HEARTBEAT : Kind.OTHER;

@@ -6,25 +6,16 @@ import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.protocol.Relevance;
 import paxoslab.visualizer.playback.state.Operations;
 
 /**
  * Adds the events without which a diagram would show an effect but not its cause. It adapts the
  * result of {@link Origins} to the run's protocol. All sets contain event indexes.
+ *
+ * @param proofMessages the events that are part of every result
  */
-final class DiagramCauses {
-  private final Timeline timeline;
-  private final Relevance relevance;
-  private final BitSet proofMessages;
-
-  /** The messages of the {@code proof} events will be part of every result. */
-  DiagramCauses(Timeline timeline, BitSet proof) {
-    this.timeline = timeline;
-    this.relevance = Protocol.of(timeline).relevance();
-    this.proofMessages = relevance.proofMessages(proof);
-  }
+record DiagramCauses(Timeline timeline, Relevance relevance, BitSet proofMessages) {
 
   /**
    * The given events and their causes.

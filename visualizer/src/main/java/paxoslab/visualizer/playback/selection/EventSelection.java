@@ -85,7 +85,7 @@ public final class EventSelection {
     for (Finding finding : timeline.trace().findings()) {
       Evidence.of(finding, timeline).numbers().keySet().forEach(captioned::set);
     }
-    this.causes = new DiagramCauses(timeline, captioned);
+    this.causes = new DiagramCauses(timeline, relevance, relevance.proofMessages(captioned));
     BitSet shown = (BitSet) effects.clone();
     shown.or(captioned);
     proofSteps().ifPresent(shown::or);
@@ -323,14 +323,11 @@ public final class EventSelection {
   public BitSet forLecture(Collection<Integer> focusEvents, int last, int maxColumns) {
     // Cached, because a lecture calls this at each of its notes.
     List<Object> key = List.of(EventSelection.class, List.copyOf(focusEvents), last, maxColumns);
-    return (BitSet)
-        timeline
-            .cached(
-                key,
-                () ->
-                    new BallotEvents(timeline)
-                        .withVotes(selectForLecture(focusEvents, last, maxColumns)))
-            .clone();
+    BallotEvents ballots = new BallotEvents(timeline);
+    BitSet events =
+        timeline.cached(
+            key, () -> ballots.withVotes(selectForLecture(focusEvents, last, maxColumns)));
+    return (BitSet) events.clone();
   }
 
   private BitSet selectForLecture(Collection<Integer> focusEvents, int last, int maxColumns) {

@@ -257,13 +257,7 @@ public record Snippet(List<Row> rows) {
     for (int number = first; number <= last; number++) {
       String line = file.get(number - 1).replace("\t", "  ");
       boolean marked = blame.firstLine().line() <= number && number <= blame.lastLineNumber();
-      rows.add(
-          new Row(
-              number,
-              line.length() - line.stripLeading().length(),
-              line.strip(),
-              marked,
-              /* gap= */ false));
+      rows.add(new Row(number, indent(line), line.strip(), marked, /* gap= */ false));
     }
     return new Snippet(rows);
   }

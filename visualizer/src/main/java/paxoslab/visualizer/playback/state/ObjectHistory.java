@@ -40,11 +40,7 @@ public record ObjectHistory(String name, List<Version> values) {
    * @param isRepeat true if that operation had already taken effect once
    */
   public record Version(
-      String value, int from, @Nullable TimelineOperation writer, boolean isRepeat) {
-    private static Version initial(String value) {
-      return new Version(value, /* from= */ -1, /* writer= */ null, /* isRepeat= */ false);
-    }
-  }
+      String value, int from, @Nullable TimelineOperation writer, boolean isRepeat) {}
 
   /** The history of the object that the run's violation concerns. */
   public static ObjectHistory of(Timeline timeline) {
@@ -114,9 +110,11 @@ public record ObjectHistory(String name, List<Version> values) {
   /** The initial value, followed in time order by the effects that change the value. */
   private static List<Version> distinctInOrder(String initialValue, List<Version> effects) {
     effects.sort(Comparator.comparingInt(Version::from));
-    List<Version> values = new ArrayList<>(List.of(Version.initial(initialValue)));
+    List<Version> values = new ArrayList<>();
+    values.add(
+        new Version(initialValue, /* from= */ -1, /* writer= */ null, /* isRepeat= */ false));
     for (Version effect : effects) {
-      if (!effect.value().equals(values.get(values.size() - 1).value())) {
+      if (!effect.value().equals(values.getLast().value())) {
         values.add(effect);
       }
     }
@@ -130,7 +128,7 @@ public record ObjectHistory(String name, List<Version> values) {
     return !operation.isPending()
         && timeline.event(operation.result()) instanceof TraceEvent.Result result
         && result.value() != null
-        && !(result.value() instanceof Value.Scalar scalar && scalar.boxed() instanceof Boolean);
+        && !(result.value() instanceof Value.Scalar(Boolean _));
   }
 
   /**

@@ -37,7 +37,7 @@ import paxoslab.wire.LabRequest;
 public final class ShardHistory {
   private final Timeline timeline;
   private final Parts declaration;
-  private final List<Group> groups;
+
   private final ShardScanner scanner;
 
   /** The objects and operations that the run's violation concerns. */
@@ -104,7 +104,7 @@ public final class ShardHistory {
   private ShardHistory(Timeline timeline, Parts declaration) {
     this.timeline = timeline;
     this.declaration = declaration;
-    this.groups = timeline.trace().header().groups();
+
     this.violationObjects = ViolationObjects.of(timeline);
     this.scanner = new ShardScanner(timeline, declaration, violationObjects);
     timeline.trace().findings().stream()
@@ -186,7 +186,7 @@ public final class ShardHistory {
   }
 
   public List<Group> groups() {
-    return groups;
+    return scanner.groups;
   }
 
   /** The moves of all shards in order of arrival, without duplicates. */

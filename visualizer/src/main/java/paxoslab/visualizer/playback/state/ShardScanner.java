@@ -42,7 +42,7 @@ import paxoslab.wire.Value;
 final class ShardScanner {
   private final Timeline timeline;
   private final Parts declaration;
-  private final List<Group> groups;
+  final List<Group> groups;
 
   /** The objects that the run's violation concerns. */
   private final ViolationObjects violationObjects;

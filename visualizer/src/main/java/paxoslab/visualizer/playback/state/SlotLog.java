@@ -118,9 +118,8 @@ final class SlotLog extends LogHistory {
   @Override
   void recordSnapshot(int index, int lane, int count) {
     int before = snapshotLength(index, lane);
-    List<Entry> log = paddedCopy(index, lane, count);
     // A crash may undo a snapshot; the slots that it covered stay until the disk shows otherwise.
-    set(index, lane, log);
+    set(index, lane, paddedCopy(index, lane, count));
     setSnapshot(index, lane, Math.max(0, count));
     if (count > before) {
       recordChange(index, lane, Action.SNAPSHOTS, "", count, "");

@@ -47,20 +47,18 @@ record ViolationObjects(String main, List<String> all, Set<TimelineOperation> op
   static ViolationObjects of(Timeline timeline) {
     Operations operations = Operations.of(timeline);
     Set<TimelineOperation> blamed = new HashSet<>();
-    timeline
-        .trace()
-        .findings()
-        .forEach(finding -> blamedOperation(finding, timeline).ifPresent(blamed::add));
+    for (Finding finding : timeline.trace().findings()) {
+      blamedOperation(finding, timeline).ifPresent(blamed::add);
+    }
     String main =
         Findings.mainViolation(timeline.trace())
             .flatMap(finding -> blamedOperation(finding, timeline))
-            .map(TimelineOperation::key)
             .or(() ->
                 operations.all().stream()
                     .filter(operation -> isKey(operation.key(), timeline))
-                    .findFirst()
-                    .map(TimelineOperation::key))
-            .or(() -> operations.all().stream().findFirst().map(TimelineOperation::key))
+                    .findFirst())
+            .or(() -> operations.all().stream().findFirst())
+            .map(TimelineOperation::key)
             .orElse("");
     Set<String> all = new LinkedHashSet<>(List.of(main));
     Stream<List<String>> touched = operations.all().stream().map(TimelineOperation::objects);
