@@ -88,26 +88,22 @@ record ExhibitRecorder(Path root) {
    */
   Sources sources(Exhibit exhibit) throws IOException {
     if (!exhibit.isPaxos()) {
+      Path protocols = root.resolve(SIMPLER_PROTOCOLS_FOLDER);
       Sources protocol =
-          SolutionFinder.sources(
-              root.resolve(SIMPLER_PROTOCOLS_FOLDER + exhibit.solutionName()).toString(), root);
+          SolutionFinder.sources(protocols.resolve(exhibit.solutionName()).toString(), root);
       Map<String, String> files = new TreeMap<>(protocol.files());
-      files.put(
-          SHARED_PEER_FILE,
-          Files.readString(root.resolve(SIMPLER_PROTOCOLS_FOLDER + SHARED_PEER_FILE)));
+      files.put(SHARED_PEER_FILE, Files.readString(protocols.resolve(SHARED_PEER_FILE)));
       return protocol.with(exhibit.solutionName(), files);
-    } else if (!exhibit.hasSeededBug()) {
-      return SolutionFinder.sources(exhibit.solutionName(), root);
     }
-    Map<String, String> sources = SolutionFinder.sources(exhibit.solutionName(), root).files();
+    Sources correct = SolutionFinder.sources(exhibit.solutionName(), root);
+    if (!exhibit.hasSeededBug()) {
+      return correct;
+    }
+    Path bugs = root.resolve(SEEDED_BUGS_FOLDER);
     Properties bugByExhibit = new Properties();
-    bugByExhibit.load(
-        new StringReader(
-            Files.readString(root.resolve(SEEDED_BUGS_FOLDER).resolve(BUG_INDEX_FILE))));
-    Path bugFile =
-        root.resolve(SEEDED_BUGS_FOLDER)
-            .resolve(bugByExhibit.getProperty(exhibit.name()) + ".fault");
-    Map<String, String> inStudentPackage = FaultTrial.student(sources);
+    bugByExhibit.load(new StringReader(Files.readString(bugs.resolve(BUG_INDEX_FILE))));
+    Path bugFile = bugs.resolve(bugByExhibit.getProperty(exhibit.name()) + ".fault");
+    Map<String, String> inStudentPackage = FaultTrial.student(correct.files());
     return new FaultTrial(inStudentPackage, List.of()).brokenSources(FaultFile.read(bugFile));
   }
 

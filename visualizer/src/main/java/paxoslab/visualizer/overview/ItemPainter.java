@@ -20,11 +20,11 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
   private static final int MAX_STRIPES = 3;
 
   /** Draws a period across a box, or a moment at its centre. */
-  void draw(RowItem item, Box box) {
+  void draw(Kind kind, int epoch, Box box) {
     Theme theme = sketch.theme();
     Point centre = new Point(box.x() + box.width() / 2, box.y() + box.height() / 2);
     Box bar = bar(box);
-    switch (item.kind()) {
+    switch (kind) {
       case START -> sketch.box(Box.around(centre, sketch.px(10), sketch.px(10)), 1.5, theme.text());
       case UNLEARNED ->
           sketch.box(Box.around(centre, box.width(), sketch.px(6)), 0, theme.prepare());
@@ -50,8 +50,8 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
                   sketch.px(4),
                   sketch.px(1.5),
                   theme.second()));
-      case LEADER -> sketch.box(bar, 3, theme.words(palette.termInk(item.epoch())));
-      case FOLLOWER -> sketch.box(bar, 3, theme.faint(palette.termInk(item.epoch()), 0.22));
+      case LEADER -> sketch.box(bar, 3, theme.words(palette.termInk(epoch)));
+      case FOLLOWER -> sketch.box(bar, 3, theme.faint(palette.termInk(epoch), 0.22));
       case OPERATION, PARTITION, CLOGGED -> sketch.box(bar, 3, theme.lane());
       case HELD -> sketch.box(bar, 3, theme.ownership());
       case UNFINISHED -> outline(bar, theme.now(), 4);
@@ -70,9 +70,7 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
     List<Integer> stripes = epochs.stream().limit(MAX_STRIPES).toList();
     double width = box.width() / stripes.size();
     for (int i = 0; i < stripes.size(); i++) {
-      draw(
-          new RowItem(kind, /* start= */ 0, /* end= */ 0, stripes.get(i), List.of()),
-          new Box(box.x() + i * width, box.y() + drop, width, box.height()));
+      draw(kind, stripes.get(i), new Box(box.x() + i * width, box.y() + drop, width, box.height()));
     }
   }
 
@@ -96,11 +94,11 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
   /**
    * Writes the longest of an item's labels that fits into a box, and returns false if none does.
    */
-  boolean label(RowItem item, Box box) {
-    boolean leads = item.kind() == Kind.LEADER;
+  boolean label(Kind kind, List<String> labels, Box box) {
+    boolean leads = kind == Kind.LEADER;
     Mark.Font font = sketch.font(LABEL_SIZE, leads);
     double room = box.width() - sketch.px(2 * PADDING);
-    for (String label : item.labels()) {
+    for (String label : labels) {
       if (room > 0 && sketch.width(label, font) <= room) {
         double baseline = box.y() + box.height() / 2 + 0.35 * font.size();
         int ink = leads ? sketch.theme().ground() : sketch.theme().text();
@@ -108,7 +106,7 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
         return true;
       }
     }
-    if (item.kind() == Kind.CRASHED) {
+    if (kind == Kind.CRASHED) {
       Point centre = new Point(box.x() + box.width() / 2, box.y() + box.height() / 2);
       sketch.bolt(centre, sketch.px(6), sketch.theme().text());
     }

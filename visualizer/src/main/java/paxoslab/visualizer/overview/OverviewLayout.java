@@ -105,7 +105,8 @@ public final class OverviewLayout {
     if (overview.hasInstances && !isNarrow) {
       right -= sketch.px(LAST_NAMES_WIDTH);
     }
-    double left = margin + namesWidth() + gap;
+    Stream<OverviewRow> allRows = Stream.concat(overview.faults.stream(), rows.stream());
+    double left = margin + maxWidth(namesHeading(), allRows.map(OverviewRow::name)) + gap;
     plot = new Box(left, rowsTop, Math.max(1, right - left), count * rowHeight);
     // On an axis for thousands of instances, each would be a dot.
     axis =
@@ -130,12 +131,6 @@ public final class OverviewLayout {
 
   String namesHeading() {
     return overview.hasInstances ? "instance" : "";
-  }
-
-  private double namesWidth() {
-    return maxWidth(
-        namesHeading(),
-        Stream.concat(overview.faults.stream(), rows.stream()).map(OverviewRow::name));
   }
 
   private double columnWidth(int column) {

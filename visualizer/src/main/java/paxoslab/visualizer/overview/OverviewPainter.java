@@ -106,12 +106,14 @@ final class OverviewPainter {
     List<Box> boxes = items.stream().map(item -> layout.itemBox(item, area)).toList();
     int firstUnlabelled = 0;
     for (int i = 0; i < items.size(); i++) {
-      symbols.draw(items.get(i), boxes.get(i));
+      RowItem item = items.get(i);
+      Box box = boxes.get(i);
+      symbols.draw(item.kind(), item.epoch(), box);
       boolean isLabelled =
-          boxes.get(i).width() > smallFont.size()
+          box.width() > smallFont.size()
               && symbols.label(
-                  items.get(i), uncovered(boxes.get(i), boxes.subList(i + 1, boxes.size())));
-      if (isLabelled || items.get(i).kind() != Kind.PARTITION) {
+                  item.kind(), item.labels(), uncovered(box, boxes.subList(i + 1, boxes.size())));
+      if (isLabelled || item.kind() != Kind.PARTITION) {
         countPartitions(boxes.subList(firstUnlabelled, i));
         firstUnlabelled = i + 1;
       }
@@ -124,14 +126,7 @@ final class OverviewPainter {
     if (bars.size() > 1) {
       Box first = bars.get(0);
       Box all = new Box(first.x(), first.y(), bars.getLast().right() - first.x(), first.height());
-      symbols.label(
-          RowItem.period(
-              Kind.PARTITION,
-              /* start= */ 0,
-              /* end= */ 0,
-              bars.size() + " partitions",
-              bars.size() + "×"),
-          all);
+      symbols.label(Kind.PARTITION, List.of(bars.size() + " partitions", bars.size() + "×"), all);
     }
   }
 

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.overview;
 
+import java.util.EnumSet;
 import java.util.List;
 
 /**
@@ -40,11 +41,7 @@ record RowItem(Kind kind, int start, int end, int epoch, List<String> labels) {
     }
 
     boolean isFault() {
-      return this == PARTITION
-          || this == CLOGGED
-          || this == DEAF
-          || this == PAUSED
-          || this == CRASHED;
+      return EnumSet.of(PARTITION, CLOGGED, DEAF, PAUSED, CRASHED).contains(this);
     }
 
     /** True if a crowded axis keeps no room for it. */

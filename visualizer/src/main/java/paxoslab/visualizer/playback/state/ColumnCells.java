@@ -67,11 +67,9 @@ final class ColumnCells {
         cells.set(i, run.lane(i), UNKNOWN);
       } else if (sent.containsKey(i)) {
         onMessage(run, i, sent.get(i));
-      } else {
-        int index = i;
-        savedVote
-            .flatMap(location -> location.writtenBy(event))
-            .ifPresent(vote -> onVoteWritten(run, index, vote));
+      } else if (savedVote.flatMap(field -> field.writtenBy(event)).orElse(null)
+          instanceof Value vote) {
+        onVoteWritten(run, i, vote);
       }
     }
   }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -222,13 +223,10 @@ public final class ServerTable {
   }
 
   private Optional<Cell> cellIn(@Nullable Record message, int position) {
-    Value.Struct record = Records.body(message);
-    for (Column column : columnsOf(message)) {
-      if (record != null && column.position() == position) {
-        return Optional.of(column.read(record));
-      }
-    }
-    return Optional.empty();
+    return columnsOf(message).stream()
+        .filter(column -> column.position() == position)
+        .findFirst()
+        .map(column -> column.read(Objects.requireNonNull(Records.body(message))));
   }
 
   private List<Column> columnsOf(@Nullable Record message) {

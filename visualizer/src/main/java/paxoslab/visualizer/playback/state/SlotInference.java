@@ -51,9 +51,6 @@ final class SlotInference {
   /** The proposals that their proposer has sent to itself, instead of voting without a message. */
   private final Set<Slot> sentToSelf = new HashSet<>();
 
-  /** Caches {@link #lastSendIndexes()}; null until it is needed. */
-  private @Nullable Map<SentSlot, Integer> lastSendIndexes;
-
   private record SentSlot(int sender, Slot slot) {}
 
   /** The two fields in a template such as {@code chosen up to {last} in {ballot}}. */
@@ -132,8 +129,9 @@ final class SlotInference {
     log.remove(index, lane, (slot, entry) -> removed.contains(entry.value()));
     if (disk.op() == TraceEvent.DiskOp.WRITE) {
       // Skip a proposal that the server sends later, because the diagram shows it at that send.
+      Map<SentSlot, Integer> lastSends = timeline.cached(this, this::lastSendIndexes);
       savedProposals(disk.value())
-          .filter(slot -> lastSendIndexes().getOrDefault(new SentSlot(lane, slot), -1) < index)
+          .filter(slot -> lastSends.getOrDefault(new SentSlot(lane, slot), -1) < index)
           .forEach(slot -> acceptIfNewer(index, slot, "saves", log));
     }
   }
@@ -212,13 +210,11 @@ final class SlotInference {
    * For each pair of a server and a proposal, the index of the last request in which it sends it.
    */
   private Map<SentSlot, Integer> lastSendIndexes() {
-    if (lastSendIndexes == null) {
-      lastSendIndexes = new HashMap<>();
-      for (int i = 0; i < timeline.size(); i++) {
-        if (timeline.event(i) instanceof TraceEvent.Send send) {
-          for (Slot slot : slotsIn((Record) send.msg())) {
-            lastSendIndexes.put(new SentSlot(send.from(), slot), i);
-          }
+    Map<SentSlot, Integer> lastSendIndexes = new HashMap<>();
+    for (int i = 0; i < timeline.size(); i++) {
+      if (timeline.event(i) instanceof TraceEvent.Send send) {
+        for (Slot slot : slotsIn((Record) send.msg())) {
+          lastSendIndexes.put(new SentSlot(send.from(), slot), i);
         }
       }
     }
