@@ -47,6 +47,11 @@ final class MessageChoices {
 
   private static final Map<String, Long> NO_EDITS = Map.of();
 
+  private enum RunKind {
+    RECORDED,
+    MANUAL
+  }
+
   private final Timeline timeline;
 
   /** The choice keys of each message, by the id of its send event. */
@@ -71,7 +76,7 @@ final class MessageChoices {
     if (lastEvent >= timeline.size() - 1) {
       return WhatIfOptions.NOTHING;
     }
-    return new DecisionPoint(lastEvent, timeline.time(lastEvent), /* isManual= */ false).options();
+    return new DecisionPoint(lastEvent, timeline.time(lastEvent), RunKind.RECORDED).options();
   }
 
   /** The user's options at the end of a manual run, whose clock has reached {@code now}. */
@@ -79,7 +84,7 @@ final class MessageChoices {
     if (timeline.size() == 0 || timeline.trace().failure().isPresent()) {
       return WhatIfOptions.NOTHING;
     }
-    return new DecisionPoint(timeline.size() - 1, now, /* isManual= */ true).options();
+    return new DecisionPoint(timeline.size() - 1, now, RunKind.MANUAL).options();
   }
 
   /** The network right after one event. */
@@ -93,10 +98,10 @@ final class MessageChoices {
     /** The messages whose fate can still change, in send order. */
     private final List<Arrow> openMessages;
 
-    DecisionPoint(int lastEvent, long now, boolean isManual) {
+    DecisionPoint(int lastEvent, long now, RunKind kind) {
       this.lastEvent = lastEvent;
       this.now = now;
-      this.isManual = isManual;
+      this.isManual = kind == RunKind.MANUAL;
       this.faults = timeline.faultsAfter(lastEvent);
       this.openMessages =
           timeline.arrows().stream()

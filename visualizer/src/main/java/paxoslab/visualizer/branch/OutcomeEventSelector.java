@@ -36,10 +36,16 @@ final class OutcomeEventSelector {
   /** The largest product of steps and nodes that stays legible. */
   private static final int MAX_DIAGRAM_CELLS = 120;
 
+  /** Whether a diagram includes the clients' events. */
+  enum Clients {
+    SHOWN,
+    HIDDEN
+  }
+
   private final WhatIfEvents events;
   private final Timeline run;
   private final RunSummary summary;
-  private final boolean showsClients;
+  private final Clients clients;
 
   /** The index of the event that sends the target, or -1 if this run doesn't send it. */
   private final int targetSend;
@@ -49,11 +55,11 @@ final class OutcomeEventSelector {
 
   private final List<Integer> numbered;
 
-  OutcomeEventSelector(WhatIfEvents events, boolean showsClients) {
+  OutcomeEventSelector(WhatIfEvents events, Clients clients) {
     this.events = events;
     this.run = events.run();
     this.summary = events.summary();
-    this.showsClients = showsClients;
+    this.clients = clients;
     this.targetSend = events.targetSend();
     this.divergence = events.divergence();
     this.numbered = events.numberedEvents();
@@ -69,7 +75,7 @@ final class OutcomeEventSelector {
         proof != null && LectureStops.of(run).notes().isEmpty()
             ? extendProof(proof)
             : selectAroundDivergence();
-    return showsClients ? kept : EventSelection.of(run).withoutClients(kept, numbered);
+    return clients == Clients.SHOWN ? kept : EventSelection.of(run).withoutClients(kept, numbered);
   }
 
   /** Adds the numbered events and the target to the events that prove a violation. */
@@ -109,7 +115,7 @@ final class OutcomeEventSelector {
     addOriginsOfValues(kept, end);
     addVoteRequests(kept, end);
     events.addMessages(kept, arrow -> arrivesBefore(arrow, end) && events.isInTargetsRound(arrow));
-    int firstCauseOfResults = showsClients ? start : run.size(); // The size means none.
+    int firstCauseOfResults = clients == Clients.SHOWN ? start : run.size(); // The size means none.
     events.addClientOperations(kept, firstCauseOfResults);
     addBroadcasts(kept, end);
     addRejections(kept, end);

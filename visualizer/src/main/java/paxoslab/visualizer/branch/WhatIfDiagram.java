@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import paxoslab.visualizer.branch.OutcomeEventSelector.Clients;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.BallotAxis;
 import paxoslab.visualizer.drawing.layout.Content;
@@ -169,11 +170,12 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
     WhatIfEvents shown = showsParent ? inParent : inBranch;
     WhatIfEvents other = showsParent ? inBranch : inParent;
 
-    boolean showsClients = inBranch.needsClients() || inParent.needsClients();
-    BitSet events = new OutcomeEventSelector(shown, showsClients).select();
+    Clients clients =
+        inBranch.needsClients() || inParent.needsClients() ? Clients.SHOWN : Clients.HIDDEN;
+    BitSet events = new OutcomeEventSelector(shown, clients).select();
     // Both diagrams begin with the same events, unless an invariant's proof selects them.
     int sharedEnd = EventSelection.of(shown.run()).proofSteps().isPresent() ? 0 : divergence;
-    events.or(new OutcomeEventSelector(other, showsClients).select().get(0, sharedEnd));
+    events.or(new OutcomeEventSelector(other, clients).select().get(0, sharedEnd));
 
     shown.removeOtherInstances(events, shown.numberedEvents());
     new BallotEvents(shown.run()).withVotes(events);

@@ -87,7 +87,9 @@ public final class PageAxis {
               || event instanceof TraceEvent.Drop
               || event instanceof TraceEvent.Call;
       // A store's proposals and diamonds have their instance's number after them.
-      boolean hasNumber = run.isPaxos() && Acceptors.of(run).instance(index) >= 0;
+      boolean hasNumber =
+          Acceptors.of(run).learns(index)
+              || (event instanceof TraceEvent.Call && Acceptors.of(run).instance(index) >= 0);
       nextFreeByLane.merge(
           lane,
           position

@@ -56,7 +56,12 @@ public record Round(List<Arrow> requests, List<Arrow> messages) {
   }
 
   public boolean asks(int lane) {
-    return requests.stream().anyMatch(request -> request.to() == lane);
+    for (Arrow request : requests) {
+      if (request.to() == lane) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public Arrow first() {
