@@ -99,9 +99,9 @@ final class CardMarks {
   private void drawTitle(NodeCard card, NodeState node, Box line) {
     double y = line.y() + line.height() / 2;
     double right = line.right();
-    for (int i = card.controls().size() - 1; i >= 0; i--) {
-      right -= buttonWidth(card.controls().get(i));
-      drawButton(card.controls().get(i), right, y);
+    for (NodeCard.Button control : card.controls().reversed()) {
+      right -= buttonWidth(control);
+      drawButton(control, right, y);
       right -= BUTTON_GAP;
     }
     String name = run.laneName(card.lane());
@@ -177,7 +177,7 @@ final class CardMarks {
   private static double scrolledPosition(double position, double pixels, int maxFirstRow) {
     // The card may have lost rows since it was last scrolled.
     double moved = Math.min(position, maxFirstRow) + pixels / ROW_HEIGHT;
-    return Math.max(0, Math.min(maxFirstRow, moved));
+    return Math.clamp(moved, 0, maxFirstRow);
   }
 
   private void drawRow(NodeCard card, Field row, double nameWidth, Box line) {

@@ -31,11 +31,7 @@ record CitedMessages(Timeline run, PlaybackMoment now, List<Integer> events, int
     List<Flight> flights = new ArrayList<>();
     for (Arrow arrow :
         events.stream().flatMap(index -> run.arrows().at(index).stream()).distinct().toList()) {
-      Flight flight =
-          others.stream()
-              .filter(other -> other.arrow().equals(arrow))
-              .findAny()
-              .orElse(Flight.past(arrow));
+      Flight flight = Flight.find(arrow, others);
       others.remove(flight);
       flights.add(flight.withRoutine(false));
     }

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.cluster;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +17,6 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.logs.NamedPositions;
-import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.protocol.NodeState;
@@ -178,7 +176,7 @@ public final class ClusterDrawing {
       return step.text();
     }
     List<ClusterHeadlines.Item> past = pastHeadlines();
-    return Slide.of(past.isEmpty() ? "The servers start" : past.get(past.size() - 1).text());
+    return Slide.of(past.isEmpty() ? "The servers start" : past.getLast().text());
   }
 
   private List<ClusterHeadlines.Item> pastHeadlines() {
@@ -292,34 +290,26 @@ public final class ClusterDrawing {
           new Box(MARGIN, ring.area.bottom(), ring.area.width(), majorityCaptionsHeight()), pen);
     }
     state.drawGroupCaptions(ring);
-    if (step != null && step.diagram() instanceof Content.Stepwise replay) {
-      messages.drawArrows(flightsSentByNow(replay.current().arrows()), overlay.message());
-    } else {
-      messages.drawArrows(overlay.message());
-    }
+    messages.drawArrows(flights(), overlay.message());
     servers.drawNodes(overlay.server(), blamed, state.waits());
     messages.drawLabels(overlay.message());
     return messages;
   }
 
   /**
-   * The animations of those given messages that have been sent by now, including those that have
-   * arrived. None counts as routine, so even a heartbeat is drawn at full strength.
+   * The messages to draw. In a step, these are its messages that have been sent by now, including
+   * those that have arrived. None of them counts as routine, so even a heartbeat is drawn at full
+   * strength.
    */
-  private List<Flight> flightsSentByNow(List<Arrow> arrows) {
+  private List<Flight> flights() {
     List<Flight> moving = RunAnimation.of(run).flights(now);
-    List<Flight> flights = new ArrayList<>();
-    for (Arrow arrow : arrows) {
-      if (arrow.start() <= now.index()) {
-        flights.add(
-            moving.stream()
-                .filter(flight -> flight.arrow().equals(arrow))
-                .findAny()
-                .orElse(Flight.past(arrow))
-                .withRoutine(false));
-      }
+    if (step == null || !(step.diagram() instanceof Content.Stepwise replay)) {
+      return moving;
     }
-    return flights;
+    return replay.current().arrows().stream()
+        .filter(arrow -> arrow.start() <= now.index())
+        .map(arrow -> Flight.find(arrow, moving).withRoutine(false))
+        .toList();
   }
 
   private static void drawCaption(Pen pen, Slide caption, double width) {

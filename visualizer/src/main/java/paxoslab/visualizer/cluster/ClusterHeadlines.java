@@ -164,11 +164,9 @@ public final class ClusterHeadlines {
   /** The highest ballot with which a member of the leader's group held a value; -1 if none did. */
   private int highestBallot(int index, int leader, int position, String value) {
     int highest = -1;
-    for (int lane : run.peerLanes()) {
+    for (int lane : Ring.groupOf(leader, run)) {
       List<NodeState.Cell> log = protocol.node(index, lane).log();
-      if (run.group(lane).equals(run.group(leader))
-          && position < log.size()
-          && log.get(position).text().equals(value)) {
+      if (position < log.size() && log.get(position).text().equals(value)) {
         highest = Math.max(highest, log.get(position).epoch());
       }
     }

@@ -28,10 +28,6 @@ public record ClusterTargets(
     return new Point(point.x() / scale, point.y() / scale);
   }
 
-  private boolean isIn(Box box, Point point) {
-    return box.overlaps(Box.around(unscaled(point), 0.1, 0.1));
-  }
-
   /** True for a point in the ring's half of the frame. */
   public boolean isOnRing(Point point) {
     return unscaled(point).x() < ring.area.right();
@@ -87,8 +83,9 @@ public record ClusterTargets(
 
   /** A line of the event list. */
   public Optional<ClusterHeadlines.Item> headlineAt(Point point) {
+    Box spot = Box.around(unscaled(point), 0.1, 0.1);
     return headlines.keySet().stream()
-        .filter(row -> isIn(row, point))
+        .filter(row -> row.overlaps(spot))
         .findAny()
         .map(headlines::get);
   }

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.cluster;
 
+import java.util.List;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -34,6 +35,14 @@ public record Flight(
   /** A motionless trail for a message that has already arrived or been lost. */
   static Flight past(Arrow arrow) {
     return new Flight(arrow, 0, 0, 0, false);
+  }
+
+  /** The flight of an arrow among those on the screen, or else its trail. */
+  static Flight find(Arrow arrow, List<Flight> flights) {
+    return flights.stream()
+        .filter(flight -> flight.arrow.equals(arrow))
+        .findAny()
+        .orElse(past(arrow));
   }
 
   boolean isPast() {

@@ -87,7 +87,7 @@ final class MajorityMarks {
   private void showLastChoice(List<Majority> candidates) {
     List<Majority> choosing = candidates.stream().filter(Majority::choosesValue).toList();
     if (!choosing.isEmpty()) {
-      Majority last = choosing.get(choosing.size() - 1);
+      Majority last = choosing.getLast();
       choosing.stream()
           .filter(earlier -> choosesSecondValue(last, earlier))
           .findFirst()
@@ -100,7 +100,7 @@ final class MajorityMarks {
    * Shows the newest majority if it consists of promises, and no member has promised more since.
    */
   private void showCurrentPromise(List<Majority> candidates, int index) {
-    Majority newest = candidates.isEmpty() ? null : candidates.get(candidates.size() - 1);
+    Majority newest = candidates.isEmpty() ? null : candidates.getLast();
     if (newest != null && !newest.choosesValue() && isStillHighestPromise(newest, index)) {
       // An overlap with the majority of another position would mean nothing.
       shown.removeIf(majority -> !shareGroupAndPosition(majority, newest));
@@ -132,8 +132,7 @@ final class MajorityMarks {
   }
 
   private boolean shareGroupAndPosition(Majority majority, Majority other) {
-    int anyMember = other.members().get(0);
-    return isInGroupAndPosition(majority, anyMember, other.position());
+    return isInGroupAndPosition(majority, other.members().getFirst(), other.position());
   }
 
   /**
@@ -190,10 +189,7 @@ final class MajorityMarks {
         // Draw one path, because overlapping translucent shapes would be darker. It also runs from
         // each server to the middle, to fill the inside.
         List<Point> stroke = new ArrayList<>(corners);
-        Point middle = new Point(0, 0);
-        for (Point corner : corners) {
-          middle = middle.plus(corner.x() / corners.size(), corner.y() / corners.size());
-        }
+        Point middle = ring.middleOf(majority.members());
         for (Point corner : corners) {
           stroke.addAll(List.of(corner, middle));
         }

@@ -102,16 +102,9 @@ final class MessageMarks {
   }
 
   /**
-   * Draws the arrows of all messages that are visible now.
+   * Draws the arrows of the given messages. Earlier ones get the better places for their labels.
    *
    * @param selectedSend the index of the event that sent the selected message, or -1
-   */
-  void drawArrows(int selectedSend) {
-    drawArrows(RunAnimation.of(run).flights(now), selectedSend);
-  }
-
-  /**
-   * Draws the arrows of the given messages. Earlier ones get the better places for their labels.
    */
   void drawArrows(List<Flight> messages, int selectedSend) {
     List<Flight> flights = new ArrayList<>(messages);
@@ -133,9 +126,7 @@ final class MessageMarks {
       placedArrows.add(placeArrow(flight, isMinor && flight.arrow().start() != selectedSend));
     }
     // Backwards, so that a heartbeat's arrow doesn't cover an important one on the same link.
-    for (int i = placedArrows.size() - 1; i >= 0; i--) {
-      drawArrow(placedArrows.get(i));
-    }
+    placedArrows.reversed().forEach(this::drawArrow);
   }
 
   /** Puts a numbered disc before a message's label. */

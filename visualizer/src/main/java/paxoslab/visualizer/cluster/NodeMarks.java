@@ -161,7 +161,7 @@ record NodeMarks(
   /** A candidate's rim has a segment for each server, and its votes fill them. */
   private void drawCandidate(int lane, int votes, int colour) {
     Point centre = ring.centreOf(lane);
-    double voters = groupSize(lane);
+    double voters = Ring.groupOf(lane, run).size();
     pen.disc(centre, ring.radius(lane) + 2, pen.theme.ground());
     for (int i = 0; i < voters; i++) {
       int ink = pen.theme.faint(colour, i < votes ? 1 : 0.25);
@@ -173,10 +173,6 @@ record NodeMarks(
           /* width= */ 8,
           ink);
     }
-  }
-
-  private long groupSize(int lane) {
-    return run.peerLanes().stream().filter(other -> ring.areInSameGroup(lane, other)).count();
   }
 
   /** Writes a server's name and state into its circle. */

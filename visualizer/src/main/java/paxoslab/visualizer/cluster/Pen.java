@@ -110,10 +110,9 @@ final class Pen {
   }
 
   void fill(Box box, double cornerRadius, int ink) {
-    Point at = scaled(new Point(box.x(), box.y()));
+    Box real = scaled(box);
     marks.add(
-        new Mark.Box(
-            at.x(), at.y(), box.width() * scale, box.height() * scale, cornerRadius * scale, ink));
+        new Mark.Box(real.x(), real.y(), real.width(), real.height(), cornerRadius * scale, ink));
   }
 
   /** Draws a box with a border, filled with the background colour. */

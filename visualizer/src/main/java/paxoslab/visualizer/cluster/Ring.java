@@ -67,16 +67,17 @@ final class Ring {
     this.area = area;
     this.centres = new Point[run.laneNames().size()];
     // The more servers there are, the smaller they are drawn.
-    this.serverRadius = Math.max(20, Math.min(45, 60 - 3.0 * run.peerLanes().size()));
-    List<Integer> clients = new ArrayList<>();
-    for (int lane = 0; lane < centres.length; lane++) {
-      if (run.isClient(lane)) {
-        clients.add(lane);
-      }
-    }
+    this.serverRadius = Math.clamp(60 - 3.0 * run.peerLanes().size(), 20, 45);
+    List<Integer> clients =
+        IntStream.range(0, centres.length).filter(run::isClient).boxed().toList();
     placeClients(clients);
     placeServers(clients.size() > MAX_CLIENTS_IN_CORNERS ? CLIENT_COLUMN_WIDTH : 0);
     captionOffsets = IntStream.range(0, centres.length).mapToDouble(this::captionOffset).toArray();
+  }
+
+  /** The lanes of each replica group's servers. */
+  static List<List<Integer>> groups(Timeline run) {
+    return run.peerLanes().stream().map(server -> groupOf(server, run)).distinct().toList();
   }
 
   boolean isNarrow() {
@@ -105,8 +106,7 @@ final class Ring {
     var groups = servers.stream().map(run::group).distinct().toList();
     List<Point> unscaled = new ArrayList<>();
     for (int server : servers) {
-      List<Integer> members =
-          servers.stream().filter(other -> areInSameGroup(server, other)).toList();
+      List<Integer> members = groupOf(server, run);
       Point centre = onRing(new Point(0, 0), 1, groups.indexOf(run.group(server)), groups.size());
       unscaled.add(onRing(centre, GROUP_RADIUS, members.indexOf(server), members.size()));
     }
@@ -148,6 +148,20 @@ final class Ring {
     return run.group(server).equals(run.group(other));
   }
 
+  /** The servers of a server's group, including itself. */
+  static List<Integer> groupOf(int server, Timeline run) {
+    return run.peerLanes().stream()
+        .filter(lane -> run.group(lane).equals(run.group(server)))
+        .toList();
+  }
+
+  /** The average of some nodes' centres. */
+  Point middleOf(List<Integer> lanes) {
+    return new Point(
+        lanes.stream().mapToDouble(lane -> centres[lane].x()).average().orElseThrow(),
+        lanes.stream().mapToDouble(lane -> centres[lane].y()).average().orElseThrow());
+  }
+
   /** False for a lane that doesn't exist, which an event of a damaged trace may refer to. */
   boolean hasNode(int lane) {
     return lane >= 0 && lane < centres.length;
@@ -177,12 +191,7 @@ final class Ring {
     if (run.isClient(lane)) {
       return -CLIENT_RADIUS - 10;
     }
-    double middle =
-        run.peerLanes().stream()
-            .filter(other -> areInSameGroup(lane, other))
-            .mapToDouble(other -> centres[other].y())
-            .average()
-            .orElseThrow();
+    double middle = middleOf(groupOf(lane, run)).y();
     boolean isInUpperHalf = centres[lane].y() <= middle + 1;
     return (isInUpperHalf ? -1 : 1) * (serverRadius + 22);
   }

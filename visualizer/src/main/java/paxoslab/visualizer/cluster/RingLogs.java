@@ -1,9 +1,6 @@
 package paxoslab.visualizer.cluster;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
@@ -74,18 +71,11 @@ final class RingLogs {
   }
 
   /** Draws the table at the top of an area, and returns the y coordinate of its bottom. */
-  double draw(Box area, double maxRowHeight) {
-    return draw(area, maxRowHeight, hasOnePosition() ? 1 : Integer.MAX_VALUE);
-  }
-
-  /** Like {@link #draw(Box, double)}, with a limit on the number of columns. */
   double draw(Box area, double maxRowHeight, int maxColumns) {
     if (isHidden()) {
       return area.y();
     }
-    Map<?, List<Integer>> groups =
-        run.peerLanes().stream()
-            .collect(Collectors.groupingBy(run::group, LinkedHashMap::new, Collectors.toList()));
+    List<List<Integer>> groups = Ring.groups(run);
     double rowHeight =
         Math.min(
             maxRowHeight,
@@ -94,7 +84,7 @@ final class RingLogs {
     double left = area.x() + NAME_COLUMN_WIDTH;
     Box row = pen.scaled(new Box(left, 0, area.right() - left, rowHeight));
     double y = area.y();
-    for (List<Integer> servers : groups.values()) {
+    for (List<Integer> servers : groups) {
       // With several groups, a named position may be another group's.
       int length = nodes.get(servers.get(0)).log().size();
       List<Integer> own =

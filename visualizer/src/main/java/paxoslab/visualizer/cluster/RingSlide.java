@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -90,7 +89,7 @@ public final class RingSlide {
     this.slideEvent = slideEvent;
     this.lastShownEvent = LectureStops.lastShownIndex(note, slideEvent, questionIsOpen, run);
     this.lastRevealedEvent = questionIsOpen ? lastEventOfPreviousSlide(stops) : lastShownEvent;
-    this.citedEvents = eventsCitedBy(questionIsOpen ? null : note);
+    this.citedEvents = note == null || questionIsOpen ? List.of() : eventsCitedBy(note);
     this.sumsUp =
         note != null
             && note.ask().isEmpty()
@@ -111,12 +110,10 @@ public final class RingSlide {
             previous.getValue(), previous.getKey(), /* awaitsAnswer= */ false, run);
   }
 
-  private List<Integer> eventsCitedBy(@Nullable Note note) {
-    return note == null
-        ? List.of()
-        : LectureStops.markedIndexes(note, run).stream()
-            .filter(event -> event <= lastShownEvent)
-            .toList();
+  private List<Integer> eventsCitedBy(Note note) {
+    return LectureStops.markedIndexes(note, run).stream()
+        .filter(event -> event <= lastShownEvent)
+        .toList();
   }
 
   /** Draws the still frame, which is shown once the animation has ended. */
@@ -165,8 +162,7 @@ public final class RingSlide {
 
   /** The duration of the animation from the slide that showed an earlier event. */
   public double secondsFrom(int fromEvent) {
-    return Math.max(
-        0, Math.min(MAX_ANIMATION_SECONDS, secondsAt(lastShownEvent) - secondsAt(fromEvent)));
+    return Math.clamp(secondsAt(lastShownEvent) - secondsAt(fromEvent), 0, MAX_ANIMATION_SECONDS);
   }
 
   /** When an event's still frame would appear if the whole run were played. */
@@ -193,7 +189,9 @@ public final class RingSlide {
       DrawingOptions frame, TextMeasure measure, CitedMessages cited, List<Flight> flights) {
     PlaybackMoment now = cited.now();
     boolean tall = frame.width() < MIN_WIDE_ASPECT_RATIO * frame.height();
-    Box baseSize = tall ? TALL_SIZE : wideSize();
+    // Three nodes leave room for larger labels.
+    Box wideSize = run.laneNames().size() <= 3 ? SPARSE_WIDE_SIZE : WIDE_SIZE;
+    Box baseSize = tall ? TALL_SIZE : wideSize;
     double scale = Math.min(frame.width() / baseSize.width(), frame.height() / baseSize.height());
     double width = frame.width() / scale;
     double height = frame.height() / scale;
@@ -234,11 +232,6 @@ public final class RingSlide {
         messages,
         ring,
         scale);
-  }
-
-  /** Three nodes leave room for larger labels. */
-  private Box wideSize() {
-    return run.laneNames().size() <= 3 ? SPARSE_WIDE_SIZE : WIDE_SIZE;
   }
 
   private List<NodeState> nodeStatesAfter(int event) {

@@ -58,15 +58,7 @@ public final class RunAnimation {
    * A period, in virtual microseconds, in which the node with the index {@code lane} waits for its
    * disk or for a timer.
    */
-  record Wait(int lane, long start, long end, boolean disk) {
-    static Wait forDisk(int lane, long start, long end) {
-      return new Wait(lane, start, end, /* disk= */ true);
-    }
-
-    static Wait forTimer(int lane, long start, long end) {
-      return new Wait(lane, start, end, /* disk= */ false);
-    }
-  }
+  record Wait(int lane, long start, long end, boolean disk) {}
 
   public static RunAnimation of(Timeline run) {
     return run.cached(RunAnimation.class, () -> new RunAnimation(run));
@@ -168,7 +160,8 @@ public final class RunAnimation {
   }
 
   private void addDiskWait(int lane, int syncIndex, long end) {
-    firstEventByWait.putIfAbsent(Wait.forDisk(lane, run.time(syncIndex), end), syncIndex);
+    Wait wait = new Wait(lane, run.time(syncIndex), end, /* disk= */ true);
+    firstEventByWait.putIfAbsent(wait, syncIndex);
   }
 
   /** Adds a wait if a timer or timeout has triggered the send. */
@@ -178,7 +171,7 @@ public final class RunAnimation {
         && Origins.isTimerOrTimeout(run.event(trigger))
         && idleSince < run.time(trigger)) {
       firstEventByWait.putIfAbsent(
-          Wait.forTimer(run.lane(sendIndex), idleSince, run.time(trigger)), -1);
+          new Wait(run.lane(sendIndex), idleSince, run.time(trigger), /* disk= */ false), -1);
     }
   }
 

@@ -87,7 +87,7 @@ public record RunFields(
       }
     }
     if (Protocol.of(run).logTerms().isEmpty()) {
-      for (String path : servers.get(servers.size() - 1).changingPaths(lastEventId)) {
+      for (String path : servers.getLast().changingPaths(lastEventId)) {
         String name = path.substring(path.lastIndexOf('.') + 1);
         if (columns.size() < MAX_AUTOMATIC_COLUMNS
             && columns.stream().noneMatch(column -> column.selector().startsWith(name))) {

@@ -2,13 +2,10 @@ package paxoslab.visualizer.cluster;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import paxoslab.debug.NodeTimeouts.Countdown;
 import paxoslab.visualizer.drawing.canvas.Box;
-import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -54,11 +51,7 @@ final class StatePanel {
       Pen pen) {
     this.named = named;
     this.run = run;
-    this.groups =
-        List.copyOf(
-            run.peerLanes().stream()
-                .collect(Collectors.groupingBy(run::group, LinkedHashMap::new, Collectors.toList()))
-                .values());
+    this.groups = Ring.groups(run);
     this.nodes = nodes;
     this.fields = fields;
     this.now = now;
@@ -91,10 +84,6 @@ final class StatePanel {
       return;
     }
     for (List<Integer> group : groups) {
-      double x =
-          group.stream().mapToDouble(lane -> ring.centreOf(lane).x()).average().orElseThrow();
-      double y =
-          group.stream().mapToDouble(lane -> ring.centreOf(lane).y()).average().orElseThrow();
       String caption =
           group.stream()
               .flatMap(lane -> values.getOrDefault(lane, Map.of()).entrySet().stream())
@@ -102,7 +91,7 @@ final class StatePanel {
               .findFirst()
               .orElse("");
       String fitted = pen.fit(caption, Pen.LABEL, MAX_GROUP_CAPTION_WIDTH);
-      pen.text(fitted, new Point(x, y), Pen.LABEL, pen.theme.text(), Pen.CENTRE);
+      pen.text(fitted, ring.middleOf(group), Pen.LABEL, pen.theme.text(), Pen.CENTRE);
     }
   }
 
@@ -116,7 +105,7 @@ final class StatePanel {
     for (int lane : run.peerLanes()) {
       Countdown timeout = fields.countdown(lane, now.index()).orElse(null);
       if (timeout != null && timeout.end() > now.micros() && !nodes.get(lane).leads()) {
-        waits.add(RunAnimation.Wait.forTimer(lane, timeout.start(), timeout.end()));
+        waits.add(new RunAnimation.Wait(lane, timeout.start(), timeout.end(), /* disk= */ false));
         traced.removeIf(wait -> wait.lane() == lane && !wait.disk());
       }
     }
@@ -197,9 +186,10 @@ final class StatePanel {
         hasFields && (sharesWithCard || servers > MAX_SERVERS_FOR_TWO_TABLES);
     if (Protocol.of(run).logTerms().isPresent() && !fieldsReplaceLog) {
       tableHeight /= hasFields ? 2 : 1;
-      top =
-          new RingLogs(run, now.index(), nodes, named, pen, MajorityMarks.none(run, nodes))
-              .draw(new Box(area.x(), top, area.width(), tableHeight), /* maxRowHeight= */ 42);
+      RingLogs logs =
+          new RingLogs(run, now.index(), nodes, named, pen, MajorityMarks.none(run, nodes));
+      Box place = new Box(area.x(), top, area.width(), tableHeight);
+      top = logs.draw(place, /* maxRowHeight= */ 42, logs.hasOnePosition() ? 1 : Integer.MAX_VALUE);
     }
     if (hasFields) {
       FieldTable table =

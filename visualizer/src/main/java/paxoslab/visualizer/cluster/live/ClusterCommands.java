@@ -209,7 +209,8 @@ public final class ClusterCommands {
       return selectedServerName() + " has crashed. Select another peer.";
     }
     try {
-      int node = proposesAtPeers() ? selectedServer() : leastBusy(clients());
+      Comparator<Integer> byLoad = Comparator.comparingLong(this::pendingRequests);
+      int node = proposesAtPeers() ? selectedServer() : Collections.min(clients(), byLoad);
       return addSteps(List.of(requestStep(text, node)));
     } catch (IllegalArgumentException e) {
       return String.valueOf(e.getMessage());
@@ -223,10 +224,6 @@ public final class ClusterCommands {
   private List<Integer> clients() {
     LiveCluster cluster = session().cluster();
     return IntStream.range(cluster.servers(), cluster.nodes()).boxed().toList();
-  }
-
-  private int leastBusy(List<Integer> clients) {
-    return Collections.min(clients, Comparator.comparingLong(this::pendingRequests));
   }
 
   /** The number of requests that the user has given to a client, minus its results so far. */

@@ -96,8 +96,7 @@ public record LiveSession(
 
   /** The student's solution, or the reference if it is available and the stub is untouched. */
   static String defaultSolution(Assignment assignment, Path root) {
-    boolean hasReferenceSolutions = SolutionFinder.hasDurable(root);
-    if (!hasReferenceSolutions) {
+    if (!SolutionFinder.hasDurable(root)) {
       return SKELETON;
     }
     Collection<String> sources = assignment.sourcesWithoutPeers(SKELETON, root).files().values();
@@ -169,7 +168,8 @@ public record LiveSession(
 
   /** Keeps the steps, drops and delays up to a time, and adds a choice. */
   private LiveSession truncateAndAdd(long now, Trace run, Choice added) {
-    Map<String, Long> kept = stepChoicesUpTo(now);
+    Map<String, Long> kept = new HashMap<>();
+    script(now).steps().forEach(step -> kept.put(step.key(), step.at() + 1));
     Map<Integer, Long> timesByEventId = new HashMap<>();
     run.events().forEach(event -> timesByEventId.put(event.id(), event.t()));
     for (DroppableMessages.Loss message : DroppableMessages.list(run.events())) {
@@ -189,12 +189,6 @@ public record LiveSession(
     }
     kept.put(added.key(), added.value());
     return with(kept);
-  }
-
-  private Map<String, Long> stepChoicesUpTo(long now) {
-    Map<String, Long> steps = new HashMap<>();
-    script(now).steps().forEach(step -> steps.put(step.key(), step.at() + 1));
-    return steps;
   }
 
   /** The request that the user gets without typing one: a client's call, or a value to propose. */

@@ -231,8 +231,7 @@ public record Reenactment(
       }
       TraceEvent end = arrow.end() < 0 ? null : run.event(arrow.end());
       if (end instanceof TraceEvent.Drop drop && drop.why() == TraceEvent.Why.LOSS) {
-        String dropKey = message.key();
-        choices.put(dropKey, drop.t() - run.time(sendIndex) + 1);
+        choices.put(message.key(), drop.t() - run.time(sendIndex) + 1);
       } else if (end == null) {
         // The message never arrives in the recording, so deliver it a second after the slide.
         choices.put(message.latencyKey(), micros - run.time(sendIndex) + Arrow.DELAY);
