@@ -177,7 +177,7 @@ public final class DebuggerPane extends SplitPane {
     linkFeedback = null;
     outputList.show(run.timeline());
     outputTab.setText(outputList.count() == 0 ? "Output" : "Output (" + outputList.count() + ")");
-    tabs.followSuggestions();
+    tabs.setFollowsSuggestions(true);
     nodeMenu.getItems().clear();
     for (int node = 0; node < run.timeline().laneNames().size(); node++) {
       int nodeIndex = node;
@@ -345,7 +345,7 @@ public final class DebuggerPane extends SplitPane {
   /** Shows a position that the user has picked, and moves the playhead to its event. */
   private void goTo(Position target) {
     position = target;
-    tabs.keepSelection();
+    tabs.setFollowsSuggestions(false);
     linkFeedback = null;
     if (openFile != null && target.line() != null) {
       openFile = target.line().file();

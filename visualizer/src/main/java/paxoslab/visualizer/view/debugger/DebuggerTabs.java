@@ -36,12 +36,8 @@ final class DebuggerTabs {
     }
   }
 
-  void keepSelection() {
-    ignoresSuggestions = true;
-  }
-
-  void followSuggestions() {
-    ignoresSuggestions = false;
+  void setFollowsSuggestions(boolean follows) {
+    ignoresSuggestions = !follows;
   }
 
   RowList selected() {

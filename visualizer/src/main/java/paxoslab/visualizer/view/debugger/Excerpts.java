@@ -62,9 +62,8 @@ final class Excerpts {
           && (last < line + CONTEXT_LINES_AFTER || continuesOnNextLine(source.get(last - 1)))) {
         last++;
       }
-      int previous = excerpts.size() - 1;
-      if (previous >= 0 && shouldMerge(excerpts.get(previous).last, first, source)) {
-        first = excerpts.remove(previous).first;
+      if (!excerpts.isEmpty() && shouldMerge(excerpts.getLast().last, first, source)) {
+        first = excerpts.removeLast().first;
       }
       excerpts.add(new Excerpt(file, first, last));
     }

@@ -88,7 +88,6 @@ final class LineList extends RowList {
     NOT_RUN
   }
 
-  private final Consumer<Position> goTo;
   private Content content = Content.EMPTY;
   private Map<Place, List<ExecutedLine>> executionsByLine = Map.of();
 
@@ -103,8 +102,7 @@ final class LineList extends RowList {
   private final Map<String, LineValue> lastLongValues = new HashMap<>();
 
   LineList(Consumer<Position> goTo) {
-    super("code", "Lines that ran", VALUES_COLUMN_FRACTION);
-    this.goTo = goTo;
+    super("code", "Lines that ran", VALUES_COLUMN_FRACTION, goTo);
   }
 
   void show(Content newContent) {
@@ -206,11 +204,7 @@ final class LineList extends RowList {
             .findFirst()
             .orElse("");
     return Row.of(
-        "excerpt",
-        /* depth= */ 0,
-        /* head= */ "",
-        List.of(new Span(excerpt.file() + method, "quiet")),
-        /* notes= */ List.of());
+        "excerpt", /* depth= */ 0, /* head= */ "", new Span(excerpt.file() + method, "quiet"));
   }
 
   /** Returns an excerpt's lines without their common indentation. */
@@ -255,8 +249,7 @@ final class LineList extends RowList {
   }
 
   private boolean isOfThisStep(List<ExecutedLine> executions) {
-    return content.step != null
-        && executions.get(executions.size() - 1).event() == content.step.event();
+    return content.step != null && executions.getLast().event() == content.step.event();
   }
 
   private Row sourceRow(
@@ -378,7 +371,6 @@ final class LineList extends RowList {
   }
 
   private static Row outputRow(TraceEvent.Log log) {
-    return Row.of(
-        "detail wraps", DETAIL_DEPTH, "prints", List.of(new Span(log.text(), "code")), List.of());
+    return Row.of("detail wraps", DETAIL_DEPTH, "prints", new Span(log.text(), "code"));
   }
 }

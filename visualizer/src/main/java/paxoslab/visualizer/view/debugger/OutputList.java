@@ -18,12 +18,10 @@ import paxoslab.wire.Place;
 
 /** Everything that the nodes printed with {@code env.log} or {@code System.out}, in full. */
 final class OutputList extends RowList {
-  private final Consumer<Position> goTo;
   private List<TraceEvent.Log> logs = List.of();
 
   OutputList(Consumer<Position> goTo) {
-    super("output", "Output", RIGHT_ALIGNED);
-    this.goTo = goTo;
+    super("output", "Output", RIGHT_ALIGNED, goTo);
     // Long lines wrap, so the rows' heights are known only once the list has its width.
     widthProperty()
         .addListener((property, oldValue, newValue) -> Platform.runLater(this::revealSelected));
@@ -42,9 +40,9 @@ final class OutputList extends RowList {
 
   private Row row(Timeline run, TraceEvent.Log log) {
     Optional<Place> place = Place.parse(log.at());
-    List<Span> notes = List.of(new Span(place.map(Place::toString).orElse(""), "quiet"));
+    Span location = new Span(place.map(Place::toString).orElse(""), "quiet");
     String head = VirtualTime.formatPrecise(log.t()) + "  " + run.laneName(log.peer());
-    return Row.of("printed wraps", 0, head, List.of(new Span(log.text(), "code")), notes)
+    return Row.of("printed wraps", 0, head, new Span(log.text(), "code"), location)
         .withAction(() -> goTo.accept(new Position(log.peer(), log.id(), place.orElse(null))));
   }
 

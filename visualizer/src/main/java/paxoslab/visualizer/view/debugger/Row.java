@@ -35,9 +35,13 @@ record Row(
     return new Row(style, depth, head, body, notes, null, null);
   }
 
+  static Row of(String style, int depth, String head, Span body, Span... notes) {
+    return of(style, depth, head, List.of(body), List.of(notes));
+  }
+
   /** A remark, which takes as many lines as it needs. */
   static Row remark(int depth, String text) {
-    return of("remark wraps", depth, "", List.of(new Span(text, "quiet")), List.of());
+    return of("remark wraps", depth, "", new Span(text, "quiet"));
   }
 
   static String eventName(int event) {

@@ -3,6 +3,7 @@ package paxoslab.visualizer.view.debugger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.geometry.Insets;
 import javafx.scene.Cursor;
@@ -19,6 +20,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
+import paxoslab.debug.Position;
 import paxoslab.visualizer.view.widgets.KeyPresses;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -43,7 +45,11 @@ class RowList extends ListView<Row> implements KeyPresses.KeyClaimer {
    */
   private final double notesColumn;
 
-  RowList(String id, String accessibleName, double notesColumn) {
+  /** Shows the position that a clicked row leads to. */
+  final Consumer<Position> goTo;
+
+  RowList(String id, String accessibleName, double notesColumn, Consumer<Position> goTo) {
+    this.goTo = goTo;
     this.notesColumn = notesColumn;
     setId(id);
     setAccessibleText(accessibleName);

@@ -16,11 +16,8 @@ import paxoslab.wire.Place;
 final class TaskList extends RowList {
   private static final int FRAME_DEPTH = 3;
 
-  private final Consumer<Position> goTo;
-
   TaskList(Consumer<Position> goTo) {
-    super("tasks", "Waiting tasks", RIGHT_ALIGNED);
-    this.goTo = goTo;
+    super("tasks", "Waiting tasks", RIGHT_ALIGNED, goTo);
   }
 
   /** Lists each waiting task of the given nodes, with its stack. Nodes without one come last. */
@@ -36,7 +33,7 @@ final class TaskList extends RowList {
             recording.covers(event)
                 ? "None of your tasks waits here."
                 : recording.notices().stream().map(DebugNotice::text).findFirst().orElse("");
-        idleRows.add(Row.of("task wraps", 0, name, List.of(new Span(reason, "quiet")), List.of()));
+        idleRows.add(Row.of("task wraps", 0, name, new Span(reason, "quiet")));
       }
       for (Wait wait : waits) {
         rows.add(taskRow(recording.node(), name, wait));
@@ -56,8 +53,7 @@ final class TaskList extends RowList {
     Span description = new Span(wait.task() + " " + wait.text(), "strong");
     String since = wait.since() < 0 ? "the start" : Row.eventName(wait.since());
     Place topFrame = wait.stack().stream().findFirst().orElse(null);
-    return Row.of(
-            "task", 0, nodeName, List.of(description), List.of(new Span("since " + since, "quiet")))
+    return Row.of("task", 0, nodeName, description, new Span("since " + since, "quiet"))
         .withAction(() -> goTo.accept(new Position(node, wait.since(), topFrame)));
   }
 
@@ -65,6 +61,6 @@ final class TaskList extends RowList {
     List<String> lines = sources.getOrDefault(frame.file(), List.of());
     String code = lines.stream().skip(frame.line() - 1L).findFirst().orElse("").strip();
     Span location = new Span(frame.toString(), "quiet");
-    return Row.of("frame", FRAME_DEPTH, "", List.of(new Span(code, "code")), List.of(location));
+    return Row.of("frame", FRAME_DEPTH, "", new Span(code, "code"), location);
   }
 }

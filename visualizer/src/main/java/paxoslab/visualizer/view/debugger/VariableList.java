@@ -42,7 +42,6 @@ final class VariableList extends RowList {
 
   private static final int MAX_CHANGES_PER_STEP = 20;
 
-  private final Consumer<Position> goTo;
   private final Consumer<String> startWatching;
   private final Runnable stopWatching;
   private final Set<String> expandedPaths = new HashSet<>();
@@ -60,8 +59,7 @@ final class VariableList extends RowList {
    * Creates an empty list. {@code startWatching} receives the path of a variable that is clicked.
    */
   VariableList(Consumer<Position> goTo, Consumer<String> startWatching, Runnable stopWatching) {
-    super("variables", "Variables", RIGHT_ALIGNED);
-    this.goTo = goTo;
+    super("variables", "Variables", RIGHT_ALIGNED, goTo);
     this.startWatching = startWatching;
     this.stopWatching = stopWatching;
   }
@@ -111,15 +109,8 @@ final class VariableList extends RowList {
       // The watched variable is hidden or belongs to another node, so show its history at the top.
       rows.addAll(0, historyRows(watch, /* depth= */ 1));
       Span hint = new Span("click to stop following it", "quiet");
-      rows.add(
-          0,
-          Row.of(
-                  "variable followed",
-                  /* depth= */ 0,
-                  watch.path(),
-                  List.of(hint),
-                  /* notes= */ List.of())
-              .withAction(stopWatching));
+      rows.addFirst(
+          Row.of("variable followed", /* depth= */ 0, watch.path(), hint).withAction(stopWatching));
     }
     show(rows);
   }
@@ -266,8 +257,7 @@ final class VariableList extends RowList {
     Span description =
         new Span(change.textWithin(watched.path()), isInCurrentStep ? "changed" : "plain");
     Span origin = new Span(describeOrigin(change), "quiet");
-    return Row.of(
-            style, depth, Row.eventName(change.event()), List.of(description), List.of(origin))
+    return Row.of(style, depth, Row.eventName(change.event()), description, origin)
         .withAction(
             () -> goTo.accept(new Position(watched.node(), change.event(), change.place())));
   }

@@ -13,6 +13,7 @@ import paxoslab.debug.Recording;
 import paxoslab.debug.VariableChange;
 import paxoslab.debug.VariableSample;
 import paxoslab.visualizer.drawing.DiagramLayout;
+import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
@@ -53,7 +54,7 @@ record VariableWatch(
     double top = laneY.getAsDouble() - (fitsAbove ? GAP_ABOVE_LANE * scale + height : height / 2);
     Mark.Font font = new Mark.Font(FONT_SIZE * scale, false);
     Theme theme = frame.theme();
-    List<Mark.Disc> badges = badges(marks, top, height, scale);
+    List<Mark.Disc> badges = badges(layout.drawing(), top, height, scale);
     NavigableMap<Double, VariableSample> valuesByX = valuesByX(run, layout);
     for (Map.Entry<Double, VariableSample> entry : valuesByX.entrySet()) {
       // On the lane itself, a value begins after its event's symbol.
@@ -94,10 +95,8 @@ record VariableWatch(
   }
 
   /** The numbered discs that reach into a strip, from left to right. */
-  private static List<Mark.Disc> badges(List<Mark> marks, double top, double height, double scale) {
-    return marks.stream()
-        .filter(Mark.Disc.class::isInstance)
-        .map(Mark.Disc.class::cast)
+  private static List<Mark.Disc> badges(Drawing drawing, double top, double height, double scale) {
+    return drawing.marks(Mark.Disc.class).stream()
         .filter(disc -> disc.radius() > MAX_EVENT_DOT_RADIUS * scale)
         .filter(disc -> Math.abs(disc.centre().y() - top - height / 2) < disc.radius() + height / 2)
         .sorted(Comparator.comparingDouble(disc -> disc.centre().x()))
