@@ -1,9 +1,9 @@
 package paxoslab.visualizer.view;
 
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.IntConsumer;
 import javafx.application.Platform;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -74,6 +74,9 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
    */
   private int diagramOpenedAt;
 
+  /** The lecture that the last cluster was started from, which the K key returns to; or null. */
+  @Nullable OpenRun originLecture;
+
   ClusterScreen(LabPane window, Settings settings) {
     this.window = window;
     this.liveRuns = new LiveRuns(this, settings);
@@ -91,10 +94,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   /** Returns the cluster view that was shown last, which must exist. */
   ClusterView view() {
-    if (view == null) {
-      throw new IllegalStateException("no cluster has been shown");
-    }
-    return view;
+    return Objects.requireNonNull(view, "no cluster has been shown");
   }
 
   /**
@@ -108,13 +108,6 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
       return true;
     }
     return view != null && isShown() && view.handleKey(key);
-  }
-
-  /** Shows the last view again. */
-  void showLastView() {
-    if (view != null) {
-      show(view);
-    }
   }
 
   void show(ClusterView newView) {
@@ -144,7 +137,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     } else if (showsLiveDiagram()) {
       showOpenRun();
     } else {
-      liveRuns.resumeAtEnd(openTrace);
+      liveRuns.resume(openTrace, Double.POSITIVE_INFINITY);
     }
     return true;
   }
@@ -153,22 +146,14 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     return liveDiagram != null && window.run().playhead() == liveDiagram.playhead();
   }
 
-  private Optional<Path> firstLectureOfLab(ClusterPlayer player) {
+  @Override
+  public Optional<Runnable> lectureOpener(ClusterPlayer player) {
     String lab = player.session().orElseThrow().cluster().assignment().name();
     return LabContents.all(root).stream()
         .filter(contents -> contents.name().equals(lab))
         .flatMap(contents -> contents.galleryTraces(root).stream())
-        .findFirst();
-  }
-
-  @Override
-  public boolean hasLecture(ClusterPlayer player) {
-    return firstLectureOfLab(player).isPresent();
-  }
-
-  @Override
-  public void showLecture() {
-    firstLectureOfLab(player()).ifPresent(window::open);
+        .findFirst()
+        .map(lecture -> () -> window.open(lecture));
   }
 
   // ---- switching between the cluster view and the diagram ----
@@ -193,12 +178,12 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   @Override
   public boolean returnsToSlide() {
-    return slideClusters.isOriginOpen();
+    return originLecture == window.run();
   }
 
   /** Switches from the diagram to the cluster view of the same run, at the same event. */
   void showOpenRun() {
-    slideClusters.forgetOrigin();
+    originLecture = null;
     ClusterView liveView = liveRuns.lastView;
     OpenRun openRun = window.run();
     int index = openRun.index();
@@ -233,30 +218,17 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   }
 
   @Override
-  public void showDiagram(int eventIndex) {
-    if (returnsToSlide()) {
+  public void showDiagram(int eventIndex, boolean debugger) {
+    if (!debugger && returnsToSlide()) {
       window.notice.clear();
       window.showMainScreen();
-    } else {
-      leaveClusterView(eventIndex, index -> window.showDiagram(index, /* debugger= */ false));
+      return;
     }
-  }
-
-  @Override
-  public void showDebugger(int eventIndex) {
-    leaveClusterView(eventIndex, index -> window.showDiagram(index, /* debugger= */ true));
-  }
-
-  /**
-   * Makes sure that the cluster's run is open in the window, and then passes the event's index to
-   * {@code showEvent}.
-   */
-  private void leaveClusterView(int eventIndex, IntConsumer showEvent) {
     ClusterPlayer player = player();
     int index = Math.max(0, eventIndex);
     LiveSession session = player.session().orElse(null);
     if (session == null) {
-      showEvent.accept(index); // A recorded run is already open.
+      window.showDiagram(index, debugger); // A recorded run is already open.
       return;
     }
     // A live run is simulated a few seconds ahead of the playhead. Simulate it again only as far
@@ -269,7 +241,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
           window.show(run);
           liveDiagram = window.run();
           diagramOpenedAt = index;
-          showEvent.accept(index);
+          window.showDiagram(index, debugger);
           say("K returns to the live cluster, and S saves it.");
         });
   }

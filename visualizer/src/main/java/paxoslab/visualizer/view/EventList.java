@@ -4,7 +4,6 @@ import static paxoslab.visualizer.view.widgets.MoveDirection.BACKWARDS;
 import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
 
 import java.util.AbstractList;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.collections.FXCollections;
 import javafx.scene.control.IndexedCell;
@@ -175,11 +175,10 @@ final class EventList extends BorderPane {
   }
 
   private void fillFilterMenu(Settings settings) {
-    List<String> queries = new ArrayList<>(BUILT_IN_FILTERS);
-    queries.addAll(settings.filters());
     filterMenu.getItems().clear();
-    queries.forEach(text ->
-        filterMenu.getItems().add(Styles.verbatimMenuItem(text, () -> searchField.setText(text))));
+    Stream.concat(BUILT_IN_FILTERS.stream(), settings.filters().stream())
+        .map(text -> Styles.verbatimMenuItem(text, () -> searchField.setText(text)))
+        .forEach(filterMenu.getItems()::add);
     MenuItem save =
         Styles.menuItem(
             "Save this filter", () -> settings.addFilter(searchField.getText().strip()));

@@ -1,7 +1,6 @@
 package paxoslab.visualizer.view;
 
 import java.util.List;
-import java.util.Locale;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
@@ -208,7 +207,6 @@ final class HelpPane extends StackPane {
 
   private void fitFontSize() {
     double largestThatFits = Math.min(getHeight() / HEIGHT_EM, getWidth() / WIDTH_EM);
-    double size = Math.max(MIN_FONT_SIZE, Math.min(MAX_FONT_SIZE, largestThatFits));
-    sheet.setStyle(String.format(Locale.ROOT, "-fx-font-size: %.1fpx;", size));
+    sheet.setStyle(Styles.fontSize(Math.clamp(largestThatFits, MIN_FONT_SIZE, MAX_FONT_SIZE)));
   }
 }

@@ -36,7 +36,7 @@ final class KeyBindings {
 
   private static @Nullable Runnable controlAction(KeyEvent key, LabPane window) {
     return switch (key.getCode()) {
-      case O -> window.controls::chooseFile;
+      case O -> window.controls.files()::chooseTrace;
       case E -> window.controls.files()::export;
       case R -> window::reload;
       case N -> window.showsRun() ? window.notes::openEditor : null;

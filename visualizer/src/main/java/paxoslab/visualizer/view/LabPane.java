@@ -18,12 +18,10 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.diagnose.Hints;
-import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.ScreenSwitcher.Presentation;
@@ -47,7 +45,7 @@ import paxoslab.visualizer.view.widgets.Toast;
  * The window's content: one of its screens (desk, class, what-if), the controls below, and a line
  * for what went wrong.
  */
-final class LabPane extends BorderPane implements Appearance, TraceOpener.Target, WhatIfHost {
+final class LabPane extends BorderPane implements Appearance, WhatIfHost {
   private static final double SMALL_WIDTH = 1000;
   private static final double SMALL_HEIGHT = 660;
 
@@ -175,11 +173,6 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     opener.open(path, TraceEvent.NONE);
   }
 
-  @Override
-  public RunSources findSources(Header header) {
-    return RunSources.find(header, cluster.solutionName);
-  }
-
   /** The same, but a saved live cluster continues. */
   private void openOrContinue(Path path) {
     whenOpened = cluster::continueOpenRun;
@@ -194,8 +187,10 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     }
   }
 
-  @Override
-  public void onFileOpened(Path path, boolean anywhere) {
+  /**
+   * Receives the file of the run just shown. {@code anywhere} is true if no event was requested.
+   */
+  void onFileOpened(Path path, boolean anywhere) {
     cluster.liveRuns.saveIfModified();
     file = path;
 
@@ -220,8 +215,8 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
     whenOpened = () -> {};
   }
 
-  @Override
-  public void show(OpenRun opened) {
+  /** Shows a run, at the event where its playhead is. */
+  void show(OpenRun opened) {
     file = null;
     presented = screens.isPresenting();
     news.stop();
@@ -294,7 +289,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
   @Override
   public List<Integer> eventsOfStep() {
     StepCursor cursor = player.cursor();
-    return cursor.isOnStep() && !cursor.steps().isLecture() ? cursor.current().events() : List.of();
+    return cursor.isOnStep() && !player.isLecture() ? cursor.current().events() : List.of();
   }
 
   @Override
@@ -438,7 +433,7 @@ final class LabPane extends BorderPane implements Appearance, TraceOpener.Target
       cluster.liveRuns.offerOn(start);
       screens.switchTo(start);
     } else if (leftCluster) {
-      cluster.showLastView();
+      cluster.show(cluster.view());
     } else if (branches.hasChosen()) {
       screens.switchTo(branches.screen()); // Elsewhere a branch would pass for the recorded run.
     } else if (run() != OpenRun.NONE) {

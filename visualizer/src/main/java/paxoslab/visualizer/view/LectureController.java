@@ -108,7 +108,7 @@ final class LectureController {
       notice.show("the note can't be kept in " + notes.file() + ": " + FileErrors.describe(e));
     } finally {
       stops = LectureStops.of(notes, run);
-      if (player.cursor().steps().isLecture()) {
+      if (player.isLecture()) {
         player.useLectureStops(stops);
       }
     }
@@ -138,11 +138,11 @@ final class LectureController {
 
   /** Opens the next or the previous run of the course, if this run is part of one. */
   void openAdjacent(MoveDirection direction) {
-    Optional<Path> run = direction.isForwards() ? next() : previous();
-    run.ifPresent(path -> {
-      pendingSwitch = new LectureSwitch(path, direction);
-      openTrace.accept(path);
-    });
+    adjacent(direction)
+        .ifPresent(path -> {
+          pendingSwitch = new LectureSwitch(path, direction);
+          openTrace.accept(path);
+        });
   }
 
   /**
@@ -164,13 +164,9 @@ final class LectureController {
     return arrival != null;
   }
 
-  Optional<Path> previous() {
-    return file == null ? Optional.empty() : CourseLectures.before(file, gallery);
-  }
-
-  /** The run that follows this one in the course, if it is part of one. */
-  Optional<Path> next() {
-    return file == null ? Optional.empty() : CourseLectures.after(file, gallery);
+  /** The next or the previous run of the course, if this run is part of one. */
+  Optional<Path> adjacent(MoveDirection direction) {
+    return file == null ? Optional.empty() : CourseLectures.adjacent(file, gallery, direction);
   }
 
   /** True if the run is a lecture and its last step is shown. */

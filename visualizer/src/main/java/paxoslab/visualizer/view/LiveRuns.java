@@ -49,7 +49,7 @@ final class LiveRuns implements ClusterWindow.Runs {
 
   /** Starts new servers, and begins playing. */
   void start(LiveSession.Setup setup) {
-    screen.slideClusters.forgetOrigin();
+    screen.originLecture = null;
     screen.runner.submit(
         "Starting the servers of lab " + setup.lab() + " …",
         () -> simulate(LiveSession.start(setup, root), /* untilMicros= */ 0),
@@ -91,10 +91,6 @@ final class LiveRuns implements ClusterWindow.Runs {
     if (canResume(screen.player())) {
       resume(screen.player().run().timeline().trace(), screen.player().now().micros());
     }
-  }
-
-  void resumeAtEnd(Trace trace) {
-    resume(trace, Double.POSITIVE_INFINITY);
   }
 
   /**
@@ -158,7 +154,7 @@ final class LiveRuns implements ClusterWindow.Runs {
   }
 
   private static long lastTime(Trace trace) {
-    return trace.events().isEmpty() ? 0 : trace.events().get(trace.events().size() - 1).t();
+    return trace.events().isEmpty() ? 0 : trace.events().getLast().t();
   }
 
   @Override
@@ -197,9 +193,10 @@ final class LiveRuns implements ClusterWindow.Runs {
       long watchedMicros = (long) lastView.player().watchedUntil();
       savedCommands = session.choices();
       // Not a daemon, so that it outlives a window that is closing.
-      Thread writer = new Thread(() -> write(session, watchedMicros), "cluster writer");
-      writer.setDaemon(false);
-      writer.start();
+      Thread.ofPlatform()
+          .name("cluster writer")
+          .daemon(false)
+          .start(() -> write(session, watchedMicros));
     }
   }
 }

@@ -102,6 +102,11 @@ final class PlaybackController implements Playback {
     return cursor;
   }
 
+  /** True if the steps are a lecture's slides. */
+  boolean isLecture() {
+    return cursor().steps().isLecture();
+  }
+
   private Steps steps() {
     return detail == Detail.MAIN
         ? Steps.of(run.timeline(), stops, run.quotableSources())
@@ -282,7 +287,7 @@ final class PlaybackController implements Playback {
    */
   boolean isAtViolationStep() {
     return !inWhatIf.getAsBoolean()
-        && !cursor().steps().isLecture()
+        && !isLecture()
         && (cursor().current().text().violation() != null || cursor().current().code() != null);
   }
 

@@ -78,7 +78,7 @@ final class PlayerBar extends HBox {
 
   void changeSpeed(int by) {
     int now = SPEEDS.indexOf(speed.getValue());
-    speed.setValue(SPEEDS.get(Math.max(0, Math.min(SPEEDS.size() - 1, now + by))));
+    speed.setValue(SPEEDS.get(Math.clamp((long) now + by, 0, SPEEDS.size() - 1)));
   }
 
   private Button button(Icon icon, String text, String name, Runnable action) {

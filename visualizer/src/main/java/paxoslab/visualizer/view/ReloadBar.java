@@ -69,7 +69,7 @@ final class ReloadBar extends HBox {
   private final Button reloadButton;
   private final Button resultsButton;
   private @Nullable WatchedFiles watched;
-  private FileChange latestChange = FileChange.NONE;
+  FileChange latestChange = FileChange.NONE;
   private FileChange dismissedChange = FileChange.NONE;
   private boolean allowed;
 
@@ -118,10 +118,6 @@ final class ReloadBar extends HBox {
 
   boolean isRewritten() {
     return watched != null && !stamp(watched.trace).equals(watched.traceStamp);
-  }
-
-  FileChange latestChange() {
-    return latestChange;
   }
 
   /**

@@ -41,8 +41,8 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
     return folder != null && Files.isDirectory(folder) ? folder : gallery.toAbsolutePath();
   }
 
-  /** Shows the dialog for opening a trace. */
-  Optional<Path> chooseTrace() {
+  /** Opens the trace that the user chooses in a dialog. */
+  void chooseTrace() {
     FileChooser chooser = new FileChooser();
     chooser.setTitle("Open a trace");
     var traces = new FileChooser.ExtensionFilter("Traces", "*.jsonl", "*.jsonl.gz", "*.html");
@@ -51,8 +51,8 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
     if (Files.isDirectory(folder)) {
       chooser.setInitialDirectory(folder.toFile());
     }
-    return Optional.ofNullable(chooser.showOpenDialog(window.getScene().getWindow()))
-        .map(File::toPath);
+    Optional.ofNullable(chooser.showOpenDialog(window.getScene().getWindow()))
+        .ifPresent(file -> window.open(file.toPath()));
   }
 
   /** Opens a file that is dropped on the window. */

@@ -236,7 +236,7 @@ final class ScreenSwitcher extends StackPane {
 
   void offerWhatIf(boolean available) {
     slide.header.offersWhatIf = available;
-    slideControls.offerWhatIf(available);
+    Styles.setShown(slideControls.whatIf, available);
   }
 
   /** Updates the current screen after the playhead has moved. */

@@ -1,7 +1,6 @@
 package paxoslab.visualizer.view;
 
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 import paxoslab.config.ProjectRoot;
 import paxoslab.solution.SolutionException;
 import paxoslab.trace.Trace;
@@ -21,23 +20,9 @@ final class SlideClusters {
   private final ClusterScreen screen;
   private final Path root = ProjectRoot.ofProcess();
 
-  /**
-   * The lecture that the last cluster was started from, and that the K key returns to; null if
-   * there is none.
-   */
-  private @Nullable OpenRun origin;
-
   SlideClusters(LabPane window, ClusterScreen screen) {
     this.window = window;
     this.screen = screen;
-  }
-
-  boolean isOriginOpen() {
-    return origin == window.run();
-  }
-
-  void forgetOrigin() {
-    origin = null;
   }
 
   /** Turns a lecture's slide into a live cluster, and shows any other run as a cluster. */
@@ -63,7 +48,7 @@ final class SlideClusters {
         () -> reenact(lecture, index),
         showCluster -> {
           if (window.run() == lecture && window.screen() == window.screens.slide) {
-            origin = lecture;
+            screen.originLecture = lecture;
             showCluster.run();
             afterShown.run();
             if (window.player.cursor().current().asks()) {

@@ -17,7 +17,7 @@ import paxoslab.visualizer.view.widgets.Styles;
 /** The mouse controls of the slide screen, which appear while the mouse moves. */
 final class SlideControls extends HBox {
   private final PauseTransition hideTimer = new PauseTransition(Duration.seconds(3));
-  private final Button whatIf;
+  final Button whatIf;
   final DetailControl detail;
 
   SlideControls(
@@ -44,10 +44,6 @@ final class SlideControls extends HBox {
     getChildren().forEach(button -> button.setFocusTraversable(false));
     hideTimer.setOnFinished(e -> setVisible(false));
     setVisible(false);
-  }
-
-  void offerWhatIf(boolean available) {
-    Styles.setShown(whatIf, available);
   }
 
   void reveal(Pos corner) {

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.view;
 
+import static paxoslab.visualizer.view.widgets.MoveDirection.BACKWARDS;
 import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
 
 import java.util.EnumSet;
@@ -20,7 +21,6 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.view.run.RunTitles;
-import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
@@ -64,7 +64,7 @@ final class SlideHeader extends HBox {
         Styles.growing(
             Styles.styled(new HBox(keysHint, detailHint, overviewHint, whatIfHint), "hints"));
     overviewHint.setOnMouseClicked(e -> player.goToStart());
-    detailHint.setOnMouseClicked(e -> player.changeDetail(MoveDirection.BACKWARDS));
+    detailHint.setOnMouseClicked(e -> player.changeDetail(BACKWARDS));
     positionLabel.setMinWidth(USE_PREF_SIZE);
     getChildren().addAll(title, phaseLegend, hints, nextLectureLink, positionLabel, stopDots);
     getStyleClass().add("slide-head");
@@ -83,17 +83,15 @@ final class SlideHeader extends HBox {
     super.layoutChildren();
   }
 
-  private boolean isLecture() {
-    return player.cursor().steps().isLecture();
-  }
-
   /**
    * Shows the title of the current scenario, or else of the run. Highlights it on the first slide
    * of a lecture that follows another.
    */
   void showTitle(Timeline run, int eventIndex) {
     boolean startsNewRun =
-        isLecture() && player.cursor().number() == 0 && lecture.previous().isPresent();
+        player.isLecture()
+            && player.cursor().number() == 0
+            && lecture.adjacent(BACKWARDS).isPresent();
     String text =
         run.scenarioAt(eventIndex)
             .map("Scenario: "::concat)
@@ -127,7 +125,7 @@ final class SlideHeader extends HBox {
         phaseLegend.getChildren().add(label);
       }
     }
-    boolean linkNeedsRoom = lecture.isAtLastStep() && lecture.next().isPresent();
+    boolean linkNeedsRoom = lecture.isAtLastStep() && lecture.adjacent(FORWARDS).isPresent();
     Styles.setShown(phaseLegend, !linkNeedsRoom && !drawnPhases.isEmpty());
   }
 
@@ -143,7 +141,7 @@ final class SlideHeader extends HBox {
             ? cursor.steps().describePosition(cursor.number())
             : "event " + run.event(eventIndex).id());
 
-    Styles.setShown(positionLabel, !isLecture());
+    Styles.setShown(positionLabel, !player.isLecture());
 
     stopDots.getChildren().clear();
     for (int stopIndex : lecture.stops.notes().keySet()) {
@@ -152,7 +150,8 @@ final class SlideHeader extends HBox {
           .add(Styles.styled(new Region(), "stop", dotStyle(stopIndex, eventIndex)));
     }
 
-    String nextTitle = lecture.isAtLastStep() ? lecture.next().map(RunTitles::read).orElse("") : "";
+    String nextTitle =
+        lecture.isAtLastStep() ? lecture.adjacent(FORWARDS).map(RunTitles::read).orElse("") : "";
     nextLectureLink.setText("Next: " + nextTitle + " ▸");
     Styles.setShown(nextLectureLink, !nextTitle.isEmpty());
   }

@@ -45,7 +45,7 @@ final class TopBar extends HBox {
     WindowCommands controls = window.controls;
     ScreenSwitcher screens = window.screens;
     Button openButton =
-        Styles.button(Icon.OPEN, "Open", "Open a trace (Ctrl+O)", controls::chooseFile);
+        Styles.button(Icon.OPEN, "Open", "Open a trace (Ctrl+O)", controls.files()::chooseTrace);
     String presentTooltip = "Present to a class (F5)";
     presentButton = Styles.button(Icon.PRESENT, "Present", presentTooltip, controls::present);
     String whatIfTooltip = "What if another message came next? (W)";

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Findings;
@@ -28,38 +27,18 @@ final class TraceOpener {
   /** A larger file takes so long that the UI would seem to hang. */
   private static final long MIN_LONG_FILE_BYTES = 200_000;
 
-  private final Target window;
+  private final LabPane window;
   private final Executor background;
   private final Executor foreground;
 
   /** The request being read, or null. The reading thread polls this to detect cancellation. */
   private volatile @Nullable OpenRequest currentRequest;
 
-  /** The UI that shows the opened run. */
-  interface Target {
-    /** Shows a run, at the event where its playhead is. */
-    void show(OpenRun run);
-
-    /**
-     * Reports the file of the run just shown. {@code atDefaultEvent} is true if no event was
-     * requested.
-     */
-    void onFileOpened(Path path, boolean atDefaultEvent);
-
-    /** Looks for a run's code, on any thread. */
-    RunSources findSources(Header header);
-
-    void showNotice(String text);
-
-    /** Shows a text until the next one replaces it. */
-    void showProgress(String text);
-  }
-
   /**
    * Creates an opener that reads long files on {@code background}, and returns to the UI thread
    * through {@code foreground}.
    */
-  TraceOpener(Target window, Executor background, Executor foreground) {
+  TraceOpener(LabPane window, Executor background, Executor foreground) {
     this.window = window;
     this.background = background;
     this.foreground = foreground;
@@ -112,7 +91,7 @@ final class TraceOpener {
     try {
       TraceFile file =
           TraceFile.open(path, (events, bytesRead) -> reportProgress(request, events, bytesRead));
-      RunSources code = window.findSources(file.trace().header());
+      RunSources code = RunSources.find(file.trace().header(), window.cluster.solutionName);
       OpenRun screen = OpenRun.of(new Timeline(file.trace(), readNotes(path, file.trace())), code);
       // Fill the cache of steps here, because for a long run that is too slow for the UI thread.
       Steps.of(screen.timeline(), LectureStops.of(screen.timeline()), screen.quotableSources())
@@ -121,13 +100,11 @@ final class TraceOpener {
     } catch (CancellationException e) {
       // stop() has already reported this.
     } catch (IOException e) {
-      String reason = e.getMessage() == null ? "can't read " + path : e.getMessage();
-      onUiThreadUnlessCancelled(request, () -> reportFailure(reason));
+      reportFailure(request, e.getMessage() == null ? "can't read " + path : e.getMessage());
     } catch (OutOfMemoryError e) {
-      String reason = path + " doesn't fit into memory; LAB_JAVA_ARGS=-Xmx8g gives more";
-      onUiThreadUnlessCancelled(request, () -> reportFailure(reason));
+      reportFailure(request, path + " doesn't fit into memory; LAB_JAVA_ARGS=-Xmx8g gives more");
     } catch (RuntimeException | Error e) {
-      onUiThreadUnlessCancelled(request, () -> reportFailure("reading " + path + " failed: " + e));
+      reportFailure(request, "reading " + path + " failed: " + e);
       throw e;
     }
   }
@@ -179,8 +156,12 @@ final class TraceOpener {
     window.onFileOpened(request.path, atDefaultEvent);
   }
 
-  private void reportFailure(String reason) {
-    currentRequest = null;
-    window.showNotice(reason);
+  private void reportFailure(OpenRequest request, String reason) {
+    onUiThreadUnlessCancelled(
+        request,
+        () -> {
+          currentRequest = null;
+          window.showNotice(reason);
+        });
   }
 }

@@ -205,8 +205,4 @@ record WindowCommands(LabPane window, RunFiles files) {
       window.toggleStart();
     }
   }
-
-  void chooseFile() {
-    files.chooseTrace().ifPresent(window::open);
-  }
 }

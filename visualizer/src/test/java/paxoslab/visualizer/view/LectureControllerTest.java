@@ -53,6 +53,7 @@ import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.view.whatif.WhatIfProbe;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 
 /** Tests stepping through a lecture's slides, and answering its questions. */
 @Tag("slow")
@@ -145,7 +146,7 @@ class LectureControllerTest {
               control.equals("button")
                   ? button::fire
                   : () -> press(pane, KeyCode.valueOf(control), "");
-          Path next = pane.lecture.next().orElseThrow();
+          Path next = pane.lecture.adjacent(MoveDirection.FORWARDS).orElseThrow();
           for (Note note : pane.lecture.stops.notes().values()) {
             if (!note.ask().isEmpty()) {
               assertThat(sentence(pane)).isEqualTo(asShown(note.ask()));

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 
 /** A lecturer needs only the keys that a presenter's remote sends. */
 class RemoteTest {
@@ -59,7 +60,7 @@ class RemoteTest {
   void pageUpAtTheFirstStopOpensTheEndOfThePreviousRun() throws Exception {
     inLecture(pane -> {
       press(pane, KeyCode.PAGE_UP);
-      assertThat(pane.lecture.next()).hasValue(DUEL);
+      assertThat(pane.lecture.adjacent(MoveDirection.FORWARDS)).hasValue(DUEL);
       assertThat(pane.lecture.isAtLastStep()).isTrue();
       assertThat(pane.screens.isPresenting()).isTrue();
       press(pane, KeyCode.PAGE_DOWN);

@@ -262,13 +262,13 @@ public final class ClusterView extends BorderPane {
    */
   public void showDiagram() {
     player.pause();
-    player.whenComputed(() -> window.showDiagram(player.now().index()));
+    player.whenComputed(() -> window.showDiagram(player.now().index(), /* debugger= */ false));
   }
 
   /** Switches to the debugger. */
   public void showDebugger() {
     player.pause();
-    player.whenComputed(() -> window.showDebugger(eventToDebug()));
+    player.whenComputed(() -> window.showDiagram(eventToDebug(), /* debugger= */ true));
   }
 
   /** Returns the index of the selected server's latest event, or else that of the current event. */
@@ -286,10 +286,7 @@ public final class ClusterView extends BorderPane {
 
   /** Runs a key's action; false if it has none on this screen. */
   public boolean handleKey(KeyEvent key) {
-    if (commandBar != null && commandBar.handleKey(key)) {
-      update();
-      return true;
-    } else if (handleCardKey(key)) {
+    if ((commandBar != null && commandBar.handleKey(key)) || handleCardKey(key)) {
       update();
       return true;
     } else if (KeyPresses.hasControl(key) || key.isAltDown()) {

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.view.cluster;
 
+import java.util.Optional;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
 import paxoslab.trace.Trace;
@@ -9,13 +10,10 @@ import paxoslab.visualizer.view.run.HeadlinePane;
 /** The services that a {@link ClusterView} needs from its window. */
 public interface ClusterWindow {
   /**
-   * Shows an event in the space-time diagram, or returns to the slide if {@link #returnsToSlide} is
-   * true.
+   * Shows an event in the space-time diagram, optionally with the debugger open. Without the
+   * debugger, it returns to the slide instead if {@link #returnsToSlide} is true.
    */
-  void showDiagram(int eventIndex);
-
-  /** Shows an event in the space-time diagram, with the debugger open. */
-  void showDebugger(int eventIndex);
+  void showDiagram(int eventIndex, boolean debugger);
 
   /** True if the cluster was started from a lecture's slide, so that leaving it returns there. */
   boolean returnsToSlide();
@@ -38,11 +36,8 @@ public interface ClusterWindow {
     void save();
   }
 
-  /** True if the lab of a live run has a recorded lecture. */
-  boolean hasLecture(ClusterPlayer player);
-
-  /** Opens the first lecture of the live run's lab. */
-  void showLecture();
+  /** The action that opens the first lecture of a live run's lab; empty if the lab has none. */
+  Optional<Runnable> lectureOpener(ClusterPlayer player);
 
   /** The playback speed, where 1 is normal. */
   double speed();

@@ -125,11 +125,14 @@ final class CommandBar extends StackPane {
   }
 
   private HBox createStubRow() {
-    Button watch =
-        button(
-            "Watch a recorded run", "Enter", "Open this lab's first lecture", window::showLecture);
-    Button rerun = button("Run my code again", "Ctrl+R", "Compile it anew", window.runs()::rerun);
-    return window.hasLecture(player) ? new HBox(watch, rerun) : new HBox(rerun);
+    HBox row = new HBox();
+    window
+        .lectureOpener(player)
+        .map(open -> button("Watch a recorded run", "Enter", "Open this lab's first lecture", open))
+        .ifPresent(row.getChildren()::add);
+    row.getChildren()
+        .add(button("Run my code again", "Ctrl+R", "Compile it anew", window.runs()::rerun));
+    return row;
   }
 
   private LiveSession session() {
@@ -243,7 +246,7 @@ final class CommandBar extends StackPane {
     } else if (KeyPresses.hasControl(key) && code != KeyCode.Z && code != KeyCode.S) {
       return false;
     } else if (code == KeyCode.ENTER && player.isAtStub() && !(key.getTarget() instanceof Button)) {
-      window.showLecture();
+      window.lectureOpener(player).ifPresent(Runnable::run);
       return true;
     }
     String character = key.getText().isEmpty() ? code.getName() : key.getText();

@@ -39,8 +39,8 @@ public final class BoxPane extends VBox {
   }
 
   static int boxesPerRow(int boxes) {
-    int rows = Math.max(1, (boxes + MAX_BOXES_PER_ROW - 1) / MAX_BOXES_PER_ROW);
-    return (boxes + rows - 1) / rows;
+    int rows = Math.max(1, Math.ceilDiv(boxes, MAX_BOXES_PER_ROW));
+    return Math.ceilDiv(boxes, rows);
   }
 
   /** Shows the boxes as the lines of a list. */

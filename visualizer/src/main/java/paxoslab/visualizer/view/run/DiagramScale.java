@@ -91,13 +91,11 @@ public final class DiagramScale {
   }
 
   private static double neededWidth(Content content) {
-    if (content instanceof Content.WhatIf whatIf) {
-      if (whatIf.layout().isManualComparison()) {
-        return DEFAULT_WIDTH - STATE_TABLE_WIDTH;
-      } else if (whatIf.layout().isManual()) {
-        return MANUAL_RUN_WIDTH;
-      }
-    }
-    return DEFAULT_WIDTH;
+    return switch (content) {
+      case Content.WhatIf whatIf when whatIf.layout().isManualComparison() ->
+          DEFAULT_WIDTH - STATE_TABLE_WIDTH;
+      case Content.WhatIf whatIf when whatIf.layout().isManual() -> MANUAL_RUN_WIDTH;
+      default -> DEFAULT_WIDTH;
+    };
   }
 }

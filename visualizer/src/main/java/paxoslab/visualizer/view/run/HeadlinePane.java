@@ -1,7 +1,6 @@
 package paxoslab.visualizer.view.run;
 
 import java.util.List;
-import java.util.Locale;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -61,11 +60,7 @@ public final class HeadlinePane extends VBox {
   public void setSlideScale(double screenScale) {
     Styles.setStyleClass(this, "slide", screenScale > 0);
     Styles.setStyleClass(this, "proof", screenScale == 0);
-    setStyle(
-        screenScale > 0
-            ? String.format(
-                Locale.ROOT, "-fx-font-size: %.1fpx;", BASE_SLIDE_FONT_SIZE * screenScale)
-            : "");
+    setStyle(screenScale > 0 ? Styles.fontSize(BASE_SLIDE_FONT_SIZE * screenScale) : "");
     warningIcon.setScaleX(Math.max(1, 2.2 * screenScale));
     warningIcon.setScaleY(warningIcon.getScaleX());
   }
@@ -95,10 +90,7 @@ public final class HeadlinePane extends VBox {
   public void showText(Slide slide, String detailText) {
     showSpans(slide.spans());
     int chars = slide.sentence().length();
-    String style =
-        sentenceSizes == null
-            ? ""
-            : String.format(Locale.ROOT, "-fx-font-size: %.1fpx;", sentenceSizes.forLength(chars));
+    String style = sentenceSizes == null ? "" : Styles.fontSize(sentenceSizes.forLength(chars));
     sentence.getChildren().forEach(span -> span.setStyle(style));
     String lengthStyle = "short";
     if (chars > LONG_SENTENCE_CHARS) {

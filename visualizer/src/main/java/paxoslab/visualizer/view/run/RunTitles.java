@@ -2,6 +2,7 @@ package paxoslab.visualizer.view.run;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.playback.file.TraceFile;
 
@@ -22,10 +23,15 @@ public final class RunTitles {
 
   /** The title in a trace's header, or the file name if it can't be read. */
   public static String read(Path trace) {
+    return header(trace).map(RunTitles::withoutId).orElseGet(() -> trace.getFileName().toString());
+  }
+
+  /** A trace's header; empty if it can't be read, which opening the trace reports. */
+  public static Optional<Header> header(Path trace) {
     try {
-      return withoutId(TraceFile.header(trace));
+      return Optional.of(TraceFile.header(trace));
     } catch (IOException e) {
-      return trace.getFileName().toString();
+      return Optional.empty();
     }
   }
 }

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.view.start;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +21,7 @@ import paxoslab.solution.SolutionException;
 import paxoslab.store.Assignment;
 import paxoslab.store.LiveCluster;
 import paxoslab.visualizer.cluster.live.LiveSession;
-import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.view.run.RunTitles;
 import paxoslab.visualizer.view.whatif.WhatIfController;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -76,11 +75,7 @@ record ClusterPage(Consumer<LiveSession.Setup> start, Executor background) {
   }
 
   private static boolean hasSeveralServers(Path lecture) {
-    try {
-      return TraceFile.header(lecture).peers() > 1;
-    } catch (IOException e) {
-      return false; // The lecture's card reports the error.
-    }
+    return RunTitles.header(lecture).filter(header -> header.peers() > 1).isPresent();
   }
 
   /** Loads a lab off the UI thread, and then shows on its card how many servers it has. */
@@ -92,15 +87,13 @@ record ClusterPage(Consumer<LiveSession.Setup> start, Executor background) {
             "Start " + LiveCluster.withDefaultSize(assignment).servers() + " servers ▸";
         Platform.runLater(() -> status.setText(invitation));
       } else {
-        Platform.runLater(() -> disable(card, status, "It has only one server."));
+        Platform.runLater(() -> {
+          status.setText("It has only one server.");
+          card.setDisable(true);
+        });
       }
     } catch (SolutionException e) {
       Platform.runLater(() -> status.setText("This lab can't be loaded; start it to see why."));
     }
-  }
-
-  private static void disable(Node card, Label status, String reason) {
-    status.setText(reason);
-    card.setDisable(true);
   }
 }

@@ -14,7 +14,9 @@ import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.TaughtLabs;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.CourseException;
-import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.trace.Header;
+import paxoslab.visualizer.view.run.RunTitles;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 
 /**
  * Lists the gallery, which is the collection of recorded runs that serve as a course's lectures.
@@ -64,11 +66,7 @@ public final class CourseLectures {
   }
 
   private static String labOf(Path trace) {
-    try {
-      return TraceFile.header(trace).lab();
-    } catch (IOException e) {
-      return ""; // Opening the trace reports the error.
-    }
+    return RunTitles.header(trace).map(Header::lab).orElse("");
   }
 
   /**
@@ -116,22 +114,11 @@ public final class CourseLectures {
     return run.toAbsolutePath().normalize();
   }
 
-  /**
-   * The run that follows one in the lecture; empty after the last, and for a run outside the
-   * gallery.
-   */
-  public static Optional<Path> after(Path run, Path gallery) {
-    return allRuns(gallery).stream()
-        .dropWhile(candidate -> !candidate.equals(normalize(run)))
-        .skip(1)
-        .findFirst();
-  }
-
-  /** The run that precedes one in the lecture; empty for the first, and for any other run. */
-  public static Optional<Path> before(Path run, Path gallery) {
+  /** The next or previous run of the course; empty at either end, and outside the gallery. */
+  public static Optional<Path> adjacent(Path run, Path gallery, MoveDirection direction) {
     List<Path> runs = allRuns(gallery);
-    int index = runs.indexOf(normalize(run));
-    return index > 0 ? Optional.of(runs.get(index - 1)) : Optional.empty();
+    return (direction.isForwards() ? runs : runs.reversed())
+        .stream().dropWhile(candidate -> !candidate.equals(normalize(run))).skip(1).findFirst();
   }
 
   private static List<Path> tracesIn(Path folder) {

@@ -114,7 +114,7 @@ public final class StartView extends BorderPane {
   }
 
   private static String fontStyle(Number width) {
-    int size = Math.max(MIN_FONT_SIZE, Math.min(MAX_FONT_SIZE, width.intValue() / WIDTH_EM));
+    int size = Math.clamp(width.intValue() / WIDTH_EM, MIN_FONT_SIZE, MAX_FONT_SIZE);
     return "-fx-font-size: " + size + "px;";
   }
 

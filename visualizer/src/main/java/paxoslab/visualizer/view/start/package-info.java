@@ -10,7 +10,7 @@
  * visualizer.view.whatif}, {@code visualizer.view.widgets}.
  *
  * <pre>{@code
- * Optional<Path> next = CourseLectures.after(file, gallery);
+ * Optional<Path> next = CourseLectures.adjacent(file, gallery, FORWARDS);
  * }</pre>
  */
 package paxoslab.visualizer.view.start;

@@ -97,6 +97,7 @@ final class CompareView extends BorderPane {
       half.setPrefHeight(0);
       VBox.setVgrow(half, Priority.ALWAYS);
     }
+    // Both diagrams always have the same zoom.
     lowerDiagram.setZoomListener(upperDiagram::zoomTo);
     upperDiagram.setZoomListener(lowerDiagram::zoomTo);
     diagrams.layoutBoundsProperty().addListener((property, oldValue, newValue) -> fitSummaryFont());
@@ -228,10 +229,5 @@ final class CompareView extends BorderPane {
     Set<Integer> marked = new HashSet<>(summary.events());
     otherSummary.events().stream().filter(index -> index < divergenceIndex).forEach(marked::add);
     return BallotAxis.of(WhatIfDiagram.manualRunEvents(timeline), marked, List.of(), timeline);
-  }
-
-  /** Zooms the lower diagram. A listener applies the same zoom to the upper one. */
-  void zoom(int doublings) {
-    lowerDiagram.zoom(doublings);
   }
 }

@@ -40,7 +40,6 @@ final class MessageFatePrompt {
 
   private final WhatIfController controller;
   private final OutcomeScreen outcomeScreen;
-  private final CompareView view;
 
   /** The actions of the options on screen, by the name of their shortcut key. */
   final Map<String, Runnable> actionsByKey = new HashMap<>();
@@ -69,9 +68,9 @@ final class MessageFatePrompt {
   /** True if the branch that is being computed should open with its baseline shown. */
   private boolean nextBranchShowsBaseline;
 
-  MessageFatePrompt(WhatIfController controller, CompareView view) {
+  MessageFatePrompt(WhatIfController controller) {
     this.controller = controller;
-    this.view = view;
+
     this.outcomeScreen = new OutcomeScreen(this, controller, new WeakHashMap<>());
   }
 
@@ -100,18 +99,13 @@ final class MessageFatePrompt {
       outcomeScreen.show(branch, displayedChoice, showsBaseline);
       controller.toolbar.show(branch, choices, /* askedMessage= */ null);
     } else {
-      new QuestionScreen(this, controller, session, run).show();
+      new QuestionScreen(controller, session, run).show();
     }
-    controller.toolbar.legend.setPainter(view.lowerDiagram::legend);
+    controller.toolbar.legend.setPainter(controller.view.lowerDiagram::legend);
   }
 
-  void showBaseline() {
-    showsBaseline = true;
-    controller.update();
-  }
-
-  void hideBaseline() {
-    showsBaseline = false;
+  void showBaseline(boolean shown) {
+    showsBaseline = shown;
     controller.update();
   }
 
@@ -221,7 +215,7 @@ final class MessageFatePrompt {
           direction.isForwards() ? "There is no later message." : "There is no earlier message.");
       return;
     }
-    window.clearNotice();
+    window.showNotice("");
     selectedMessageId = TraceEvent.NONE;
     window.goTo(index.get());
   }

@@ -42,10 +42,10 @@ record OutcomeScreen(
       Runnable action = () -> controller.replaceLastChoice(fate);
       boolean isDrawn = false;
       if (isOriginalFate) {
-        action = prompt::showBaseline;
+        action = () -> prompt.showBaseline(true);
         isDrawn = withoutChoice;
       } else if (fate.kind() == change.kind()) {
-        action = prompt::hideBaseline;
+        action = () -> prompt.showBaseline(false);
         isDrawn = !withoutChoice;
       }
       HBox box = prompt.fateBox(parent, fate, action);

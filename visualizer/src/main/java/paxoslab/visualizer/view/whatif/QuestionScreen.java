@@ -20,7 +20,6 @@ import paxoslab.visualizer.branch.ManualRunCaptions;
 import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.branch.RunSummary;
 import paxoslab.visualizer.branch.TwoClusters;
-import paxoslab.visualizer.branch.WhatIfChange;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Slide;
@@ -78,9 +77,8 @@ final class QuestionScreen {
   /** The message to ask about; null for none. */
   private final @Nullable InFlightMessage askedMessage;
 
-  QuestionScreen(
-      MessageFatePrompt prompt, WhatIfController controller, WhatIfSession session, OpenRun run) {
-    this.prompt = prompt;
+  QuestionScreen(WhatIfController controller, WhatIfSession session, OpenRun run) {
+    this.prompt = controller.prompt;
     this.controller = controller;
     this.view = controller.view;
     this.session = session;
@@ -187,11 +185,9 @@ final class QuestionScreen {
   /** Creates the boxes below the headline, and binds their shortcut keys. */
   private List<Node> optionBoxes(Texts texts, BallotCards cards) {
     if (askedMessage != null) {
-      List<Node> boxes = new ArrayList<>();
-      for (WhatIfChange fate : askedMessage.fates()) {
-        boxes.add(prompt.fateBox(branch, fate, () -> prompt.chooseFate(fate)));
-      }
-      return boxes;
+      return askedMessage.fates().stream()
+          .<Node>map(fate -> prompt.fateBox(branch, fate, () -> prompt.chooseFate(fate)))
+          .toList();
     }
     if (preparedStep != null) {
       String progress = Objects.requireNonNull(session.twoClusters()).progress(branch);

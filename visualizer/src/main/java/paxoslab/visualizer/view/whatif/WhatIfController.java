@@ -60,7 +60,7 @@ public final class WhatIfController {
   final WhatIfHost window;
   final WhatIfToolbar toolbar = new WhatIfToolbar(this);
   final CompareView view = new CompareView(toolbar);
-  final MessageFatePrompt prompt = new MessageFatePrompt(this, view);
+  final MessageFatePrompt prompt = new MessageFatePrompt(this);
   final BranchSaver saver = new BranchSaver(this);
   final BackgroundRunner runner;
 
@@ -99,7 +99,7 @@ public final class WhatIfController {
 
   /** Zooms the diagram in for 1 and out for -1. Zero resets the zoom. */
   public void zoom(int doublings) {
-    view.zoom(doublings);
+    view.lowerDiagram.zoom(doublings);
   }
 
   /** Scales the headline, given the screen's size as a fraction of 1920 by 1080. */
@@ -154,7 +154,7 @@ public final class WhatIfController {
   public void toggle() {
     if (isShown()) {
       if (!isManual()) {
-        loadIntoWindow(session().withBranch(session().tree().original()), returnIndex);
+        loadIntoWindow(session().withOriginal(), returnIndex);
       }
       window.showMainScreen();
     } else if (session != null) {
@@ -179,10 +179,10 @@ public final class WhatIfController {
 
   /** Undoes all decisions, and asks about a message near an event of the recorded run. */
   void askNear(int index) {
-    WhatIfSession original = session().withBranch(session().tree().original());
+    WhatIfSession original = session().withOriginal();
     int choicePoint =
         new QuestionPicker(original).choicePointNear(index, /* atLectureStop= */ false);
-    show(original, original.shownBranch(), choicePoint);
+    show(original, choicePoint);
   }
 
   private void openRecordedRun() {
@@ -216,7 +216,7 @@ public final class WhatIfController {
         original.isManual()
             ? List.of()
             : NamedMessage.allIn(window.recorded().timeline(), original);
-    window.clearNotice();
+    window.showNotice("");
     enter(new WhatIfSession(tree, clusters, original, suggestedMessages), original.lastStep());
   }
 
@@ -225,7 +225,7 @@ public final class WhatIfController {
    */
   private void enter(WhatIfSession target, int manualIndex) {
     if (target.isManual()) {
-      show(target, target.shownBranch(), manualIndex);
+      show(target, manualIndex);
       return;
     }
     QuestionPicker picker = new QuestionPicker(target);
@@ -234,7 +234,7 @@ public final class WhatIfController {
         ofStep
             .map(message -> message.fates().get(0).lastSharedEvent())
             .orElseGet(() -> choicePointNearPlayhead(target));
-    show(target, target.shownBranch(), choicePoint);
+    show(target, choicePoint);
     ofStep.ifPresentOrElse(
         prompt::askAbout,
         () -> picker.stallNotice(choicePoint, returnIndex).ifPresent(window::showNotice));
@@ -272,10 +272,7 @@ public final class WhatIfController {
         toggle();
       }
     } else if (lastManualSession != null) {
-      show(
-          lastManualSession,
-          lastManualSession.shownBranch(),
-          lastManualSession.shownBranch().lastStep());
+      showBranch(lastManualSession, lastManualSession.shownBranch());
     } else {
       return false;
     }
@@ -291,9 +288,8 @@ public final class WhatIfController {
     return true;
   }
 
-  /** Makes a session current, and shows one of its branches at an event index. */
-  private void show(WhatIfSession target, Branch branch, int index) {
-    WhatIfSession current = target.withBranch(branch);
+  /** Makes a session current, and shows its branch at an event index. */
+  private void show(WhatIfSession current, int index) {
     if (current.isManual()) {
       lastManualSession = current;
     }
@@ -341,7 +337,7 @@ public final class WhatIfController {
     WhatIfSession current = session();
     Runnable reportIdle =
         () -> window.showNotice("Nothing is due: no timer runs, and nobody waits for a reply.");
-    Consumer<Branch> showNext = next -> show(current, next, next.lastStep());
+    Consumer<Branch> showNext = next -> showBranch(current, next);
     runner.submit(() -> move.apply(current), next -> next.ifPresentOrElse(showNext, reportIdle));
   }
 
@@ -391,7 +387,7 @@ public final class WhatIfController {
   private void nextPreparedStep(TwoClusters clusters) {
     if (session().nextPreparedStep().isEmpty()
         || session().shownBranch().trace().failure().isPresent()) {
-      prompt.showBaseline();
+      prompt.showBaseline(true);
     } else {
       advance(current -> clusters.takeScheduledStep(current.shownBranch()));
     }
@@ -399,14 +395,14 @@ public final class WhatIfController {
 
   private void previousPreparedStep() {
     if (prompt.showsBaseline) {
-      prompt.hideBaseline();
+      prompt.showBaseline(false);
     } else {
       undo();
     }
   }
 
   void restart() {
-    show(session(), session().tree().original(), /* index= */ 0);
+    show(session().withOriginal(), /* index= */ 0);
   }
 
   /**
@@ -416,7 +412,7 @@ public final class WhatIfController {
   void undo() {
     Optional<Branch> parent = session().shownBranch().parent();
     if (parent.isPresent()) {
-      show(session(), parent.get(), session().lastChoiceIndex());
+      show(session().withBranch(parent.get()), session().lastChoiceIndex());
     } else {
       window.goTo(isManual() ? 0 : choicePointNearPlayhead(session()));
     }
@@ -424,6 +420,6 @@ public final class WhatIfController {
 
   /** Shows the end of any branch of a session. */
   void showBranch(WhatIfSession target, Branch branch) {
-    show(target, branch, branch.lastStep());
+    show(target.withBranch(branch), branch.lastStep());
   }
 }

@@ -46,12 +46,8 @@ public interface WhatIfHost {
   /** Returns the focus to the screen. */
   void focus();
 
-  /** Shows a notice that disappears by itself. */
+  /** Shows a notice that disappears by itself. An empty text removes the current one. */
   void showNotice(String text);
-
-  default void clearNotice() {
-    showNotice("");
-  }
 
   /** Shows a text until the next one replaces it. */
   void showProgress(String text);

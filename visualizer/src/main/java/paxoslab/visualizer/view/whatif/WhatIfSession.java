@@ -29,6 +29,10 @@ record WhatIfSession(
     return new WhatIfSession(tree, twoClusters, run, suggestedMessages);
   }
 
+  WhatIfSession withOriginal() {
+    return withBranch(tree.original());
+  }
+
   boolean isManual() {
     return shownBranch.isManual();
   }

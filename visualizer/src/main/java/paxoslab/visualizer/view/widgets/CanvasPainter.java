@@ -38,26 +38,23 @@ public record CanvasPainter(GraphicsContext graphics) {
   private void paint(Mark mark) {
     graphics.setFill(color(mark.ink()));
     graphics.setStroke(graphics.getFill());
-    if (mark instanceof Mark.Box b) {
-      graphics.fillRoundRect(b.x(), b.y(), b.width(), b.height(), 2 * b.arc(), 2 * b.arc());
-    } else if (mark instanceof Mark.Line l) {
-      stroke(List.of(l.from(), l.to()), l.width(), l.dash());
-    } else if (mark instanceof Mark.Path p) {
-      stroke(p.points(), p.width(), p.dash());
-    } else if (mark instanceof Mark.Area a) {
-      graphics.fillPolygon(xs(a.points()), ys(a.points()), a.points().size());
-    } else if (mark instanceof Mark.Words w) {
-      graphics.setFont(Styles.font(w.font()));
-      graphics.fillText(w.text(), w.left().x(), w.left().y());
-    } else if (mark instanceof Mark.Disc d) {
-      double r = d.radius();
-      graphics.fillOval(d.centre().x() - r, d.centre().y() - r, 2 * r, 2 * r);
-    } else if (mark instanceof Mark.Ring ring) {
-      double r = ring.radius();
-      pen(ring.width(), 0);
-      graphics.strokeOval(ring.centre().x() - r, ring.centre().y() - r, 2 * r, 2 * r);
-    } else if (mark instanceof Mark.Cross c) {
-      c.strokes().forEach(stroke -> stroke(stroke, c.width(), 0));
+    switch (mark) {
+      case Mark.Box b ->
+          graphics.fillRoundRect(b.x(), b.y(), b.width(), b.height(), 2 * b.arc(), 2 * b.arc());
+      case Mark.Line l -> stroke(List.of(l.from(), l.to()), l.width(), l.dash());
+      case Mark.Path p -> stroke(p.points(), p.width(), p.dash());
+      case Mark.Area a -> graphics.fillPolygon(xs(a.points()), ys(a.points()), a.points().size());
+      case Mark.Words w -> {
+        graphics.setFont(Styles.font(w.font()));
+        graphics.fillText(w.text(), w.left().x(), w.left().y());
+      }
+      case Mark.Disc(Point centre, double r, _) ->
+          graphics.fillOval(centre.x() - r, centre.y() - r, 2 * r, 2 * r);
+      case Mark.Ring(Point centre, double r, double width, _) -> {
+        pen(width, 0);
+        graphics.strokeOval(centre.x() - r, centre.y() - r, 2 * r, 2 * r);
+      }
+      case Mark.Cross c -> c.strokes().forEach(stroke -> stroke(stroke, c.width(), 0));
     }
   }
 

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -40,9 +39,8 @@ public final class CopySupport {
     List<MenuItem> items = new ArrayList<>();
     ListView<?> list = enclosing(clicked, ListView.class).orElse(null);
     if (list != null) {
-      items.add(copyRowsItem("Copy", list, list.getSelectionModel().getSelectedIndices().stream()));
-      items.add(
-          copyRowsItem("Copy all rows", list, IntStream.range(0, list.getItems().size()).boxed()));
+      items.add(copyRowsItem("Copy", List.copyOf(list.getSelectionModel().getSelectedItems())));
+      items.add(copyRowsItem("Copy all rows", list.getItems()));
     } else {
       Optional<Node> text =
           enclosing(clicked, TextFlow.class)
@@ -54,11 +52,9 @@ public final class CopySupport {
     return items;
   }
 
-  private static MenuItem copyRowsItem(String name, ListView<?> list, Stream<Integer> rows) {
-    List<Integer> rowIndexes = rows.toList();
-    MenuItem item =
-        Styles.menuItem(name, () -> copy(rowIndexes.stream().map(row -> rowText(list, row))));
-    item.setDisable(rowIndexes.isEmpty());
+  private static MenuItem copyRowsItem(String name, List<?> rows) {
+    MenuItem item = Styles.menuItem(name, () -> copy(rows.stream().map(String::valueOf)));
+    item.setDisable(rows.isEmpty());
     return item;
   }
 
@@ -66,14 +62,10 @@ public final class CopySupport {
   public static void copySelectionOr(Node screen) {
     if (screen.getScene().getFocusOwner() instanceof ListView<?> list
         && !list.getSelectionModel().isEmpty()) {
-      copy(list.getSelectionModel().getSelectedIndices().stream().map(row -> rowText(list, row)));
+      copy(list.getSelectionModel().getSelectedItems().stream().map(String::valueOf));
     } else {
       copy(visibleTexts(screen));
     }
-  }
-
-  private static String rowText(ListView<?> list, int row) {
-    return String.valueOf(list.getItems().get(row));
   }
 
   private static <T> Optional<T> enclosing(Node node, Class<T> kind) {

@@ -2,6 +2,7 @@ package paxoslab.visualizer.view.widgets;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import javafx.scene.AccessibleRole;
@@ -89,6 +90,11 @@ public final class Styles {
 
   private static String cssColour(String name, int argb) {
     return "%s: #%06x; ".formatted(name, argb & 0xffffff);
+  }
+
+  /** Returns inline CSS that sets the font size, in pixels. */
+  public static String fontSize(double size) {
+    return String.format(Locale.ROOT, "-fx-font-size: %.1fpx;", size);
   }
 
   /** Adds style classes to a node. */
