@@ -78,6 +78,18 @@ class DebuggerTest {
         });
   }
 
+  @Test
+  void aLineOfCodeTakesOnlyTheHeightOfItsText() throws Exception {
+    debug(PAXOS, last(PAXOS, TraceEvent.Send.class));
+    awaitRow("code", "\\d+ .*");
+    Toolkit.onScreen(() -> {
+      Toolkit.layout(pane);
+      assertThat(list("code").lookupAll(".list-cell.line"))
+          .hasSizeGreaterThan(3)
+          .allMatch(row -> row.getLayoutBounds().getHeight() < 100);
+    });
+  }
+
   private ListView<?> list(String id) {
     return (ListView<?>) pane.lookup("#" + id);
   }

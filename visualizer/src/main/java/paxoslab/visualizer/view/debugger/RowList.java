@@ -21,6 +21,7 @@ import javafx.scene.layout.HBox;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import paxoslab.debug.Position;
+import paxoslab.visualizer.view.widgets.GrowingRow;
 import paxoslab.visualizer.view.widgets.KeyPresses;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -161,7 +162,7 @@ class RowList extends ListView<Row> implements KeyPresses.KeyClaimer {
     private final Label arrow = Styles.label("", "arrow-sign");
     private final Label head = Styles.label("", "head");
     private final SpanFlow spans = Styles.growing(new SpanFlow(notesColumn));
-    private final HBox box = new HBox(arrow, head, spans);
+    private final HBox box = new GrowingRow(arrow, head, spans);
     private final List<String> baseStyles = List.copyOf(getStyleClass());
 
     RowCell() {

@@ -10,6 +10,10 @@ import javafx.scene.layout.HBox;
  * measures their height at their preferred width, at which a text takes many more lines.
  */
 public final class GrowingRow extends HBox {
+  public GrowingRow(Node... children) {
+    super(children);
+  }
+
   @Override
   protected double computeMinHeight(double width) {
     return width > computePrefWidth(-1)
