@@ -20,7 +20,11 @@ import paxoslab.visualizer.playback.Timeline;
  */
 final class Ring {
   private static final double CLIENT_RADIUS = 22;
-  private static final double CLIENT_COLUMN_WIDTH = 64;
+  private static final double NARROW_CLIENT_COLUMN_WIDTH = 64;
+
+  /** Enough for the operation above a client. */
+  private static final double CLIENT_COLUMN_WIDTH = 170;
+
   private static final int MAX_CLIENTS_IN_CORNERS = 2;
 
   /** The room for a caption above or below a server, and beside the outermost ones. */
@@ -71,7 +75,8 @@ final class Ring {
     List<Integer> clients =
         IntStream.range(0, centres.length).filter(run::isClient).boxed().toList();
     placeClients(clients);
-    placeServers(clients.size() > MAX_CLIENTS_IN_CORNERS ? CLIENT_COLUMN_WIDTH : 0);
+    double column = isNarrow() ? NARROW_CLIENT_COLUMN_WIDTH : CLIENT_COLUMN_WIDTH;
+    placeServers(clients.size() > MAX_CLIENTS_IN_CORNERS ? column : 0);
     captionOffsets = IntStream.range(0, centres.length).mapToDouble(this::captionOffset).toArray();
   }
 

@@ -242,12 +242,12 @@ final class BallotArrows extends DiagramPainter {
     Point start = view.at(message.start(), message.from());
     double down = Math.signum(view.y(message.to()) - start.y());
     if (plan.isReplay() && !view.shows(message.start())) {
-      // A reply of an earlier page leaves its vote's box, and any other message that page's edge.
+      // A reply of an earlier page leaves its vote's box, and any other message the left edge.
       Vote vote = Votes.of(timeline).at(message.start());
       start =
           vote != null && view.axis().boxes().containsKey(vote)
               ? boxes.anchor(vote)
-              : new Point(boxes.axisStart(), start.y() + down * view.laneHeight() / 8);
+              : new Point(view.area().x(), start.y() + down * view.laneHeight() / 4);
     } else if (boxes.shownBy(timeline.firstOfStep(message.start())) instanceof Vote vote
         && !vote.isCopy()
         && areInSameStep(vote.place(), message.start())

@@ -61,7 +61,7 @@ final class StepMarks extends DiagramPainter {
           plan.isOfBar(arrow)
               && !arrow.copy()
               && arrow.kind() == Arrow.Kind.REQUEST
-              && arrow.start() >= step.firstEvent();
+              && (arrow.start() >= step.firstEvent() || !current);
       if (!isNamedByBar && (current || !(isAck || plan.isInBar(arrow)))) {
         int requestColumn =
             timeline.column(Math.max(0, timeline.matter().requestIndex(arrow.start())));

@@ -283,7 +283,7 @@ final class VoteMarks extends DiagramPainter {
   }
 
   /** Where the time axis begins, after the votes and diamonds of earlier pages. */
-  double axisStart() {
+  private double axisStart() {
     double diamond = earlierLearners().isEmpty() ? 0 : BallotAxis.DIAMOND_ROOM;
     return carried()
         .mapToDouble(vote ->

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import paxoslab.util.BinarySearch;
 import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.BallotAxis;
@@ -177,7 +178,8 @@ final class BallotPages implements Pages {
     // With the same beginning, the next page would look like the previous one with moved boxes.
     for (int send : candidates.headSet(turn)) {
       double share = send == steps.get(firstStep).last().firstEvent() ? 1 : MAX_OVERLAP;
-      int first = run.firstOfStep(send);
+      // What is left of the page's line would seem to be earlier than the rest of its instant.
+      int first = BinarySearch.firstIndex(send, index -> run.time(index) >= run.time(send));
       if (first != previous.firstEvent && fits(new Page(firstStep, firstStep + 1, first), share)) {
         return first;
       }

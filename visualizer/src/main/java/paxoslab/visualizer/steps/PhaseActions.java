@@ -359,9 +359,10 @@ final class PhaseActions {
       boolean isFirstBurst) {
     int first = burst.get(0);
     for (int change : changes.subSet(first, later)) {
+      int lane = run.lane(change);
       if (!burst.contains(change)
           && burst.stream()
-              .anyMatch(event -> event < change && affects(change, run.lane(event), exchange))) {
+              .anyMatch(event -> event < change && (lane < 0 || lane == run.lane(event)))) {
         return true;
       }
     }
@@ -379,14 +380,6 @@ final class PhaseActions {
                 .anyMatch(vote ->
                     votes.castAt(vote) < later
                         && votes.overtaking(vote, vote.acceptor(), later).isPresent()));
-  }
-
-  /** True if a change happens on a lane, or cuts it off from an exchange's sender. */
-  private boolean affects(int change, int lane, Exchange exchange) {
-    return run.lane(change) >= 0
-        ? run.lane(change) == lane
-        : run.cuts().stream()
-            .anyMatch(cut -> cut.start() == change && cut.parts(lane, exchange.sender()));
   }
 
   /** Once too many peers have rejected a request, further rejections change nothing. */

@@ -171,7 +171,8 @@ final class PhaseCaptions {
     if (promises < proposers.needed(send)) {
       return ", and " + need();
     }
-    return promises >= votes.quorum() ? ", a majority" : ", enough with its own";
+    return (promises >= votes.quorum() ? ", a majority" : ", enough with its own")
+        + (proposers.firstAccept(send) < 0 ? ", but sends no accept" : "");
   }
 
   private String promiseCount(int promises) {

@@ -30,6 +30,8 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
     BALLOT("ballot"),
     ELECTION("election"),
     RESEND("resend"),
+    RESENT_DECISION("resent decision"),
+    RESENT_DONE("resent done message"),
     HEARTBEAT("heartbeat");
 
     private final String noun;
@@ -48,10 +50,20 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
         case BALLOT -> gap.counts.merge(Unit.BALLOT, 1, Integer::sum);
         case ELECTION -> gap.counts.merge(Unit.ELECTION, 1, Integer::sum);
         case HEARTBEAT -> gap.counts.merge(Unit.HEARTBEAT, attempt.requests().size(), Integer::sum);
-        case OTHER -> gap.counts.merge(Unit.RESEND, attempt.requests().size(), Integer::sum);
+        case OTHER ->
+            gap.counts.merge(resendUnit(attempt), attempt.requests().size(), Integer::sum);
       }
     }
     return List.copyOf(gaps.values());
+  }
+
+  /** A bare "resend" would seem to be about the ballot whose arrows cross the gap. */
+  private static Unit resendUnit(Attempt resend) {
+    return switch (resend.rounds().getFirst().first().phase()) {
+      case DECIDE -> Unit.RESENT_DECISION;
+      case FORGET -> Unit.RESENT_DONE;
+      case PREPARE, ACCEPT, OTHER -> Unit.RESEND;
+    };
   }
 
   private static Gap around(int index, BitSet drawn, Map<Integer, Gap> gaps) {

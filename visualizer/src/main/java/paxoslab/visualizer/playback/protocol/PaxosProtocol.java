@@ -13,6 +13,7 @@ import paxoslab.api.Fate;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -49,7 +50,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     hasSingleInstance =
         !run.hasClients()
             && IntStream.range(0, run.size())
-                .filter(i -> isStart(run.event(i)) || messageSentAt(i) != null)
+                .filter(i -> isStart(run.event(i)) || run.carries(i) != null)
                 .allMatch(i -> Acceptors.of(run).instance(i) <= 0);
 
     Set<Integer> decidedInstances = new HashSet<>();
@@ -62,6 +63,11 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
 
   static boolean isStart(TraceEvent event) {
     return event instanceof TraceEvent.Call call && call.op().equals("start");
+  }
+
+  /** A repeated start is no proposal. */
+  private boolean isProposal(TraceEvent event) {
+    return isStart(event) && Proposers.of(run).ownValues(run.indexOf(event.id())).isEmpty();
   }
 
   @Override
@@ -127,7 +133,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
    */
   private String activityText(int index, int lane, int shownInstance) {
     TraceEvent last =
-        run.last(index, lane, event -> isStart(event) || event instanceof TraceEvent.Kill)
+        run.last(index, lane, event -> isProposal(event) || event instanceof TraceEvent.Kill)
             .orElse(null);
     if (last instanceof TraceEvent.Call start) {
       Fate fate = Acceptors.of(run).at(index, start.seq(), lane).fate();
@@ -157,7 +163,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   private @Nullable Object lastProposed(int index, int lane, TraceEvent.Call start) {
     for (int i = index; run.event(i).id() > start.id(); i--) {
       if (run.lane(i) == lane
-          && messageSentAt(i) instanceof AcceptArgs accept
+          && run.carries(i) instanceof AcceptArgs accept
           && accept.seq() == start.seq()) {
         return accept.v();
       }
@@ -196,7 +202,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   final Optional<String> serverProgress(int index, int lane) {
     TraceEvent event = run.event(index);
     String name = run.laneName(lane);
-    if (isStart(event) && event instanceof TraceEvent.Call call) {
+    if (isProposal(event) && event instanceof TraceEvent.Call call) {
       return Optional.of(
           "%s proposes %s in instance %d".formatted(name, valueLabel(call.value()), call.seq()));
     } else if (firstDecisionReports.get(index) && event instanceof TraceEvent.Result result) {
@@ -205,10 +211,5 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
               .formatted(name, valueLabel(result.value()), result.seq()));
     }
     return Optional.empty();
-  }
-
-  /** The request or reply that an event sends; null if it sends none. */
-  private @Nullable Record messageSentAt(int index) {
-    return run.carries(index);
   }
 }

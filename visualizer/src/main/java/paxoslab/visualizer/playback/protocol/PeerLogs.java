@@ -113,12 +113,29 @@ final class PeerLogs {
       return markRepeat(
           cellOf(state.chosen(), ballot, Cell.Status.DECIDED), state.chosen(), index, instance);
     } else if (state.va() != null) {
-      return cellOf(state.va(), state.na(), Cell.Status.TENTATIVE);
+      return withRivalBallot(
+          cellOf(state.va(), state.na(), Cell.Status.TENTATIVE), state, index, lane, instance);
     }
     if (state.na() >= 0) {
       return new Cell("no value", state.na(), Cell.Status.TENTATIVE, /* request= */ "");
     }
     return state.isVoteUnknown() ? Cell.UNKNOWN : Cell.EMPTY;
+  }
+
+  /** Acceptances of one operation in different ballots would otherwise look like a majority. */
+  private Cell withRivalBallot(Cell cell, AcceptorState state, int index, int lane, int instance) {
+    List<RequestedOperation> operations = Operations.of(run).encodedIn(state.va());
+    boolean hasRival =
+        !operations.isEmpty()
+            && run.peerLanes().stream()
+                .filter(other -> run.group(other).equals(run.group(lane)))
+                .map(other -> Acceptors.of(run).at(index, instance, other))
+                .anyMatch(other -> other.va() != null && other.na() != state.na());
+    if (!hasRival) {
+      return cell;
+    }
+    String client = run.laneName(operations.getFirst().operation().client());
+    return new Cell(cell.text(), cell.epoch(), cell.status(), client + ", ballot " + state.na());
   }
 
   /** A correct store may choose an operation twice, which would look like two executions. */

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.playback.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +17,6 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.state.Operations;
-import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
 
@@ -54,13 +54,13 @@ class ProtocolTest {
   }
 
   @Test
-  void aCrashedPeersVoteIsUnknownRatherThanLost() throws IOException {
+  void aCrashedPeerKeepsTheVoteThatItHasRepliedWith() throws IOException {
     Timeline run = lecture("docs/gallery/17-all-crash");
     int crash = run.where(TraceEvent.Kill.class::isInstance).nextSetBit(0);
 
     assertThat(Protocol.of(run).node(crash, run.lane(crash)).log())
-        .extracting(NodeState.Cell::text)
-        .containsExactly(StateTable.UNKNOWN);
+        .extracting(NodeState.Cell::text, NodeState.Cell::decided)
+        .containsExactly(tuple("first", false));
   }
 
   @Test
