@@ -391,20 +391,18 @@ final class VoteMarks extends DiagramPainter {
         promises.stream().map(vote -> view.name(vote.acceptor())).distinct().sorted().toList();
     String subject =
         names.size() > MAX_NAMES ? names.size() + " acceptors" : Phrases.joinWithAnd(names);
+    String has = subject + (names.size() == 1 ? " has " : " have ");
     Box place = bounds(first);
     labels
         .at(
             anchor(first),
             (isVerticalDiagram() ? place.height() : place.width()) / 2,
             LabelSide.BESIDE,
-            subject + (names.size() == 1 ? " has " : " have ") + report,
+            has + report,
             plainFont(14),
             theme.text(),
             Labels.PASSING)
-        .orElse(
-            hasRivals
-                ? report
-                : (names.size() == 1 ? "has " : subject + ": ") + valueAt(first.index()));
+        .orElse(hasRivals ? report : has + valueAt(first.index()));
     labels.requireFrom(labels.size() - 1);
   }
 

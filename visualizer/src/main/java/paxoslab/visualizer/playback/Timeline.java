@@ -112,12 +112,7 @@ public final class Timeline {
     if (failure != null && index == indexOf(failure)) {
       return trace.scenarioOf(failure);
     }
-    if (index < 0 || index >= size()) {
-      return Optional.empty();
-    }
-    // A straggler has nothing to do with the scenario during which it arrives.
-    int request = isPaxosAlone() ? matter().requestIndex(index) : -1;
-    return trace.scenarioAt(event(request < 0 ? index : request).id());
+    return index < 0 || index >= size() ? Optional.empty() : trace.scenarioAt(event(index).id());
   }
 
   public @Nullable Notes notes() {

@@ -145,7 +145,7 @@ final class LogActions {
               .filter(index -> !Objects.equals(content(index), chosen))
               .findFirst()
               .orElseThrow();
-      return "%s; %s had proposed %s"
+      return "%s; %s proposed %s in vain"
           .formatted(
               text,
               run.laneName(losers.getFirst()),

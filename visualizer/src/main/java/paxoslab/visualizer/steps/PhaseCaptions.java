@@ -194,7 +194,8 @@ final class PhaseCaptions {
     } else if (ownValues.isEmpty() || ownValues.contains(value)) {
       int trigger = Origins.trigger(run, accept);
       boolean hasWaited = trigger >= 0 && Origins.isTimerOrTimeout(run.event(trigger));
-      return (hasWaited ? sender + " stops waiting; " : "") + promiseCount(promises);
+      return (hasWaited ? sender + " stops waiting for further replies; " : "")
+          + promiseCount(promises);
     }
     String change =
         "%s instead of %s for ballot %d"

@@ -62,7 +62,7 @@ record ReplyCaptions(Timeline run) {
   private String describeDropped(Arrow reply) {
     String fate =
         switch (PhaseClaims.whyDropped(reply.end(), run)) {
-          case LOSS, PARTITION -> "is lost";
+          case LOSS, PARTITION -> describeLoss(reply, run);
           case LATE ->
               "is too late: " + receiverName(reply, run) + " no longer waits for this reply";
           case DEAD ->
@@ -80,6 +80,11 @@ record ReplyCaptions(Timeline run) {
             : "";
     return "%s's reply%s to %s%s %s"
         .formatted(senderName(reply, run), content, receiverName(reply, run), asked, fate);
+  }
+
+  static String describeLoss(Arrow message, Timeline run) {
+    boolean isByChance = ((TraceEvent.Drop) run.event(message.end())).why() == TraceEvent.Why.LOSS;
+    return isByChance ? "is lost" : "is lost to the cut";
   }
 
   /** Names a client's request at an event, because several retries may be in flight at once. */
@@ -116,7 +121,7 @@ record ReplyCaptions(Timeline run) {
               .map(operation -> " (request %d)".formatted(requestNumber(arrow, operation)))
               .orElse("");
       return arrow.isLost()
-          ? new Clause(request + " to ", " is lost")
+          ? new Clause(request + " to ", " " + describeLoss(arrow, run))
           : new Clause(request + " finds ", " down");
     }
     String requester = receiverName(arrow, run);

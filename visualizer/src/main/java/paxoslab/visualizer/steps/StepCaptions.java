@@ -359,10 +359,7 @@ record StepCaptions(Timeline run) {
     if (lostReceivers.isEmpty()) {
       return "";
     } else if (requests.size() == 1 && others.isEmpty()) {
-      boolean isCut =
-          ((TraceEvent.Drop) run.event(requests.getFirst().end())).why()
-              == TraceEvent.Why.PARTITION;
-      return isCut ? "; the message is lost to the cut" : "; the message is lost";
+      return "; the message " + ReplyCaptions.describeLoss(requests.getFirst(), run);
     }
     return (lostReceivers.size() == 1
             ? "; the message to %s is lost"

@@ -37,6 +37,7 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.steps.Claim;
@@ -190,6 +191,37 @@ class CorrectPeersReplayTest {
     Step step = Steps.all(run, RunSources.NONE).get(43);
 
     assertThat(step.text().sentence()).contains("s1", "s3").doesNotContain("not");
+  }
+
+  @Test
+  void aProposersRequestToItselfIsNoRepetitionOfItsOwnVote() {
+    Timeline run = new Timeline(Runs.of("A01", solution("peers/votesfirst")));
+    Content.Replay page = (Content.Replay) Steps.all(run, RunSources.NONE).get(2).diagram();
+
+    assertThat(Votes.of(run).inInstance(0)).anyMatch(Vote::isCopy);
+    assertThat(page.axis().boxes().keySet()).isNotEmpty().noneMatch(Vote::isCopy);
+  }
+
+  @Test
+  void aProposerThatDecidesInALaterBallotHasAcceptedItsOwnProposal() {
+    Timeline run = new Timeline(Runs.of("S04", solution("durable/direct"), 38510));
+
+    assertThat(Votes.of(run).inPhase(0, 12, Phase.ACCEPT))
+        .filteredOn(Vote::inferred)
+        .singleElement()
+        .matches(vote -> vote.acceptor() == vote.proposer());
+  }
+
+  @Test
+  void acceptancesOfAnOperationInDifferentBallotsLookDifferent(@TempDir Path sources)
+      throws IOException {
+    Timeline run = new Timeline(Runs.of("N12", store("askall", sources), 38892));
+    int now = Steps.all(run, RunSources.NONE).index(49);
+    Protocol protocol = Protocol.of(run);
+
+    assertThat(protocol.logCell(now, 4, 0).text()).isEqualTo(protocol.logCell(now, 0, 0).text());
+    assertThat(protocol.logCell(now, 4, 0)).isNotEqualTo(protocol.logCell(now, 0, 0));
+    assertThat(protocol.logCell(now, 2, 0)).isEqualTo(protocol.logCell(now, 0, 0));
   }
 
   private static Solution store(String style, Path sources) throws IOException {

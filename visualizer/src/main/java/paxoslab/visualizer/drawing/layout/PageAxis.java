@@ -61,9 +61,11 @@ public final class PageAxis {
         }
         if (followsGap) {
           position += OMISSION_WIDTH;
-        } else if (elapsed >= minPauseMicros || lane < 0 || run.lane(previous) < 0) {
+        } else if (elapsed >= minPauseMicros
+            || run.lane(previous) < 0
+            || (lane < 0 && (elapsed > 0 || run.event(previous) instanceof TraceEvent.Drop))) {
           position += WIDE_GAP;
-        } else if (elapsed > 0) {
+        } else if (elapsed > 0 || lane < 0) {
           position += STEP_GAP;
         }
         position =
