@@ -78,25 +78,24 @@ public record ImagePainter(Graphics2D graphics) {
 
   private void paint(Mark mark) {
     graphics.setColor(new Color(mark.ink(), true));
-    if (mark instanceof Mark.Box b) {
-      double arc = 2 * b.arc();
-      graphics.fill(new RoundRectangle2D.Double(b.x(), b.y(), b.width(), b.height(), arc, arc));
-    } else if (mark instanceof Mark.Line l) {
-      stroke(List.of(l.from(), l.to()), l.width(), l.dash());
-    } else if (mark instanceof Mark.Path p) {
-      stroke(p.points(), p.width(), p.dash());
-    } else if (mark instanceof Mark.Area a) {
-      graphics.fill(path(a.points()));
-    } else if (mark instanceof Mark.Words w) {
-      graphics.setFont(font(w.font(), w.text()));
-      graphics.drawString(w.text(), (float) w.left().x(), (float) w.left().y());
-    } else if (mark instanceof Mark.Disc d) {
-      graphics.fill(circle(d.centre(), d.radius()));
-    } else if (mark instanceof Mark.Ring r) {
-      graphics.setStroke(new BasicStroke((float) r.width()));
-      graphics.draw(circle(r.centre(), r.radius()));
-    } else if (mark instanceof Mark.Cross c) {
-      c.strokes().forEach(stroke -> stroke(stroke, c.width(), 0));
+    switch (mark) {
+      case Mark.Box b -> {
+        double arc = 2 * b.arc();
+        graphics.fill(new RoundRectangle2D.Double(b.x(), b.y(), b.width(), b.height(), arc, arc));
+      }
+      case Mark.Line l -> stroke(List.of(l.from(), l.to()), l.width(), l.dash());
+      case Mark.Path p -> stroke(p.points(), p.width(), p.dash());
+      case Mark.Area a -> graphics.fill(path(a.points()));
+      case Mark.Words w -> {
+        graphics.setFont(font(w.font(), w.text()));
+        graphics.drawString(w.text(), (float) w.left().x(), (float) w.left().y());
+      }
+      case Mark.Disc d -> graphics.fill(circle(d.centre(), d.radius()));
+      case Mark.Ring r -> {
+        graphics.setStroke(new BasicStroke((float) r.width()));
+        graphics.draw(circle(r.centre(), r.radius()));
+      }
+      case Mark.Cross c -> c.strokes().forEach(stroke -> stroke(stroke, c.width(), 0));
     }
   }
 

@@ -84,10 +84,6 @@ public record EventMessages(Timeline timeline) {
     TraceEvent event = timeline.event(index);
     boolean aside = event instanceof TraceEvent.Timeout || event instanceof TraceEvent.Duplicate;
     boolean query = event instanceof TraceEvent.Call call && !call.op().equals("start");
-    Request<?> request = requestMessage(index);
-    if (aside || query || request instanceof SeqArgs) {
-      return -1;
-    }
-    return request == null ? instance(index) : Messages.seq(request);
+    return aside || query || requestMessage(index) instanceof SeqArgs ? -1 : instance(index);
   }
 }

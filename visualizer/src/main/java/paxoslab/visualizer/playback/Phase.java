@@ -29,13 +29,12 @@ public enum Phase {
 
   /** The phase of a request or reply of the lab. */
   public static Phase of(Record message) {
-    if (message instanceof PrepareArgs || message instanceof PrepareReply) {
-      return PREPARE;
-    } else if (message instanceof AcceptArgs || message instanceof AcceptReply) {
-      return ACCEPT;
-    } else if (message instanceof ChooseArgs || message instanceof ChooseReply) {
-      return DECIDE;
-    }
-    return message instanceof SeqArgs || message instanceof SeqReply ? FORGET : OTHER;
+    return switch (message) {
+      case PrepareArgs _, PrepareReply _ -> PREPARE;
+      case AcceptArgs _, AcceptReply _ -> ACCEPT;
+      case ChooseArgs _, ChooseReply _ -> DECIDE;
+      case SeqArgs _, SeqReply _ -> FORGET;
+      default -> OTHER;
+    };
   }
 }

@@ -17,14 +17,12 @@ public final class Replies {
 
   /** True for a successful reply, and for any request. */
   public static boolean isOk(Record message) {
-    if (message instanceof PrepareReply || message instanceof AcceptReply) {
-      return Messages.isYes(message);
-    } else if (message instanceof ChooseReply chooseReply) {
-      return chooseReply.ok();
-    } else if (message instanceof SeqReply doneReply) {
-      return doneReply.ok();
-    }
-    return !StoreText.isRejection(message);
+    return switch (message) {
+      case PrepareReply _, AcceptReply _ -> Messages.isYes(message);
+      case ChooseReply chooseReply -> chooseReply.ok();
+      case SeqReply doneReply -> doneReply.ok();
+      default -> !StoreText.isRejection(message);
+    };
   }
 
   /** True for a lab's reply that has a true boolean field, and no string that might qualify it. */

@@ -45,22 +45,17 @@ public record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks
   }
 
   private Mark place(Mark mark) {
-    if (mark instanceof Mark.Box b) {
-      return new Mark.Box(b.y(), b.x(), b.height(), b.width(), b.arc(), b.ink());
-    } else if (mark instanceof Mark.Line l) {
-      return new Mark.Line(place(l.from()), place(l.to()), l.width(), l.dash(), l.ink());
-    } else if (mark instanceof Mark.Path p) {
-      return new Mark.Path(place(p.points()), p.width(), p.dash(), p.ink());
-    } else if (mark instanceof Mark.Area a) {
-      return new Mark.Area(place(a.points()), a.ink());
-    } else if (mark instanceof Mark.Disc d) {
-      return new Mark.Disc(place(d.centre()), d.radius(), d.ink());
-    } else if (mark instanceof Mark.Ring r) {
-      return new Mark.Ring(place(r.centre()), r.radius(), r.width(), r.ink());
-    } else if (mark instanceof Mark.Cross c) {
-      return new Mark.Cross(place(c.centre()), c.size(), c.width(), c.ink());
-    }
-    return mark;
+    return switch (mark) {
+      case Mark.Box b -> new Mark.Box(b.y(), b.x(), b.height(), b.width(), b.arc(), b.ink());
+      case Mark.Line l ->
+          new Mark.Line(place(l.from()), place(l.to()), l.width(), l.dash(), l.ink());
+      case Mark.Path p -> new Mark.Path(place(p.points()), p.width(), p.dash(), p.ink());
+      case Mark.Area a -> new Mark.Area(place(a.points()), a.ink());
+      case Mark.Disc d -> new Mark.Disc(place(d.centre()), d.radius(), d.ink());
+      case Mark.Ring r -> new Mark.Ring(place(r.centre()), r.radius(), r.width(), r.ink());
+      case Mark.Cross c -> new Mark.Cross(place(c.centre()), c.size(), c.width(), c.ink());
+      case Mark.Words words -> words;
+    };
   }
 
   public Theme theme() {
@@ -142,7 +137,7 @@ public record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks
   /** Fills a box behind everything that is drawn so far. */
   public void behind(Box at, int ink) {
     box(at, 0, ink);
-    marks.add(0, marks.remove(marks.size() - 1));
+    marks.addFirst(marks.removeLast());
   }
 
   /** Writes one line: of a value no line feed, nor half a character where it was cut. */
