@@ -9,14 +9,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.api.ChooseArgs;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
-import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -124,7 +122,7 @@ final class ArrowLabels extends DiagramPainter {
   private boolean isBareAckInProof(Arrow arrow) {
     return plan.isWordedProof()
         && ServerTable.of(timeline).isAck(arrow.start())
-        && Replies.isPlainYes(messageSentAt(arrow.start()));
+        && Replies.isPlainYes(timeline.carries(arrow.start()));
   }
 
   /** Describes a message's content, with only the details that are relevant to this diagram. */
@@ -191,7 +189,7 @@ final class ArrowLabels extends DiagramPainter {
   }
 
   private Stream<Value.Field> requestFields(Arrow arrow) {
-    return messageSentAt(arrow.start()) instanceof LabRequest request
+    return timeline.carries(arrow.start()) instanceof LabRequest request
         ? request.body().fields().stream()
         : Stream.empty();
   }
@@ -202,9 +200,7 @@ final class ArrowLabels extends DiagramPainter {
    * prefix.
    */
   String senderPrefix(Arrow arrow) {
-    boolean isProposerRequest =
-        arrow.kind() == Kind.REQUEST
-            && (arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT);
+    boolean isProposerRequest = arrow.kind() == Kind.REQUEST && arrow.phase().isVoting();
     return isProposerRequest && isVerticalDiagram() ? timeline.laneName(arrow.from()) + ": " : "";
   }
 
@@ -242,8 +238,7 @@ final class ArrowLabels extends DiagramPainter {
    * True for a delivered Paxos message that took far longer than the median of the drawn messages.
    */
   private boolean isSlow(Arrow arrow) {
-    boolean tookLong =
-        arrow.outcome() == Arrow.Outcome.DELIVERED && flightMicros(arrow) >= Pause.MIN_MICROS;
+    boolean tookLong = arrow.isHeard() && flightMicros(arrow) >= Pause.MIN_MICROS;
     if (!tookLong || arrow.phase() == Phase.OTHER) {
       return false;
     }
@@ -262,9 +257,7 @@ final class ArrowLabels extends DiagramPainter {
    * label.
    */
   boolean isDeliveredAtLectureStop(Arrow arrow) {
-    return arrow.outcome() == Arrow.Outcome.DELIVERED
-        && !arrow.loopback()
-        && plan.isStop(arrow.end());
+    return arrow.isHeard() && !arrow.loopback() && plan.isStop(arrow.end());
   }
 
   /** True if a label on this arrow would be unimportant, or would repeat the label of an event. */
@@ -317,7 +310,7 @@ final class ArrowLabels extends DiagramPainter {
 
   /** True if a message announces the learned value. A buggy peer may announce a different one. */
   private boolean announces(int sent, TraceEvent.Result learned) {
-    return eventMessages().requestMessage(sent) instanceof ChooseArgs choose
+    return timeline.matter().requestMessage(sent) instanceof ChooseArgs choose
         && choose.seq() == learned.seq()
         && Objects.equals(choose.v(), learned.value());
   }
@@ -336,15 +329,5 @@ final class ArrowLabels extends DiagramPainter {
    */
   boolean isNotableLoss(Arrow arrow) {
     return arrow.isLost() && (arrow.kind() == Kind.REPLY || timeline.isClient(arrow.from()));
-  }
-
-  /** The request or reply that an event sends; null if it sends none. */
-  private @Nullable Record messageSentAt(int index) {
-    return timeline.carries(index);
-  }
-
-  /** Looks up the message that an event sends, delivers, drops or replies to. */
-  private EventMessages eventMessages() {
-    return timeline.matter();
   }
 }

@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.layout.GroupRows;
 import paxoslab.visualizer.drawing.layout.Viewport;
@@ -43,22 +44,19 @@ record DiagramDescription(Plan plan) {
             new OperationMarks(plan)
                 .shownOperations()
                 .filter(operation -> plan.curtain().reveals(operation.call()))
-                .map(this::describeOperation)
-                .toList()));
+                .map(this::describeOperation)));
     sentences.addAll(
         latest(
             plan.routes().stream()
                 .map(Route::arrow)
                 .filter(plan.curtain()::reveals)
                 .sorted(Comparator.comparingInt(Arrow::start))
-                .map(this::describeMessage)
-                .toList()));
+                .map(this::describeMessage)));
     sentences.addAll(
         latest(
             plan.boxes().keySet().stream()
                 .filter(vote -> vote.place() <= plan.present())
-                .map(this::describeVote)
-                .toList()));
+                .map(this::describeVote)));
     plan.topic().stream()
         .sorted()
         .filter(index ->
@@ -67,7 +65,8 @@ record DiagramDescription(Plan plan) {
     return String.join(". ", sentences) + ".";
   }
 
-  private static List<String> latest(List<String> all) {
+  private static List<String> latest(Stream<String> sentences) {
+    List<String> all = sentences.toList();
     return all.subList(Math.max(0, all.size() - MAX_LISTED), all.size());
   }
 

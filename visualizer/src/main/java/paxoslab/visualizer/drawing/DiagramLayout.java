@@ -35,12 +35,10 @@ public final class DiagramLayout {
   public record ArrowHit(int index, List<Point> points) {}
 
   private final Drawing drawing;
-  private final DiagramDescription description;
   private final Viewport view;
   private final IntPredicate clickable;
   private final List<Route> routes;
   private final Plan plan;
-  private final List<Labels.Written> labels;
 
   /** The positions of the visible events by index, computed on first use. */
   private @Nullable Map<Integer, Point> eventPositions;
@@ -48,14 +46,12 @@ public final class DiagramLayout {
   DiagramLayout(Drawing drawing, Plan plan) {
     this.drawing = drawing;
     this.plan = plan;
-    this.description = new DiagramDescription(plan.atStep());
     this.view = plan.view();
     // Replays and diagrams of ballots give positions only to the events that they draw.
     boolean placesAll = !plan.isReplay() && !Protocol.of(view.timeline()).drawsVoteBoxes();
     this.clickable = index -> plan.curtain().reveals(index) && (placesAll || plan.isKept(index));
     this.routes =
         plan.routes().stream().filter(route -> plan.curtain().reveals(route.arrow())).toList();
-    this.labels = plan.labels().written();
   }
 
   public Drawing drawing() {
@@ -64,7 +60,7 @@ public final class DiagramLayout {
 
   /** The text alternative of the drawing. */
   public String description() {
-    return description.text();
+    return new DiagramDescription(plan.atStep()).text();
   }
 
   /** The middle of an event's column, which may be out of sight. */
@@ -140,7 +136,7 @@ public final class DiagramLayout {
   }
 
   List<Labels.Written> labels() {
-    return labels;
+    return plan.labels().written();
   }
 
   /**

@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
@@ -114,9 +115,7 @@ final class Headline extends DiagramPainter {
     double count = numbered.size();
     int perRow = (int) Math.ceil(count / Math.ceil(count / MAX_BOXES_PER_ROW));
     List<List<ProofPoint>> rows = new ArrayList<>();
-    for (int first = 0; first < numbered.size(); first += perRow) {
-      rows.add(numbered.subList(first, Math.min(first + perRow, numbered.size())));
-    }
+    numbered.stream().gather(Gatherers.windowFixed(Math.max(1, perRow))).forEach(rows::add);
     boxes.stream().filter(box -> box.number() == 0).forEach(reason -> rows.add(List.of(reason)));
     return rows;
   }
@@ -137,12 +136,8 @@ final class Headline extends DiagramPainter {
               .orElse(1);
       double height = header.px(lines * LINE_HEIGHT + PADDING * 1.4);
       for (int i = 0; i < row.size(); i++) {
-        bounds.add(
-            new Box(
-                header.px(DiagramSizes.LEFT_MARGIN) + i * (width + header.px(GAP)),
-                top,
-                width,
-                height));
+        double left = header.px(DiagramSizes.LEFT_MARGIN) + i * (width + header.px(GAP));
+        bounds.add(new Box(left, top, width, height));
       }
       top += height + header.px(GAP);
     }

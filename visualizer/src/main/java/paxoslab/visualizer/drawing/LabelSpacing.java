@@ -4,7 +4,6 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
@@ -39,13 +38,12 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   /**
    * A copy of the view with wider steps where labels need them.
    *
-   * @param shown the indexes of the events that are drawn; null for all
+   * @param shown the indexes of the events that are drawn
    */
-  Viewport widen(Viewport view, @Nullable BitSet shown) {
+  Viewport widen(Viewport view, BitSet shown) {
     List<TimelineOperation> operations =
         Operations.of(timeline).all().stream()
-            .filter(operation ->
-                !operation.isPending() && (shown == null || shown.get(operation.call())))
+            .filter(operation -> !operation.isPending() && shown.get(operation.call()))
             .toList();
     if (Protocol.of(timeline).drawsVoteBoxes()
         || view.dense()
@@ -76,22 +74,19 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
     return widened;
   }
 
-  private Viewport widenOnce(
-      Viewport view, List<TimelineOperation> operations, @Nullable BitSet shown) {
+  private Viewport widenOnce(Viewport view, List<TimelineOperation> operations, BitSet shown) {
     Viewport widened = view;
     for (TimelineOperation operation : operations) {
       double needed = OperationMarks.neededWidth(operation, timeline, measure, view.scale());
       widened = widened.wider(operation.call(), operation.result(), needed);
     }
-    ShardHistory shards = ShardHistory.of(timeline).orElse(null);
-    if (shards != null && view.isWhole()) {
-      return withRoomForMoves(withRoomForProof(widened, shards), shards);
-    } else if (shown == null) {
+    if (!view.isWhole()) {
       return widened;
     }
-    return view.isWhole()
-        ? withRoomForStarts(withRoomForObject(withRoomForCuts(widened, shown)), shown)
-        : widened;
+    ShardHistory shards = ShardHistory.of(timeline).orElse(null);
+    return shards != null
+        ? withRoomForMoves(withRoomForProof(widened, shards), shards)
+        : withRoomForStarts(withRoomForObject(withRoomForCuts(widened, shown)), shown);
   }
 
   /** Makes room for the evidence labels, which sit side by side below their object. */
@@ -136,7 +131,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
     if (values.size() < 2) {
       return view;
     }
-    Version last = values.get(values.size() - 1);
+    Version last = values.getLast();
     double needed = ObjectValueMarks.neededWidth(last, measure, view.scale());
     return view.wider(last.from(), timeline.size(), needed);
   }

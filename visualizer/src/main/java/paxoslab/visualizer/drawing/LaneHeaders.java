@@ -193,19 +193,14 @@ final class LaneHeaders extends DiagramPainter {
   private void drawRow(int lane, double baseline, double fontSize) {
     double left = sketch.px(DiagramSizes.LEFT_MARGIN);
     double room = (showsState(lane) ? cellsLeft : width) - left - sketch.px(4);
+    boolean isMuted = isDown(lane) && !view.isGroupLane(lane) && view.rows() == null;
+    Font font = new Font(fontSize, /* bold= */ true);
     sketch.fitted(
-        left,
-        baseline,
-        room,
-        view.name(lane),
-        new Font(fontSize, /* bold= */ true),
-        isDown(lane) && !view.isGroupLane(lane) && view.rows() == null
-            ? theme.muted()
-            : theme.text());
+        left, baseline, room, view.name(lane), font, isMuted ? theme.muted() : theme.text());
 
     nextBaseline = baseline + sketch.px(content instanceof Content.Lecture ? 20 : 22);
     baselineLimit = bottomOfRow(lane);
-    drawSubtitle(lane, isDown(lane));
+    drawSubtitle(lane);
     if (!showsState(lane)) {
       return;
     }
@@ -223,11 +218,8 @@ final class LaneHeaders extends DiagramPainter {
       for (StorageLine line :
           StorageLine.truncate(StorageLine.forPeer(plan, moment.index(), lane), maxLines)) {
         sketch.words(left, nextBaseline, line.tag(), plainFont(14), theme.muted());
-        drawDetail(
-            cellsLeft,
-            line.text(),
-            sketch.font(14, line.bold()),
-            line.muted() ? theme.muted() : theme.text());
+        int ink = line.muted() ? theme.muted() : theme.text();
+        drawDetail(cellsLeft, line.text(), sketch.font(14, line.bold()), ink);
       }
     }
   }
@@ -247,11 +239,8 @@ final class LaneHeaders extends DiagramPainter {
     } else if (timeline.faultsAfter(index).isDeaf(lane)) {
       drawDetail(left, "receives no requests", plainFont(14), theme.second());
     } else {
-      drawDetail(
-          left,
-          tracker.describeInstance(index, lane, plan.lastInstance()),
-          plainFont(14),
-          theme.second());
+      String text = tracker.describeInstance(index, lane, plan.lastInstance());
+      drawDetail(left, text, plainFont(14), theme.second());
     }
   }
 
@@ -282,17 +271,16 @@ final class LaneHeaders extends DiagramPainter {
    */
   private double bottomOfRow(int lane) {
     double bottom = view.y(lane) + view.laneHeight() / 2 + sketch.px(MAX_OVERHANG);
-    double lastLaneOverhang = MAX_OVERHANG;
-    if (!plan.isWhatIf() && (plan.hasObject() || !plan.hasRuler())) {
-      lastLaneOverhang = -4;
-    }
+    boolean isTight = !plan.isWhatIf() && (plan.hasObject() || !plan.hasRuler());
+    double lastLaneOverhang = isTight ? -4 : MAX_OVERHANG;
     return Math.min(bottom, view.area().bottom() + sketch.px(lastLaneOverhang));
   }
 
   /**
    * Writes "crashed", "client", "scripted" or the size of a replica group directly below the name.
    */
-  private void drawSubtitle(int lane, boolean crashed) {
+  private void drawSubtitle(int lane) {
+    boolean crashed = isDown(lane);
     double left = sketch.px(DiagramSizes.LEFT_MARGIN);
     Font font = plainFont(14);
     boolean lanesAreReplicaGroups = view.rows() != null;

@@ -39,10 +39,10 @@ final class ObjectValueMarks extends DiagramPainter {
   /** The y coordinate of the row's upper edge. */
   private final double top;
 
-  ObjectValueMarks(Plan plan, OperationMarks bars, double top) {
+  ObjectValueMarks(Plan plan, double top) {
     super(plan);
     this.history = ObjectHistory.of(timeline);
-    this.bars = bars;
+    this.bars = new OperationMarks(plan);
     this.top = top;
   }
 
@@ -74,11 +74,10 @@ final class ObjectValueMarks extends DiagramPainter {
       sketch.words(left, middle + sketch.px(7), heading, font, theme.text());
     } else {
       Font small = sketch.font(14, true);
-      sketch.fitted(
-          left, top - sketch.px(4), sketch.px(MAX_LABEL_WIDTH), heading, small, theme.text());
-      labels.reserve(
-          new Box(
-              left, top - sketch.px(4) - small.size(), sketch.width(heading, small), small.size()));
+      double baseline = top - sketch.px(4);
+      sketch.fitted(left, baseline, sketch.px(MAX_LABEL_WIDTH), heading, small, theme.text());
+      double width = sketch.width(heading, small);
+      labels.reserve(new Box(left, baseline - small.size(), width, small.size()));
     }
   }
 

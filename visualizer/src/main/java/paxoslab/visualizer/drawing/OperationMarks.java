@@ -16,6 +16,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerStores;
+import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
@@ -38,9 +39,6 @@ final class OperationMarks extends DiagramPainter {
   private static final double OVERHANG = 4;
 
   private static final double BAR_OPACITY = 0.6;
-
-  /** The text of the result of an operation that returns nothing. */
-  private static final String NO_RESULT = "–";
 
   /** The operations that have a bar in this diagram. */
   private final List<TimelineOperation> drawn;
@@ -285,7 +283,8 @@ final class OperationMarks extends DiagramPainter {
     double room = statusRight - left;
     double statusRoom = room - Math.min(room / 2, sketch.width(label, font)) - sketch.px(PADDING);
     boolean showsStatus =
-        !status.equals(NO_RESULT) && (completed || sketch.width(status, bold) <= statusRoom);
+        !status.equals(StateTable.NOTHING)
+            && (completed || sketch.width(status, bold) <= statusRoom);
     String fittedStatus = showsStatus ? fitValue(status, bold, statusRoom) : "";
     double statusWidth = sketch.width(fittedStatus, bold);
     double labelRoom = endClearOfDiscs(operation, right, right - left) - left;
@@ -339,16 +338,10 @@ final class OperationMarks extends DiagramPainter {
   static double neededWidth(
       TimelineOperation operation, Timeline timeline, TextMeasure measure, double scale) {
     String result = ObjectHistory.resultText(timeline, operation);
-    String text = operation.text(MAX_VALUE_CHARS) + (result.equals(NO_RESULT) ? "" : result);
+    String text =
+        operation.text(MAX_VALUE_CHARS) + (result.equals(StateTable.NOTHING) ? "" : result);
     double margins = 3 * PADDING + 2 * DiagramSizes.DISC_RADIUS;
     double textWidth = measure.width(text, new Font(15 * scale, /* bold= */ true));
     return Math.min(MAX_LABEL_WIDTH * scale, textWidth) + margins * scale;
-  }
-
-  /**
-   * Draws the row of values that the operations produce, starting at the y coordinate {@code top}.
-   */
-  void drawValueRow(double top) {
-    new ObjectValueMarks(plan, this, top).draw();
   }
 }

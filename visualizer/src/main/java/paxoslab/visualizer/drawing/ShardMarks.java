@@ -1,11 +1,11 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
@@ -123,7 +123,7 @@ final class ShardMarks extends DiagramPainter {
     line.add(new Point(view.area().x(), yInGroup.applyAsDouble(owner)));
     for (Bend bend : strands.bends(shard)) {
       if (bend.move().from() != owner) {
-        line.add(new Point(bend.left(), line.get(line.size() - 1).y()));
+        line.add(new Point(bend.left(), line.getLast().y()));
         lines.add(line);
         line = new ArrayList<>();
       }
@@ -140,7 +140,7 @@ final class ShardMarks extends DiagramPainter {
         line.add(new Point(x, from + (to - from) * eased));
       }
     }
-    line.add(new Point(view.area().right(), line.get(line.size() - 1).y()));
+    line.add(new Point(view.area().right(), line.getLast().y()));
     lines.add(line);
     return lines;
   }
@@ -157,9 +157,7 @@ final class ShardMarks extends DiagramPainter {
     double half = rows.bandHeight() / 2;
     List<Point> top = middle.stream().map(at -> at.plus(0, -half)).toList();
     List<Point> bottom = middle.stream().map(at -> at.plus(0, half)).toList();
-    List<Point> outline = new ArrayList<>(bottom);
-    Collections.reverse(outline);
-    outline.addAll(0, top);
+    List<Point> outline = Stream.concat(top.stream(), bottom.reversed().stream()).toList();
     sketch.add(new Mark.Area(outline, theme.now()));
     sketch.add(new Mark.Path(top, sketch.px(1.5), SOLID, theme.muted()));
     sketch.add(new Mark.Path(bottom, sketch.px(1.5), SOLID, theme.muted()));
@@ -182,11 +180,8 @@ final class ShardMarks extends DiagramPainter {
         sketch.box(box, /* arc= */ 0, theme.faint(theme.violation(), 0.25));
         sketch.frame(box, /* width= */ 3, SOLID, theme.violation());
       } else if (curtain.reveals(period.from())) {
-        sketch.line(
-            new Point(period.left(), y - half),
-            new Point(period.left(), y + half),
-            1.5,
-            theme.muted());
+        Point top = new Point(period.left(), y - half);
+        sketch.line(top, new Point(period.left(), y + half), 1.5, theme.muted());
       }
       curtain.drawFrom(period.from(), () -> drawValueLabel(object, period, periods));
     }
@@ -238,7 +233,7 @@ final class ShardMarks extends DiagramPainter {
   }
 
   private void drawValueLabel(String object, ValuePeriod period, List<ValuePeriod> periods) {
-    double size = Math.max(MIN_VALUE_FONT_SIZE, Math.min(18, rows.bandHeight() / view.scale()));
+    double size = Math.clamp(rows.bandHeight() / view.scale(), MIN_VALUE_FONT_SIZE, 18);
     Font font = boldFont(size);
     BandLabel label = chooseLabel(object, period, periods, font);
     double y = rows.y(object, period.group());

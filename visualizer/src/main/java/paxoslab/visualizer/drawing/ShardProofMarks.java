@@ -146,12 +146,8 @@ final class ShardProofMarks extends DiagramPainter {
     int group = shards.groupOf(timeline.lane(index));
     Point at = new Point(view.x(index), rows.y(shards.mainObject(), group) + rows.bandHeight() / 2);
     sketch.add(new Mark.Disc(at, sketch.px(5), theme.text()));
-    labelBelow(
-        plan,
-        at.plus(0, sketch.px(5)),
-        captions.describeReceived(index),
-        boldFont(15),
-        theme.text());
+    String text = captions.describeReceived(index);
+    labelBelow(plan, at.plus(0, sketch.px(5)), text, boldFont(15), theme.text());
   }
 
   /** Writes a label below the edge of an object's band. */
@@ -202,12 +198,8 @@ final class ShardProofMarks extends DiagramPainter {
         double to = rows.y(wait.object(), wait.to());
         double half = Math.signum(to - from) * rows.bandHeight() / 2;
         drawRedArrow(new Point(x, from + half), new Point(x, to - half), SOLID);
-        drawRedCaption(
-            captions.describeWait(wait),
-            x - sketch.px(10),
-            Alignment.RIGHT,
-            heldObject,
-            wait.from());
+        String text = captions.describeWait(wait);
+        drawRedCaption(text, x - sketch.px(10), Alignment.RIGHT, heldObject, wait.from());
       }
     }
   }

@@ -1,7 +1,6 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -88,26 +87,20 @@ final class ViewportChooser {
   /** Returns the viewport that shows the content in the area {@code area}. */
   Viewport view(DrawingOptions options, Box area, int present, Content content) {
     Viewport view = viewWithClients(options, area, present, content);
-    if (!Protocol.of(timeline).drawsVoteBoxes()) {
-      return view;
-    }
-    return view.without(
-        IntStream.range(0, timeline.laneNames().size())
-            .filter(timeline::isClient)
-            .boxed()
-            .toList());
+    return Protocol.of(timeline).drawsVoteBoxes()
+        ? view.without(lanesWhere(timeline::isClient))
+        : view;
+  }
+
+  private List<Integer> lanesWhere(IntPredicate test) {
+    return IntStream.range(0, timeline.laneNames().size()).filter(test).boxed().toList();
   }
 
   private Viewport viewWithClients(DrawingOptions options, Box area, int present, Content content) {
     if (content instanceof Content.Replay step) {
-      List<Integer> unusedLanes =
-          IntStream.range(0, timeline.laneNames().size())
-              .filter(lane -> !step.lanes().contains(lane))
-              .boxed()
-              .toList();
       Viewport page =
           Viewport.of(step.axis(), area, options.scale(), /* middle= */ 0, /* zoom= */ 0)
-              .without(unusedLanes);
+              .without(lanesWhere(lane -> !step.lanes().contains(lane)));
       return step.hasGroupLanes() ? page.withGroupLanes() : page;
     }
     Viewport view = viewOfLanes(options, area, present, content);
@@ -136,9 +129,9 @@ final class ViewportChooser {
   private Axis axisFor(Content content, int present) {
     BitSet events = content.events();
     if (events != null) {
-      return partialAxis(
-          events,
-          content instanceof Content.Lecture lecture ? lecture.cited() : numberedEvents(present));
+      Set<Integer> marked =
+          content instanceof Content.Lecture lecture ? lecture.cited() : numberedEvents(present);
+      return partialAxes.get(List.of(events, marked), () -> newAxis(events, marked));
     }
     if (wholeAxis == null) {
       BitSet all = EventSelection.of(timeline).forWholeRun();
@@ -273,17 +266,11 @@ final class ViewportChooser {
     arrows
         .filter(arrow -> drawn.test(arrow.start()))
         .forEach(arrow -> List.of(arrow.from(), arrow.to()).forEach(activeLanes::set));
-    IntStream all = IntStream.range(0, timeline.laneNames().size());
-    return view.without(
-        all.filter(i -> timeline.isClient(i) && !activeLanes.get(i)).boxed().toList());
+    return view.without(lanesWhere(lane -> timeline.isClient(lane) && !activeLanes.get(lane)));
   }
 
-  private Viewport widenForLabels(Viewport view, @Nullable BitSet shown) {
-    return widenedViews.get(Arrays.asList(view, shown), () -> labelSpacing.widen(view, shown));
-  }
-
-  private Axis partialAxis(BitSet kept, Set<Integer> marked) {
-    return partialAxes.get(List.of(kept, marked), () -> newAxis(kept, marked));
+  private Viewport widenForLabels(Viewport view, BitSet shown) {
+    return widenedViews.get(List.of(view, shown), () -> labelSpacing.widen(view, shown));
   }
 
   private Axis newAxis(BitSet kept, Set<Integer> marked) {
@@ -345,13 +332,9 @@ final class ViewportChooser {
 
   /** The numbered events, which need room for a label. */
   private Set<Integer> numberedEvents(int present) {
-    return Set.copyOf(evidence(present).steps().values());
-  }
-
-  private Evidence evidence(int present) {
     return Evidence.violationToShow(timeline, present)
-        .map(found -> Evidence.of(found, timeline))
-        .orElse(Evidence.NONE);
+        .map(found -> Set.copyOf(Evidence.of(found, timeline).steps().values()))
+        .orElse(Set.of());
   }
 
   /**
@@ -374,12 +357,11 @@ final class ViewportChooser {
           /* asks= */ false);
     }
     Content.Lecture whole = Content.Lecture.withoutNote(stops, timeline).unmarked();
-    if (!Protocol.of(timeline).drawsVoteBoxes()) {
-      whole.events().andNot(timeline.arrows().events(Arrow::loopback));
+    if (Protocol.of(timeline).drawsVoteBoxes()) {
+      return whole;
     }
-    if (Protocol.of(timeline).drawsVoteBoxes()
-        || ShardHistory.of(timeline).isPresent()
-        || (labelled && timeline.hasClients())) {
+    whole.events().andNot(timeline.arrows().events(Arrow::loopback));
+    if (ShardHistory.of(timeline).isPresent() || (labelled && timeline.hasClients())) {
       return whole;
     }
     Axis axis = new WhatIfColumns(timeline, whole.events(), Set.of(), /* choice= */ null).axis();

@@ -86,20 +86,12 @@ final class WhatIfArrowLabels extends DiagramPainter {
         manual && message.kind() == MessageLabel.Kind.PROMISE && !message.value().isEmpty();
     boolean requestAtSender =
         label.canLabelAtSender() && !isVerticalDiagram() && (manual || plan.isOutcome());
-    if (requestAtSender && manual && start.y() > view.y(0) && start.y() < lowest.end().y()) {
-      // The sender has lanes on both sides, so neither side is free of arrows.
-      labels.atOrBeside(
-          start,
-          symbolRadius,
-          LabelSide.LEFT,
-          lines,
-          label.text(),
-          font,
-          label.ink(),
-          label.rank());
-    } else if (promiseAtSender || requestAtSender) {
-
+    if (promiseAtSender || requestAtSender) {
       LabelSide side = lowest.end().y() < start.y() ? LabelSide.BELOW : LabelSide.ABOVE;
+      if (requestAtSender && manual && start.y() > view.y(0) && start.y() < lowest.end().y()) {
+        // The sender has lanes on both sides, so neither side is free of arrows.
+        side = LabelSide.LEFT;
+      }
       labels.atOrBeside(
           start, symbolRadius, side, lines, label.text(), font, label.ink(), label.rank());
     } else {
@@ -123,14 +115,12 @@ final class WhatIfArrowLabels extends DiagramPainter {
 
   /** Labels a message along a line, unless the label would be redundant. */
   void labelArrow(Arrow arrow, Polyline line) {
-    if (WhatIfArrows.isChosen(arrow, plan)) {
+    if (plan.isChosen(arrow) && !manual) {
       labelChosen(arrow, line);
-      return;
-    } else if (isLabelRedundant(arrow)) {
-      return;
+    } else if (!isLabelRedundant(arrow)) {
+      boolean expectsResult = arrow.kind() == Kind.REQUEST && arrow.phase() != Phase.DECIDE;
+      collect(arrow, line, text(arrow), expectsResult, rank(arrow));
     }
-    boolean expectsResult = arrow.kind() == Kind.REQUEST && arrow.phase() != Phase.DECIDE;
-    collect(arrow, line, text(arrow), expectsResult, rank(arrow));
   }
 
   /** Labels a message that arrives after the user has delayed it in an earlier choice. */
@@ -205,18 +195,12 @@ final class WhatIfArrowLabels extends DiagramPainter {
       Point start = view.at(arrow.start(), arrow.from());
       LabelSide side = view.y(arrow.to()) < start.y() ? LabelSide.BELOW : LabelSide.ABOVE;
       List<Polyline> lines = List.of(line);
+      String text = text(arrow);
       if (plan.isNumbered(arrow.start())) {
-        labels.on(lines, text(arrow), boldFont, theme.text(), IMPORTANT_RANK + 1);
+        labels.on(lines, text, boldFont, theme.text(), IMPORTANT_RANK + 1);
       } else {
         labels.atOrBeside(
-            start,
-            symbolRadius,
-            side,
-            lines,
-            text(arrow),
-            boldFont,
-            theme.text(),
-            2 * IMPORTANT_RANK);
+            start, symbolRadius, side, lines, text, boldFont, theme.text(), 2 * IMPORTANT_RANK);
       }
     }
   }

@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import static paxoslab.visualizer.drawing.WhatIfArrowLabels.IMPORTANT_RANK;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,14 +98,15 @@ final class WhatIfArrows extends DiagramPainter {
                     || plan.hasWhatIfArrow(arrow)
                     || (isDrawn(arrow.end()) && isScrolledOut(arrow)))
             .toList();
-    for (Arrow arrow :
-        arrows.stream().filter(arrow -> arrow.start() != layout.pendingSend()).toList()) {
-      if (!isDrawn(arrow.end())) {
+    List<Arrow> questions = new ArrayList<>();
+    for (Arrow arrow : arrows) {
+      if (arrow.start() == layout.pendingSend()) {
+        questions.add(arrow);
+      } else if (!isDrawn(arrow.end())) {
         drawInFlight(arrow);
       } else if (isScrolledOut(arrow)) {
         scrolledOutCount++;
-      } else if (arrow.outcome() == Arrow.Outcome.DELIVERED
-          || (isChosen(arrow) && !arrow.isLost())) {
+      } else if (arrow.isHeard() || (isChosen(arrow) && !arrow.isLost())) {
         // The chosen message reaches its receiver's lane even if nobody waits for it any longer.
         drawDelivered(arrow);
       } else {
@@ -112,9 +114,7 @@ final class WhatIfArrows extends DiagramPainter {
       }
     }
     // The question mark must avoid all other messages, so it is placed last.
-    arrows.stream()
-        .filter(arrow -> arrow.start() == layout.pendingSend())
-        .forEach(this::drawQuestion);
+    questions.forEach(this::drawQuestion);
     arrowLabels.placeAll();
     drawPendingDuplicate();
     if (scrolledOutCount > 0) {
@@ -152,13 +152,9 @@ final class WhatIfArrows extends DiagramPainter {
     return index >= 0 && isInDiagram(index) && !plan.isHidden(index);
   }
 
-  private boolean isChosen(Arrow arrow) {
-    return isChosen(arrow, plan);
-  }
-
   /** True for the chosen message and its duplicate. Always false in a manual run. */
-  static boolean isChosen(Arrow arrow, Plan plan) {
-    return plan.isChosen(arrow) && !plan.isManual();
+  private boolean isChosen(Arrow arrow) {
+    return plan.isChosen(arrow) && !manual;
   }
 
   private boolean isDelayedByUser(Arrow arrow) {
@@ -255,12 +251,8 @@ final class WhatIfArrows extends DiagramPainter {
     double discRadius = sketch.px(DiagramSizes.DISC_RADIUS);
     Point end = new Point(view.area().right() - discRadius, view.y(arrow.to()));
     Wait wait = drawWait(arrow, end.x() - sketch.px(LAST_ARRIVAL_WIDTH));
-    drawArrow(
-        arrow,
-        wait.end(),
-        Sketch.back(end, wait.end().angleTo(end), discRadius),
-        lineWidth(arrow),
-        SOLID);
+    Point tip = Sketch.back(end, wait.end().angleTo(end), discRadius);
+    drawArrow(arrow, wait.end(), tip, lineWidth(arrow), SOLID);
     drawClock(wait.end());
     String number = "" + (plan.evidence().size() + 1);
     sketch.disc(end, number, DiagramSizes.DISC_RADIUS, theme.text());
@@ -357,12 +349,8 @@ final class WhatIfArrows extends DiagramPainter {
     boolean numbered = plan.isNumbered(arrow.end());
     Point lane = view.at(arrow.end(), arrow.to());
     Point from = drawWaitIfNeeded(arrow, lane.x());
-    Point tip =
-        tip(
-            arrow,
-            from,
-            lane,
-            numbered || protocol.drawsVoteBoxes() ? DiagramSizes.DISC_RADIUS : HEAD_GAP);
+    double gap = numbered || protocol.drawsVoteBoxes() ? DiagramSizes.DISC_RADIUS : HEAD_GAP;
+    Point tip = tip(arrow, from, lane, gap);
     Polyline line = lineToLabel(arrow, drawArrow(arrow, from, tip, lineWidth(arrow), SOLID));
     boolean isChosenDuplicate = arrow.copy() && isDecidedByUser(arrow);
     if (isDelayedByUser(arrow) && !isChosen(arrow)) {
@@ -376,9 +364,7 @@ final class WhatIfArrows extends DiagramPainter {
         arrowLabels.labelFate(from, LabelSide.AFTER, "1 s late");
       }
     }
-    if ((isChosenDuplicate || arrow.outcome() != Arrow.Outcome.DELIVERED)
-        && !numbered
-        && !timeline.isClient(arrow.to())) {
+    if ((isChosenDuplicate || !arrow.isHeard()) && !numbered && !timeline.isClient(arrow.to())) {
       arrowLabels.labelFate(lane, LabelSide.ABOVE, isChosenDuplicate ? "duplicate" : "too late");
     }
   }

@@ -88,8 +88,8 @@ record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> omissi
     return String.format(
         Locale.ROOT,
         "steps %,d to %,d (within %s)",
-        numbers.get(0) + 1,
-        numbers.get(numbers.size() - 1) + 1,
+        numbers.getFirst() + 1,
+        numbers.getLast() + 1,
         subject);
   }
 

@@ -148,8 +148,7 @@ record HtmlExporter(
     int lanes = timeline.laneNames().size();
     // Many lanes get a larger diagram, which the browser scales down to fit the page.
     boolean isShardLecture = isLecture() && ShardHistory.of(timeline).isPresent();
-    double enlargement =
-        isShardLecture ? 1 : Math.max(1, Math.min(MAX_ENLARGEMENT, lanes / DEFAULT_LANES));
+    double enlargement = isShardLecture ? 1 : Math.clamp(lanes / DEFAULT_LANES, 1, MAX_ENLARGEMENT);
     double height =
         Math.max(
             MIN_WIDE_HEIGHT, DIAGRAM_FRACTION * WIDE_WIDTH * options.height() / options.width());

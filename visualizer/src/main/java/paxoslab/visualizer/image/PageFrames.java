@@ -254,7 +254,7 @@ final class PageFrames {
             && type == FrameType.SINGLE_EVENT
             && !notes.notes().containsKey(step.index() - 1);
     if (mayReusePrevious && diagram.isUnchanged(parts.wide, step.index(), step.diagram())) {
-      return all.get(all.size() - 1).drawings;
+      return all.getLast().drawings;
     }
     return parts.drawBoth(diagram, step.shown(), step.diagram());
   }

@@ -27,11 +27,9 @@ final class PageText {
 
   /** A slide's sentence, with the terms that it defines. */
   static String sentence(Slide slide) {
-    StringBuilder html = new StringBuilder();
-    for (Slide.Span span : slide.spans()) {
-      html.append(span.isTerm() ? element("dfn", span.text()) : escape(span.text()));
-    }
-    return html.toString();
+    return slide.spans().stream()
+        .map(span -> span.isTerm() ? element("dfn", span.text()) : escape(span.text()))
+        .collect(Collectors.joining());
   }
 
   static String link(Note.Link link) {
@@ -146,11 +144,8 @@ final class PageText {
       return "";
     }
     String location = element("small", line.file() + ":" + line.line());
-    return "<p class=\"line\">"
-        + location
-        + " "
-        + element("code", code.text(line).orElseThrow())
-        + "</p>";
+    return "<p class=\"line\">%s %s</p>"
+        .formatted(location, element("code", code.text(line).orElseThrow()));
   }
 
   /**

@@ -108,8 +108,7 @@ record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
     while (narrow.height() < MAX_NARROW_HEIGHT
         && columns.apply(narrow).marks(Mark.Words.class).stream()
             .anyMatch(words -> words.font().size() < MIN_FONT_PIXELS)) {
-      narrow =
-          new DrawingOptions(narrow.width(), narrow.height() + 100, narrow.theme(), narrow.scale());
+      narrow = narrow.withHeight(narrow.height() + 100);
     }
     return new Screen(
         parts.textId(PageText.escape(heading)),

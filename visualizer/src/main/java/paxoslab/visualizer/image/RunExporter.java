@@ -116,20 +116,16 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
 
   /** One frame for each step; a violation and the last step are shown three times as long. */
   private List<GifWriter.Frame> frames(ExportedSteps shown) {
-    List<Step> steps = shown.numbers().stream().map(shown.steps()::get).toList();
+    List<Step> steps = new ArrayList<>(shown.numbers().stream().map(shown.steps()::get).toList());
     if (steps.size() > 1 && steps.get(0).diagram() instanceof Content.Reveal start) {
       // Previews show only the first frame, so the violation replaces the empty lanes of the start.
-      steps = new ArrayList<>(steps);
       steps.set(0, shown.steps().atEvent(start.verdict()));
     } else if (steps.isEmpty()) {
-      steps =
-          List.of(
-              shown.steps().atEvent(options.range().excerpt(timeline, 1, options.at()).first()));
+      steps.add(shown.steps().atEvent(options.range().excerpt(timeline, 1, options.at()).first()));
     }
     if (shown.omission().isPresent()) {
-      Step last = steps.get(steps.size() - 1);
+      Step last = steps.getLast();
       Slide notice = Slide.of(Wording.asHeadline(shown.omission().get()));
-      steps = new ArrayList<>(steps);
       steps.add(last.saying(notice, last.code()));
     }
     Diagram diagram = new Diagram(timeline, ImagePainter.measure());

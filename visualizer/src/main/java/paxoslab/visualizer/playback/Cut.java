@@ -38,7 +38,7 @@ public record Cut(int start, int end, CutLinks fault) {
     List<Cut> cuts = new ArrayList<>();
     for (CutLinks fault : run.faults().all(CutLinks.class)) {
       Cut cut = of(fault, run);
-      Cut last = cuts.isEmpty() ? null : cuts.get(cuts.size() - 1);
+      Cut last = cuts.isEmpty() ? null : cuts.getLast();
       if (last != null
           && last.end == cut.start
           && !cut.groups().isEmpty()

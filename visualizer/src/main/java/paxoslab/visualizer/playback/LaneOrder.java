@@ -19,11 +19,7 @@ public record LaneOrder(List<Integer> ranks, List<Integer> hosts) {
   private static final int MAX_PARTITIONS = 3;
 
   /** The lanes in the order of the trace header. */
-  public static final LaneOrder HEADER_ORDER = new LaneOrder(List.of());
-
-  public LaneOrder(List<Integer> ranks) {
-    this(ranks, List.of());
-  }
+  public static final LaneOrder HEADER_ORDER = new LaneOrder(List.of(), List.of());
 
   /** The order of the trace header, with one lane for each replica group. */
   public static LaneOrder ofGroups(Timeline run) {
@@ -83,7 +79,7 @@ public record LaneOrder(List<Integer> ranks, List<Integer> hosts) {
         orders
             .min(byCost.thenComparing(order -> hasClientAboveServer(order, timeline)))
             .orElseThrow();
-    return new LaneOrder(IntStream.range(0, laneCount).mapToObj(best::indexOf).toList());
+    return new LaneOrder(IntStream.range(0, laneCount).mapToObj(best::indexOf).toList(), List.of());
   }
 
   /**
@@ -120,7 +116,7 @@ public record LaneOrder(List<Integer> ranks, List<Integer> hosts) {
     }
     int[] sides = partitions.get(0);
     boolean violationSideIsLast =
-        violationLane < 0 || sides[violationLane] == sides[order.get(order.size() - 1)];
+        violationLane < 0 || sides[violationLane] == sides[order.getLast()];
     return 2 * borders + (violationSideIsLast ? 0 : 1);
   }
 }

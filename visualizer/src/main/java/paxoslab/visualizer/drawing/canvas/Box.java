@@ -14,6 +14,10 @@ public record Box(double x, double y, double width, double height) {
     return around(centre, width, height);
   }
 
+  public Point centre() {
+    return new Point(x + width / 2, y + height / 2);
+  }
+
   public double right() {
     return x + width;
   }

@@ -40,6 +40,10 @@ public record DrawingOptions(
     return new DrawingOptions(width, height, theme, scale);
   }
 
+  public DrawingOptions withHeight(double other) {
+    return new DrawingOptions(width, other, theme, scale, zoom, pan);
+  }
+
   public DrawingOptions zoomed(double other) {
     return new DrawingOptions(width, height, theme, scale, other, pan);
   }

@@ -3,7 +3,6 @@ package paxoslab.visualizer.drawing.canvas;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -147,8 +146,12 @@ sealed interface LabelAnchor {
     @Override
     public Stream<Spot> spots(Box size, Area area) {
       return DoubleStream.iterate(start.x(), x -> x <= right, x -> x + area.px(STRIDE))
-          .mapToObj(x -> isDown ? new Point(start.y(), x) : new Point(x, start.y()))
+          .mapToObj(x -> toPage(new Point(x, start.y())))
           .map(at -> new Spot(at, at, lane, /* covers= */ true));
+    }
+
+    Point toPage(Point at) {
+      return isDown ? new Point(at.y(), at.x()) : at;
     }
 
     @Override
@@ -180,8 +183,8 @@ sealed interface LabelAnchor {
           .flatMap(x -> Stream.of(start.plus(x, -offset), start.plus(x, offset)))
           .map(at ->
               new Spot(
-                  toPage(at),
-                  toPage(new Point(Math.max(start.x(), at.x()), start.y())),
+                  ribbon.toPage(at),
+                  ribbon.toPage(new Point(Math.max(start.x(), at.x()), start.y())),
                   /* line= */ null,
                   /* covers= */ false));
     }
@@ -195,10 +198,6 @@ sealed interface LabelAnchor {
       return others.stream()
           .noneMatch(other -> other.x() < middle + half && middle - half < other.right());
     }
-
-    private Point toPage(Point at) {
-      return ribbon.isDown() ? new Point(at.y(), at.x()) : at;
-    }
   }
 
   private static Stream<Spot> beside(List<Polyline> lines, Box size, Area area) {
@@ -210,14 +209,8 @@ sealed interface LabelAnchor {
    * The candidates on one side of some lines. Each fraction is tried on all lines before the next.
    */
   private static Stream<Spot> along(List<Polyline> lines, int side, Box size, Area area) {
-    return IntStream.range(0, LINE_FRACTIONS.size() * lines.size())
-        .mapToObj(i ->
-            along(
-                lines.get(i % lines.size()),
-                LINE_FRACTIONS.get(i / lines.size()),
-                side,
-                size,
-                area));
+    return LINE_FRACTIONS.stream()
+        .flatMap(fraction -> lines.stream().map(line -> along(line, fraction, side, size, area)));
   }
 
   private static Spot along(Polyline line, double fraction, int side, Box size, Area area) {

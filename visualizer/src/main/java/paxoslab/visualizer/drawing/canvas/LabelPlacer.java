@@ -102,18 +102,14 @@ final class LabelPlacer {
   private final LabelAnchor.Area area;
   private final List<Placement> placements = new ArrayList<>();
 
-  private LabelPlacer(Input input, TextMeasure measure) {
+  LabelPlacer(Input input, TextMeasure measure) {
     this.input = input;
     this.measure = measure;
     this.area = input.area();
   }
 
   /** The labels that find a place, in painting order. */
-  static List<Placement> place(Input input, TextMeasure measure) {
-    return new LabelPlacer(input, measure).place();
-  }
-
-  private List<Placement> place() {
+  List<Placement> place() {
     // Labels of equal rank keep their input order.
     List<Integer> all =
         IntStream.range(0, input.labels().size())
@@ -125,7 +121,7 @@ final class LabelPlacer {
     List<Integer> crowded = new ArrayList<>();
     for (int index : all) {
       double rank = label(index).rank();
-      if (rank >= MIN_IMPORTANT_RANK && !takeClear(index, label(index))) {
+      if (rank >= MIN_IMPORTANT_RANK && !takeClear(index, Stream.of(label(index)))) {
         if (rank == Labels.CURRENT) {
           force(index);
         } else {
@@ -136,7 +132,7 @@ final class LabelPlacer {
     crowded.forEach(this::squeeze);
     all.stream()
         .filter(index -> label(index).rank() < MIN_IMPORTANT_RANK)
-        .forEach(index -> takeClear(index, label(index)));
+        .forEach(index -> takeClear(index, Stream.of(label(index))));
     input.required().stream()
         .filter(index -> placements.stream().noneMatch(placed -> placed.index() == index))
         .forEach(index -> {
@@ -151,9 +147,13 @@ final class LabelPlacer {
     return input.labels().get(index);
   }
 
-  private boolean takeClear(int index, Label label) {
+  /** Places the first of a label's texts that has a clear place. */
+  private boolean takeClear(int index, Stream<Label> texts) {
     Optional<Placement> clear =
-        places(index, label).filter(place -> isFree(place) && isClear(place)).findFirst();
+        texts
+            .flatMap(label -> places(index, label))
+            .filter(place -> isFree(place) && isClear(place))
+            .findFirst();
     clear.ifPresent(placements::add);
     return clear.isPresent();
   }
@@ -165,12 +165,7 @@ final class LabelPlacer {
   private void squeeze(int index) {
     double rank = label(index).rank();
     if (rank < Labels.PROOF) {
-      label(index)
-          .texts()
-          .flatMap(label -> places(index, label))
-          .filter(place -> isFree(place) && isClear(place))
-          .findFirst()
-          .ifPresent(placements::add);
+      takeClear(index, label(index).texts());
     } else if (!takeOverLanes(index) && rank != Labels.CITED) {
       takeOverAnyLines(index);
     }

@@ -128,11 +128,11 @@ public final class Labels {
 
   /** The same for a line of only some steps. Labels that stay from step to step don't avoid it. */
   public void passingArrow(List<Point> drawn) {
-    passing.add(Polyline.of(place(drawn)));
+    passing.add(Polyline.of(sketch.place(drawn)));
   }
 
   public void reserveEnds(List<Point> drawn) {
-    for (Point end : List.of(drawn.get(0), drawn.get(drawn.size() - 1))) {
+    for (Point end : List.of(drawn.get(0), drawn.getLast())) {
       reserve(Box.around(end, area.px(ARROW_END), area.px(ARROW_END)));
     }
   }
@@ -143,7 +143,7 @@ public final class Labels {
   }
 
   public Polyline line(List<Point> drawn) {
-    Polyline line = Polyline.of(place(drawn));
+    Polyline line = Polyline.of(sketch.place(drawn));
     lines.add(line);
     return line;
   }
@@ -183,13 +183,13 @@ public final class Labels {
 
   /** The same for a label that may hide thin lines, which aren't registered here. */
   public void over(List<Point> centres, String text, Font font, int ink, double rank) {
-    add(new LabelAnchor.AtPlaces(List.of(), place(centres), true), text, font, ink, rank);
+    add(new LabelAnchor.AtPlaces(List.of(), sketch.place(centres), true), text, font, ink, rank);
   }
 
   /** A label on a wall, or else at the first free one of some points. */
   public Added onWall(
       List<Polyline> walls, List<Point> beside, String text, Font font, int ink, double rank) {
-    add(new LabelAnchor.AtPlaces(walls, place(beside), false), text, font, ink, rank);
+    add(new LabelAnchor.AtPlaces(walls, sketch.place(beside), false), text, font, ink, rank);
     return new Added();
   }
 
@@ -203,7 +203,7 @@ public final class Labels {
       if (isOnLine(box)) {
         sketch.box(box, 0, backgroundAt(box));
       }
-      sketch.centred(new Point(box.x() + width / 2, box.y() + box.height() / 2), text, font, ink);
+      sketch.centred(box.centre(), text, font, ink);
       reserve(box);
     }
   }
@@ -290,15 +290,14 @@ public final class Labels {
     Collections.fill(inks.subList(size, inks.size()), new Inks(LATER, LATER));
   }
 
-  private List<Point> place(List<Point> points) {
-    return points.stream().map(sketch::place).toList();
-  }
-
   /** Writes all labels that find a place. Nothing may be added afterwards. */
   public void write(Cache cache) {
     LabelPlacer.Input input =
         new LabelPlacer.Input(area, labels, lanes, lines, passing, edges, taken, symbols, required);
-    cache.memo.get(input, () -> LabelPlacer.place(input, sketch.measure())).forEach(this::write);
+    cache
+        .memo
+        .get(input, () -> new LabelPlacer(input, sketch.measure()).place())
+        .forEach(this::write);
   }
 
   /** The labels that have been placed and written, without the fixed ones. */

@@ -32,7 +32,7 @@ public record Polyline(List<Point> points, Box bounds) {
   }
 
   public Point end() {
-    return points.get(points.size() - 1);
+    return points.getLast();
   }
 
   /**

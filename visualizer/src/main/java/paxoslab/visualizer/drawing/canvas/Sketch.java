@@ -40,7 +40,7 @@ public record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks
     return isDown ? new Box(box.y(), box.x(), box.height(), box.width()) : box;
   }
 
-  private List<Point> place(List<Point> points) {
+  List<Point> place(List<Point> points) {
     return points.stream().map(this::place).toList();
   }
 

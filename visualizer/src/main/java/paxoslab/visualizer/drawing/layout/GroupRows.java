@@ -191,7 +191,7 @@ public final class GroupRows {
     String object = history.objectAt(index);
     List<Move> moves = history.moves(history.shardOf(object));
     List<Move> before = moves.stream().filter(move -> move.leaves() < index).toList();
-    boolean hasMovedAway = !before.isEmpty() && before.get(before.size() - 1).to() != group;
+    boolean hasMovedAway = !before.isEmpty() && before.getLast().to() != group;
     if (!objects.get(group).contains(object)) {
       return y(lane);
     }

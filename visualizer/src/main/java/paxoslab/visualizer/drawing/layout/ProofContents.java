@@ -81,17 +81,18 @@ public final class ProofContents {
   }
 
   private void addArrows(int violationIndex, Set<Integer> numbered) {
+    boolean drawsVoteBoxes = Protocol.of(run).drawsVoteBoxes();
     for (Arrow arrow : events.stream().boxed().flatMap(run.arrows()::leaving).toList()) {
       boolean isDrawn =
           arrow.end() < 0
-              || (Protocol.of(run).drawsVoteBoxes() && arrow.end() >= events.length())
+              || (drawsVoteBoxes && arrow.end() >= events.length())
               || events.get(arrow.end())
               || run.column(arrow.start()) == run.column(violationIndex)
               || (numbered.contains(arrow.start()) && arrow.end() > violationIndex);
       if (isDrawn
-          && !(Protocol.of(run).drawsVoteBoxes() && arrow.phase() == Phase.OTHER)
+          && !(drawsVoteBoxes && arrow.phase() == Phase.OTHER)
           && !omittedLanes.contains(arrow.to())
-          && !(Protocol.of(run).drawsVoteBoxes() && omittedLanes.contains(arrow.from()))) {
+          && !(drawsVoteBoxes && omittedLanes.contains(arrow.from()))) {
         arrows.add(arrow);
       }
     }

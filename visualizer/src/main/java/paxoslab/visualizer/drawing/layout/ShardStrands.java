@@ -47,6 +47,11 @@ public record ShardStrands(
     public double width() {
       return right - left;
     }
+
+    /** The part before a wrong value, which counts as correct. */
+    private ValuePeriod endingAt(int index, double x) {
+      return new ValuePeriod(value, from, index, group, left, x, /* wrong= */ false);
+    }
   }
 
   /** True if the receiver has the moved shards before the run ends. */
@@ -137,16 +142,7 @@ public record ShardStrands(
         if (reachedClient || !expected.value().equals(actual.value())) {
           double x = clampedX(actual.since(), expected.left(), expected.right());
           int split = Math.max(expected.from(), Math.min(actual.since(), expected.until()));
-          periods.set(
-              i,
-              new ValuePeriod(
-                  expected.value(),
-                  expected.from(),
-                  split,
-                  group,
-                  expected.left(),
-                  x,
-                  /* wrong= */ false));
+          periods.set(i, expected.endingAt(split, x));
           periods.add(
               i + 1,
               new ValuePeriod(

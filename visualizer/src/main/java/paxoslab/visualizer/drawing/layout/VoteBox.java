@@ -98,17 +98,15 @@ public record VoteBox(
     Theme theme = page.theme();
     double unit = place.height() / HEIGHT;
     if (kind == Vote.Kind.COPY) {
-      drawCopy(
-          page, new Point(place.x() + place.width() / 2, place.y() + place.height() / 2), unit);
+      drawCopy(page, place.centre(), unit);
       return;
     }
     int ink = theme.faint(ink(theme), opacity);
     int fill = theme.faint(ink, filled ? 0.36 : 0);
     List<Point> outline = outline(place, phase == Phase.PREPARE ? 5.5 * unit : 0);
     page.add(new Mark.Area(outline, fill));
-    page.add(
-        new Mark.Path(
-            outline, (filled ? 2.2 : 1.4) * unit, kind == Vote.Kind.INFERRED ? 3 * unit : 0, ink));
+    double dash = kind == Vote.Kind.INFERRED ? 3 * unit : 0;
+    page.add(new Mark.Path(outline, (filled ? 2.2 : 1.4) * unit, dash, ink));
     double divider = Math.min(place.right(), place.x() + ballotWidth() * unit);
     if (!granted) {
       // The stroke spares the middle, so that the ballot stays legible.
@@ -124,7 +122,7 @@ public record VoteBox(
     }
     if (FONT_SIZE * unit >= MIN_FONT_PIXELS) {
       int letters = theme.faint(theme.text(), opacity);
-      double middle = place.y() + place.height() / 2;
+      double middle = place.centre().y();
       Font font = new Font(FONT_SIZE * unit, /* bold= */ false);
       page.centred(
           new Point((place.x() + divider) / 2, middle),

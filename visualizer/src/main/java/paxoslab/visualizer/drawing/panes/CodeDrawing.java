@@ -76,30 +76,17 @@ public final class CodeDrawing {
       List<String> lines = wrap(row);
       boolean isHighlighted = row.marked() || !row.tag().isEmpty();
       if (isHighlighted) {
-        sketch.box(
-            new Box(
-                left / 2,
-                baseline - 1.08 * font.size(),
-                sketch.frame().width() - left,
-                lines.size() * lineHeight()),
-            0,
-            theme.faint(
-                row.kind() == Snippet.Kind.FIX ? theme.decided() : theme.violation(), 0.22));
+        double y = baseline - 1.08 * font.size();
+        Box band = new Box(left / 2, y, sketch.frame().width() - left, lines.size() * lineHeight());
+        int ink = row.kind() == Snippet.Kind.FIX ? theme.decided() : theme.violation();
+        sketch.box(band, 0, theme.faint(ink, 0.22));
       }
-      if (!row.label().isEmpty()) {
-        sketch.words(left, baseline, row.label(), font, theme.muted());
-      }
-      if (!row.tag().isEmpty()) {
-        sketch.words(columnLeft(1), baseline, row.tag(), font, theme.text());
-      }
+      sketch.words(left, baseline, row.label(), font, theme.muted());
+      sketch.words(columnLeft(1), baseline, row.tag(), font, theme.text());
       double x = textLeft(row);
+      int ink = row.kind() == Snippet.Kind.PLAIN ? theme.second() : theme.text();
       for (String line : lines) {
-        sketch.words(
-            x,
-            baseline,
-            line,
-            font,
-            row.kind() == Snippet.Kind.PLAIN ? theme.second() : theme.text());
+        sketch.words(x, baseline, line, font, ink);
         x = continuationLeft(row);
         baseline += lineHeight();
       }

@@ -3,7 +3,6 @@ package paxoslab.visualizer.playback.protocol;
 import java.util.BitSet;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -37,7 +36,6 @@ record PeersRelevance(Timeline timeline) implements Relevance {
     decisions.stream().filter(i -> sendingColumns.get(timeline.column(i))).forEach(shown::set);
     for (Arrow arrow : timeline.arrows()) {
       TraceEvent departure = timeline.event(arrow.start());
-      boolean requestsVote = arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT;
       boolean drawn;
       if (departure instanceof TraceEvent.Reply reply) {
         drawn =
@@ -47,7 +45,7 @@ record PeersRelevance(Timeline timeline) implements Relevance {
       } else {
         drawn =
             sendingColumns.get(timeline.column(arrow.start()))
-                && (requestsVote || !arrow.loopback());
+                && (arrow.phase().isVoting() || !arrow.loopback());
       }
       if (drawn) {
         arrow.addTo(shown);

@@ -39,11 +39,6 @@ record StoreRelevance(Timeline timeline) implements Relevance {
     causes.stream().filter(i -> isInPaxosLayer(i) && !captioned.get(i)).forEach(causes::clear);
   }
 
-  @Override
-  public BitSet withRounds(BitSet shown) {
-    return shown;
-  }
-
   /** True for an event of the Paxos layer below the store. */
   private boolean isInPaxosLayer(int index) {
     TraceEvent event = timeline.event(index);
