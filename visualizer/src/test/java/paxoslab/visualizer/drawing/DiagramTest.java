@@ -386,8 +386,8 @@ class DiagramTest {
 
   @Test
   void thePromiseThatDecidesTheNextValueSaysSo() throws IOException {
-    assertThat(texts(draw(gallery("02-adoption"), 55)))
-        .containsAnyOf("p1 has \"first\" from ballot 3", "has \"first\"");
+    assertThat(String.join(" ", texts(draw(gallery("02-adoption"), 55))))
+        .contains("p1 has \"first\"");
   }
 
   @Test

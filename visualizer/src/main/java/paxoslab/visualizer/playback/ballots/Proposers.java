@@ -43,7 +43,7 @@ public final class Proposers {
   /** The ballot for which a proposer has last received an acceptance. */
   private final Map<Proposer, Ballot> lastAccepted = new HashMap<>();
 
-  private final Set<Proposer> decided = new HashSet<>();
+  private final Map<Proposer, Integer> lastDecisions = new HashMap<>();
 
   /** By event, the votes on which an accept request or a proposer's first decision relies. */
   private final Map<Integer, List<Arrow>> votesByAction = new HashMap<>();
@@ -118,7 +118,12 @@ public final class Proposers {
     Ballot ballot = lastAccepted.get(proposerAt(index));
     int trigger = Origins.trigger(run, index);
     boolean wasAnnounced = trigger >= 0 && run.phase(trigger) == Phase.DECIDE;
-    if (decided.add(proposerAt(index)) && ballot != null && !wasAnnounced) {
+    // After a restart, a proposer may decide again, with new votes.
+    int life = run.lifeAt(index);
+    Integer previous = lastDecisions.put(proposerAt(index), index);
+    boolean isNew =
+        previous == null || (previous < life && firstAccepts.getOrDefault(ballot, -1) > life);
+    if (isNew && ballot != null && !wasAnnounced) {
       votesByAction.put(index, received(ballot, Phase.ACCEPT, index));
     }
   }
