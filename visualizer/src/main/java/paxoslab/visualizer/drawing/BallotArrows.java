@@ -241,6 +241,7 @@ final class BallotArrows extends DiagramPainter {
   private Route route(Arrow message, boolean inFlight) {
     Point start = view.at(message.start(), message.from());
     double down = Math.signum(view.y(message.to()) - start.y());
+    Vote cast = boxes.shownBy(timeline.firstOfStep(message.start()));
     if (plan.isReplay() && !view.shows(message.start())) {
       // A reply of an earlier page leaves its vote's box, and any other message the left edge.
       Vote vote = Votes.of(timeline).at(message.start());
@@ -248,12 +249,12 @@ final class BallotArrows extends DiagramPainter {
           vote != null && view.axis().boxes().containsKey(vote)
               ? boxes.anchor(vote)
               : new Point(view.area().x(), start.y() + down * view.laneHeight() / 4);
-    } else if (boxes.shownBy(timeline.firstOfStep(message.start())) instanceof Vote vote
-        && !vote.isCopy()
-        && areInSameStep(vote.place(), message.start())
+    } else if (cast != null
+        && !cast.isCopy()
+        && areInSameStep(cast.place(), message.start())
         && (plan.isReplay() || message.kind() == Arrow.Kind.REQUEST)) {
       // What a peer sends as it votes would begin under that vote's box.
-      double half = boxes.bounds(vote).height() / 2;
+      double half = boxes.bounds(cast).height() / 2;
       start =
           message.kind() == Arrow.Kind.REQUEST
               ? start.plus(0, down * (half + 5 * view.boxScale()))

@@ -372,7 +372,12 @@ final class EventMarks extends DiagramPainter {
           ? "complete"
           : (r.op().equals("get") ? "read " : "") + Wording.value(r.value(), Wording.LABEL_VALUE);
     } else if (e instanceof TraceEvent.Call call && protocol.drawsVoteBoxes()) {
-      return BallotAxis.callLabel(call, plan.manyInstances(), timeline);
+      // A peer that has learned the value proposes nothing.
+      boolean isIdle =
+          plan.isReplay()
+              && call.op().equals("start")
+              && Acceptors.of(timeline).at(i, call.seq(), call.peer()).chosen() != null;
+      return isIdle ? "" : BallotAxis.callLabel(call, plan.manyInstances(), timeline);
     } else if (hasOnlyInstance(i)) {
       String client =
           Operations.of(timeline)

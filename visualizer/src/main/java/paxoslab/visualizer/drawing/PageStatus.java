@@ -55,9 +55,10 @@ final class PageStatus extends DiagramPainter {
     if (boxes.size() < votes.quorum()) {
       return "";
     }
-    // Nothing shows when an implied vote took effect.
-    return boxes.stream().anyMatch(Vote::inferred)
-        ? value + " may already be chosen" + ballot
+    // The checks count an implied vote only at the event that implies it.
+    return boxes.stream().filter(v -> v.inferred() || v.index() <= plan.present()).count()
+            >= votes.quorum()
+        ? "with the dashed vote, " + value + " is chosen" + ballot
         : value + " will be chosen" + ballot + " once a majority replies";
   }
 

@@ -66,7 +66,6 @@ final class PauseMarks extends DiagramPainter {
   void drawGaps() {
     if (content instanceof Content.Replay page) {
       page.gaps().forEach(gap -> drawGap(gap, Labels.CURRENT));
-
     } else if (plan.reveal() != null) {
       plan.reveal().gaps().forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
     } else if (content instanceof Content.Excerpt proof && shownViolation().isPresent()) {
@@ -168,7 +167,12 @@ final class PauseMarks extends DiagramPainter {
     double spread = Math.max(0, middle - view.clamp(view.x(plan.nextKept(gap.before() + 1))));
     double half = spread + sketch.px(GAP_WIDTH / 2);
     Box band = new Box(middle - half, area.y(), 2 * half, area.height());
-    sketch.behind(band, theme.faint(theme.text(), GAP_SHADE));
+    if (plan.isReplay()) {
+      // On a page, a shading means a partition.
+      sketch.frame(band, 1, 3, theme.muted());
+    } else {
+      sketch.behind(band, theme.faint(theme.text(), GAP_SHADE));
+    }
     labels.band(band);
 
     String text = describe(gap);

@@ -31,7 +31,7 @@ public record Route(Arrow arrow, List<Point> points) {
   private static final double AT_NEXT = 0.85;
 
   /** In lanes, how far before its receiver a message ends that nobody hears. */
-  private static final double UNHEARD_BEFORE = 0.28;
+  static final double UNHEARD_BEFORE = 0.28;
 
   private static final double BEFORE_SIGN = 16;
 

@@ -134,9 +134,10 @@ final class StepMarks extends DiagramPainter {
   /** Draws a message as far as it has come, and returns its line. */
   private List<Point> draw(Route route, boolean current) {
     Arrow arrow = route.arrow();
-    // A message that never arrives already ends early. Just before a client's lane is its label.
+    // A message that never arrives already ends early.
+    boolean arrives = arrow.isHeard() || route.end().y() == view.y(arrow.to());
     Route drawn =
-        arrow.isUnderWay(plan.present()) && arrow.isHeard() && !timeline.isClient(arrow.to())
+        arrow.isUnderWay(plan.present()) && arrives
             ? new Route(arrow, route.until(inFlightFraction(route)))
             : route;
     paint(drawn, current);
@@ -147,7 +148,9 @@ final class StepMarks extends DiagramPainter {
   /** Across many lanes, the usual fraction would end on the lane before the receiver's. */
   private double inFlightFraction(Route route) {
     double lanesCrossed = Math.abs(route.end().y() - route.start().y()) / view.laneHeight();
-    return Math.max(IN_FLIGHT_FRACTION, 1 - MAX_LANES_TO_GO / lanesCrossed);
+    // Halfway between two clients' lanes is a bar's text.
+    double toGo = timeline.isClient(route.arrow().to()) ? Route.UNHEARD_BEFORE : MAX_LANES_TO_GO;
+    return Math.max(IN_FLIGHT_FRACTION, 1 - toGo / lanesCrossed);
   }
 
   private void paint(Route drawn, boolean current) {

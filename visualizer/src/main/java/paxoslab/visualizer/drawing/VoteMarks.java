@@ -286,10 +286,13 @@ final class VoteMarks extends DiagramPainter {
   private double axisStart() {
     double diamond = earlierLearners().isEmpty() ? 0 : BallotAxis.DIAMOND_ROOM;
     return carried()
-        .mapToDouble(vote ->
-            bounds(vote).right() + (votes.hasChosen(vote, timeline.size()) ? sketch.px(3) : 0))
+        .mapToDouble(this::framedRight)
         .map(right -> right + (diamond + BallotAxis.CARRIED_MARGIN) * view.boxScale())
         .reduce(view.area().x(), Math::max);
+  }
+
+  private double framedRight(Vote vote) {
+    return bounds(vote).right() + (votes.hasChosen(vote, timeline.size()) ? sketch.px(3) : 0);
   }
 
   /**
@@ -322,12 +325,13 @@ final class VoteMarks extends DiagramPainter {
     }
     double radius = BallotAxis.DIAMOND_RADIUS * view.boxScale();
     for (int lane : earlierLearners()) {
-      double right =
+      double left =
           carried()
-              .filter(vote -> vote.acceptor() == lane && BallotAxis.followsLearning(vote, timeline))
-              .mapToDouble(vote -> bounds(vote).x() - sketch.px(3))
-              .reduce(line - BallotAxis.CARRIED_MARGIN * view.boxScale(), Math::min);
-      sketch.diamond(new Point(right - radius, view.y(lane)), radius, theme.decided());
+              .filter(v -> v.acceptor() == lane && !BallotAxis.followsLearning(v, timeline))
+              .mapToDouble(this::framedRight)
+              .reduce(view.area().x(), Math::max);
+      double middle = left + BallotAxis.DIAMOND_ROOM * view.boxScale() - radius;
+      sketch.diamond(new Point(middle, view.y(lane)), radius, theme.decided());
       EventMarks.explainDiamond(legend);
     }
   }

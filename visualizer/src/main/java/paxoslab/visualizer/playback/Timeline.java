@@ -112,7 +112,14 @@ public final class Timeline {
     if (failure != null && index == indexOf(failure)) {
       return trace.scenarioOf(failure);
     }
-    return index < 0 || index >= size() ? Optional.empty() : trace.scenarioAt(event(index).id());
+    if (index < 0 || index >= size()) {
+      return Optional.empty();
+    }
+    // A straggler from another scenario belongs to neither.
+    int request = isPaxosAlone() ? matter().requestIndex(index) : -1;
+    Optional<String> scenario = trace.scenarioAt(event(index).id());
+    return scenario.filter(
+        _ -> request < 0 || scenario.equals(trace.scenarioAt(event(request).id())));
   }
 
   public @Nullable Notes notes() {

@@ -257,7 +257,7 @@ final class PhaseCaptions {
               : "%s %s too late for %s".formatted(replies, isSingle ? "is" : "are", sender);
       case DEAD ->
           run.faultsAfter(claim.events().get(0)).isDown(run.lane(send))
-              ? "%s crashed before %s reached it".formatted(sender, replies)
+              ? "%s has crashed, so %s %s lost".formatted(sender, replies, isSingle ? "is" : "are")
               : "%s has restarted since it asked, and doesn't get %s".formatted(sender, replies);
     };
   }

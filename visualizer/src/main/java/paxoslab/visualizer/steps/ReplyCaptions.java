@@ -153,11 +153,12 @@ record ReplyCaptions(Timeline run) {
   /** Returns a suffix that says how long a late message took. It is empty for other messages. */
   String delaySuffix(Arrow arrow) {
     long micros = run.time(arrow.end()) - run.time(arrow.start());
+    String request = arrow.copy() ? "duplicated request" : "request";
     return micros < MessageActions.LATE_MICROS
         ? ""
         : "; the %s took %s to arrive"
             .formatted(
-                arrow.kind() == Arrow.Kind.REQUEST ? "request" : "reply",
+                arrow.kind() == Arrow.Kind.REPLY ? "reply" : request,
                 VirtualTime.formatPrecise(micros));
   }
 

@@ -303,8 +303,11 @@ record StepCaptions(Timeline run) {
               .filter(any -> run.isPaxos())
               .map(sent -> "op " + sent.id().opId());
       if (number > 1) {
-        return "retries %s at %s (%srequest %d)"
-            .formatted(text, receivers, id.map(op -> op + ", ").orElse(""), number);
+        int trigger = Origins.trigger(run, first.start());
+        boolean timesOut = trigger >= 0 && run.event(trigger) instanceof TraceEvent.Timeout;
+        return (timesOut ? "times out and " : "")
+            + "retries %s at %s (%srequest %d)"
+                .formatted(text, receivers, id.map(op -> op + ", ").orElse(""), number);
       }
       boolean stepBeginsWithCall = operation.call() == step.actions().get(0).index();
       return "sends %s to %s%s"
