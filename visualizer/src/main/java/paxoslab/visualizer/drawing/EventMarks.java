@@ -245,20 +245,19 @@ final class EventMarks extends DiagramPainter {
                 plan.isVisible(index)
                     || (current >= 0 && timeline.column(index) == timeline.column(current)))
             .toArray();
-    // A vote's reply and a repeated request leave no mark after their step.
     int[] ticks =
-        IntStream.of(revealed)
-            .filter(index ->
-                !isPageOfBallots()
-                    || !(Votes.of(timeline).shownBy(index) instanceof Vote vote
-                        && (vote.isCopy() || vote.place() != index))
-                    || areInSameStep(current, index))
-            .toArray();
+        IntStream.of(revealed).filter(i -> leavesMark(i) || areInSameStep(current, i)).toArray();
     Box area = view.area();
     double top = area.bottom() + (plan.hasObject() ? sketch.px(DiagramSizes.VALUE_ROW_HEIGHT) : 0);
     labels.band(new Box(area.x(), top, area.width(), sketch.px(DiagramSizes.RULER_HEIGHT)));
     new Ruler(sketch, timeline, new Box(area.x(), top, area.width(), 0), view::x)
         .draw(ticks, view.dense() ? new int[0] : revealed, current);
+  }
+
+  /** On a page, a vote's reply and a repeated request leave no mark after their step. */
+  private boolean leavesMark(int index) {
+    Vote vote = isPageOfBallots() ? Votes.of(timeline).shownBy(index) : null;
+    return vote == null || (!vote.isCopy() && vote.place() == index);
   }
 
   /**

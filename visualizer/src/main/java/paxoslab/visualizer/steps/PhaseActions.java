@@ -370,7 +370,7 @@ final class PhaseActions {
       return !isPrompt(first, later)
           || (exchange.phase() == Phase.DECIDE && !due.subSet(first, later).isEmpty());
     }
-    if (rivals.ceiling(first) instanceof Integer rival && rival < later) {
+    if (!rivals.subSet(first, later).isEmpty()) {
       return true;
     }
     // A higher ballot ends only a slow phase, so that each ballot of a quick duel is one step.

@@ -67,9 +67,11 @@ final class ColumnCells {
         cells.set(i, run.lane(i), UNKNOWN);
       } else if (sent.containsKey(i)) {
         onMessage(run, i, sent.get(i));
-      } else if (savedVote.flatMap(field -> field.writtenBy(event)).orElse(null)
-          instanceof Value vote) {
-        onVoteWritten(run, i, vote);
+      } else {
+        int index = i;
+        savedVote
+            .flatMap(field -> field.writtenBy(event))
+            .ifPresent(vote -> onVoteWritten(run, index, vote));
       }
     }
   }
