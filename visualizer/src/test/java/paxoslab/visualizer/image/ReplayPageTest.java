@@ -137,7 +137,7 @@ class ReplayPageTest {
     String svg = picture(seen(1));
     assertThat(Pattern.compile("<(rect|path|text|circle) ").matcher(svg).results())
         .hasSizeGreaterThan(20);
-    assertThat(svg).contains(">p0</text>", ">p2</text>", "is cut off</text>");
+    assertThat(svg).contains(">p0</text>", ">p2</text>", ">accept 3 \"a\"</text>");
   }
 
   @Test

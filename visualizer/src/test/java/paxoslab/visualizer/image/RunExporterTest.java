@@ -120,10 +120,10 @@ class RunExporterTest {
     ImageReader reader = ImageIO.getImageReadersByFormatName("gif").next();
     try (ImageInputStream in = ImageIO.createImageInputStream(file.toFile())) {
       reader.setInput(in);
-      assertThat(reader.getNumImages(true)).isEqualTo(2);
+      assertThat(reader.getNumImages(true)).isEqualTo(3);
       assertThat(reader.read(1).getWidth()).isEqualTo(640);
       assertThat(attribute(reader, 0, "GraphicControlExtension", "delayTime")).isEqualTo("50");
-      assertThat(attribute(reader, 1, "GraphicControlExtension", "delayTime")).isEqualTo("150");
+      assertThat(attribute(reader, 2, "GraphicControlExtension", "delayTime")).isEqualTo("150");
       assertThat(attribute(reader, 0, "ApplicationExtension", "applicationID"))
           .isEqualTo("NETSCAPE");
     } finally {
