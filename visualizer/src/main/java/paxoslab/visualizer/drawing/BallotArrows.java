@@ -50,7 +50,8 @@ final class BallotArrows extends DiagramPainter {
   private final BallotEvents ballots = new BallotEvents(timeline);
   private final int now = plan.atStep().present();
   private final VoteMarks boxes = new VoteMarks(plan);
-  private final List<Vote> shownVotes = boxes.inSight().stream().filter(boxes::isVisible).toList();
+  private final List<Vote> shownVotes =
+      plan.isReplay() ? boxes.inSight().stream().filter(boxes::isVisible).toList() : List.of();
 
   BallotArrows(Plan plan) {
     super(plan);
