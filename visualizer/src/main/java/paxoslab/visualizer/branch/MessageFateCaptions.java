@@ -10,7 +10,6 @@ import paxoslab.visualizer.branch.WhatIfChange.Kind;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.selection.EventSelection;
@@ -184,10 +183,7 @@ final class MessageFateCaptions {
 
   private String describePaxosReply(String acceptor, int replyIndex) {
     if (run.carries(replyIndex) instanceof PrepareReply promise) {
-      String value =
-          promise.va() == null
-              ? "nothing accepted"
-              : ValueLabel.format(promise.va(), Wording.LABEL_VALUE, run);
+      String value = promise.va() == null ? "nothing accepted" : ValueLabel.of(promise.va(), run);
       return "%s promises ballot %d and reports %s"
           .formatted(acceptor, run.matter().ballot(replyIndex), value);
     }

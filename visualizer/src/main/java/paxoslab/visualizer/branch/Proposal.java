@@ -9,7 +9,6 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
@@ -70,8 +69,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
   Optional<String> describeIgnoredValue() {
     return Proposers.of(run)
         .ignoredReport(index)
-        .map(highest ->
-            ValueLabel.format(highest.va(), Wording.LABEL_VALUE, run) + " at " + highest.na())
+        .map(highest -> ValueLabel.of(highest.va(), run) + " at " + highest.na())
         .map(reported ->
             run.laneName(proposer()) + " hears of " + reported + ", but proposes " + value());
   }
@@ -81,7 +79,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
   }
 
   String value() {
-    return ValueLabel.format(accept.v(), Wording.LABEL_VALUE, run);
+    return ValueLabel.of(accept.v(), run);
   }
 
   /** The name of the last peer whose promise has reported the value. */
@@ -103,7 +101,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
   String describe() {
     String peerName = run.laneName(proposer());
     Object ownValue = Proposers.of(run).ownValues(index).stream().findFirst().orElse(null);
-    String ownLabel = ValueLabel.format(ownValue, Wording.LABEL_VALUE, run);
+    String ownLabel = ValueLabel.of(ownValue, run);
     String action =
         adopts() ? peerName + " gives up its own " + ownLabel : peerName + " proposes " + value();
     return reporter()

@@ -12,6 +12,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -116,7 +117,7 @@ public final class ClusterHeadlines {
   public static String describe(Arrow arrow, Timeline run) {
     return "%s from %s to %s"
         .formatted(
-            Protocol.of(run).label(arrow).brief(),
+            MessageLabel.of(arrow, run).brief(),
             run.laneName(arrow.from()),
             run.laneName(arrow.to()));
   }

@@ -32,7 +32,7 @@ record MessageLabelTexts(Timeline run, PlaybackMoment now) {
 
   private List<String> contents(Flight flight, boolean isSelected) {
     Arrow arrow = flight.arrow();
-    MessageLabel label = Protocol.of(run).label(arrow);
+    MessageLabel label = MessageLabel.of(arrow, run);
     if (flight.routine() && !isSelected) {
       return arrow.kind() == Arrow.Kind.REPLY ? List.of() : List.of(label.brief());
     } else if (isFollowerRejectingClient(arrow, label)) {

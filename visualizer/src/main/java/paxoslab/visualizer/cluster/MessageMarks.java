@@ -17,7 +17,7 @@ import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.narration.MessageLabel;
 
 /**
  * Draws the messages of one frame of the cluster view, as labelled arrows between the nodes on the
@@ -114,7 +114,7 @@ final class MessageMarks {
     Set<Broadcast> broadcasts = new HashSet<>();
     Set<Flight> repeatedLabels = new HashSet<>();
     for (Flight flight : flights) {
-      String text = Protocol.of(run).label(flight.arrow()).text();
+      String text = MessageLabel.of(flight.arrow(), run).text();
       boolean isFirstOfBroadcast = broadcasts.add(new Broadcast(flight.arrow().from(), text));
       if (!isFirstOfBroadcast && !flight.isPast()) {
         repeatedLabels.add(flight);

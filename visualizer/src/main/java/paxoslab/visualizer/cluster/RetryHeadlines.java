@@ -2,14 +2,12 @@ package paxoslab.visualizer.cluster;
 
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.trace.TraceEvent;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
@@ -43,11 +41,7 @@ record RetryHeadlines(Timeline run) {
     return "%s adopts %s instead of its own %s"
         .formatted(
             run.laneName(lane),
-            label(accept.v()),
-            Phrases.joinWithAnd(ownValues.stream().map(this::label).toList()));
-  }
-
-  private String label(@Nullable Object value) {
-    return ValueLabel.format(value, Wording.LABEL_VALUE, run);
+            ValueLabel.of(accept.v(), run),
+            Phrases.joinWithAnd(ownValues.stream().map(own -> ValueLabel.of(own, run)).toList()));
   }
 }

@@ -11,7 +11,6 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.MessageLabel.Kind;
-import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
  * Finds the messages that carry no new information: heartbeats, periodic repetitions, and their
@@ -37,7 +36,7 @@ final class RoutineMessages {
 
   /** Returns true if the next message is routine. Call it for all messages, in send order. */
   boolean classifyNext(Arrow arrow) {
-    MessageLabel label = Protocol.of(run).label(arrow);
+    MessageLabel label = MessageLabel.of(arrow, run);
     List<Object> link = List.of(arrow.from(), arrow.to(), arrow.kind(), label.kind());
     Previous previous = previousByLink.put(link, new Previous(label.text(), arrow.isHeard()));
     // The first retry that arrives is new to its receiver.

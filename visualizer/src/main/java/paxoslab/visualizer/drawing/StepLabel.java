@@ -7,7 +7,6 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
@@ -99,7 +98,7 @@ record StepLabel(Kind kind, String text) {
       return plain("rejects");
     } else if (event instanceof TraceEvent.Result learned && learned.isChosen()) {
       String verb = timeline.matter().isJustLearned(index) ? "learns " : "knows ";
-      return plain(verb + ValueLabel.format(learned.value(), Wording.LABEL_VALUE, timeline));
+      return plain(verb + ValueLabel.of(learned.value(), timeline));
     } else if (event instanceof TraceEvent.Call
         || (plan.focus().isEmpty() && event instanceof TraceEvent.Result)) {
       return NONE; // These events have their own labels.

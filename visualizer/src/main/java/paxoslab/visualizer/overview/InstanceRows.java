@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.overview.RowItem.Kind;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ValueLabel;
@@ -104,7 +103,7 @@ final class InstanceRows {
     }
     List<String> cells =
         List.of(
-            ValueLabel.format(facts.value, Wording.LABEL_VALUE, run),
+            ValueLabel.of(facts.value, run),
             String.valueOf(Proposers.of(run).ballotCount(instance)),
             facts.learnedAt.size() + " of " + peers);
     return new OverviewRow(String.valueOf(instance), instance, items, cells);

@@ -17,8 +17,8 @@ import paxoslab.visualizer.drawing.canvas.RunPalette;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
-import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 
 /**
@@ -165,7 +165,7 @@ final class DiagramTransition implements Transition {
   private void drawLabel(
       Sketch sketch, Route route, double progress, int colour, List<Box> placedLabels) {
     Mark.Font font = sketch.font(15, true);
-    String text = Protocol.of(run).label(route.arrow()).text();
+    String text = MessageLabel.of(route.arrow(), run).text();
     double width = sketch.width(text, font) + sketch.px(14);
     double height = sketch.px(24);
     Point head = route.along(progress);

@@ -190,7 +190,7 @@ class RingSlideTest {
   private static void assertLabels(List<String> drawn, Timeline run, int mark, String name) {
     for (Arrow arrow :
         Stream.concat(run.arrows().leaving(mark), run.arrows().ending(mark)).toList()) {
-      MessageLabel label = Protocol.of(run).label(arrow);
+      MessageLabel label = MessageLabel.of(arrow, run);
       assertThat(drawn)
           .as("%s: the message of event %d", name, run.event(mark).id())
           .anyMatch(text -> text.contains(label.text()) || text.contains(label.brief()));

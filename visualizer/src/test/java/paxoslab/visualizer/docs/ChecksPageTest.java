@@ -161,7 +161,7 @@ class ChecksPageTest {
     for (TraceEvent event : timeline.trace().events()) {
       // A client's bar has its operation.
       if (event instanceof TraceEvent.Send send && !timeline.isClient(send.from())) {
-        String label = MessageLabel.of((Record) send.msg()).text();
+        String label = MessageLabel.of((Record) send.msg(), timeline).text();
         assertThat(texts)
             .containsAnyOf(
                 label,

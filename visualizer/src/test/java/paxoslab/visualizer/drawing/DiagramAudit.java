@@ -287,7 +287,8 @@ final class DiagramAudit {
   private void checkValues(String text, List<String> known) {
     for (MatchResult value : QUOTED.matcher(text).results().toList()) {
       String unescaped = value.group(1).replace("\\n", "\n").replace("\\t", "\t").replace("\\", "");
-      boolean reply = value.group(1).equals(MessageLabel.of(new PutReply(KvResult.RETRY)).text());
+      boolean reply =
+          value.group(1).equals(MessageLabel.of(new PutReply(KvResult.RETRY), run).text());
       require(
           reply
               || TraceFacts.isMadeOf(value.group(1), known)

@@ -47,6 +47,7 @@ import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
+import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.sample.Samples;
@@ -240,7 +241,7 @@ class LectureControllerTest {
                             arrow.start() > from && arrow.end() <= pane.index() && arrow.isHeard())
                         .filter(arrow ->
                             !arrow.loopback() && Protocol.of(run).phase(arrow) == Phase.ACCEPT)
-                        .map(arrow -> Protocol.of(run).label(arrow).text()))
+                        .map(arrow -> MessageLabel.of(arrow, run).text()))
                 .isNotEmpty()
                 .isSubsetOf(seen);
           });

@@ -3,7 +3,6 @@ package paxoslab.visualizer.playback.protocol;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.RequestedOperation;
 import paxoslab.visualizer.playback.state.StateTable;
@@ -53,7 +52,7 @@ public record NodeState(
     public static String textOf(@Nullable Object value, Timeline run) {
       List<RequestedOperation> batch = Operations.of(run).encodedIn(value);
       if (batch.isEmpty()) {
-        return ValueLabel.format(value, Wording.LABEL_VALUE, run).replaceFirst("^\"(.+)\"$", "$1");
+        return ValueLabel.of(value, run).replaceFirst("^\"(.+)\"$", "$1");
       }
       String text = ValueLabel.brief(batch.get(0).asProposedIn(value));
       return batch.size() == 1 ? text : text + " +" + (batch.size() - 1);

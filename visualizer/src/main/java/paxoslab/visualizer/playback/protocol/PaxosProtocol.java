@@ -12,7 +12,6 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.api.Fate;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.AcceptorState;
@@ -141,7 +140,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
         Object sent = lastProposed(index, lane, start);
         String verb = Objects.equals(sent, start.value()) ? "proposes " : "adopted ";
         return verb
-            + valueLabel(sent)
+            + ValueLabel.of(sent, run)
             + (start.seq() == shownInstance ? "" : " in #" + start.seq());
       }
     }
@@ -169,10 +168,6 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
       }
     }
     return start.value();
-  }
-
-  private String valueLabel(@Nullable Object value) {
-    return ValueLabel.format(value, Wording.LABEL_VALUE, run);
   }
 
   @Override
@@ -204,11 +199,12 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     String name = run.laneName(lane);
     if (isProposal(event) && event instanceof TraceEvent.Call call) {
       return Optional.of(
-          "%s proposes %s in instance %d".formatted(name, valueLabel(call.value()), call.seq()));
+          "%s proposes %s in instance %d"
+              .formatted(name, ValueLabel.of(call.value(), run), call.seq()));
     } else if (firstDecisionReports.get(index) && event instanceof TraceEvent.Result result) {
       return Optional.of(
           "%s learns that %s is chosen in instance %d"
-              .formatted(name, valueLabel(result.value()), result.seq()));
+              .formatted(name, ValueLabel.of(result.value(), run), result.seq()));
     }
     return Optional.empty();
   }

@@ -24,6 +24,11 @@ public final class ValueLabel {
 
   private ValueLabel() {}
 
+  /** The value at the length that a label has room for. */
+  public static String of(@Nullable Object value, Timeline timeline) {
+    return format(value, Wording.LABEL_VALUE, timeline);
+  }
+
   /**
    * Labels a value of the given run.
    *

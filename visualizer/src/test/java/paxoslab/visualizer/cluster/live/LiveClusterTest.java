@@ -42,6 +42,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.RunSources;
@@ -133,8 +134,8 @@ class LiveClusterTest {
   @Test
   void aNewLeaderRecoversTheSlotOfTheCrashedOne() {
     Classroom room = withAcceptsInFlight();
-    Protocol protocol = Protocol.of(room.timeline());
-    String label = protocol.label(room.commands.messagesInFlight().get(0).arrow()).text();
+    String label =
+        MessageLabel.of(room.commands.messagesInFlight().get(0).arrow(), room.timeline()).text();
     assertThat(texts(room)).filteredOn(label::equals).hasSize(4);
     room.give(room.commands.crashOrRestart());
     assertThat(selected(room).down()).isTrue();

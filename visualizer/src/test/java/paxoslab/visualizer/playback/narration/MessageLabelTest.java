@@ -21,8 +21,8 @@ class MessageLabelTest {
   void theNameOfAMessageWithSeveralValuesIsPlural() {
     RecordLabels.register("LabelTestArgs", "entry {words}");
 
-    assertThat(MessageLabel.of(request("a")).name()).isEqualTo("entry");
-    assertThat(MessageLabel.of(request("a", "b")).name()).isEqualTo("entries");
+    assertThat(label(request("a")).name()).isEqualTo("entry");
+    assertThat(label(request("a", "b")).name()).isEqualTo("entries");
   }
 
   @Test
@@ -31,7 +31,7 @@ class MessageLabelTest {
     Value.Field next = new Value.Field("next", new Value.Scalar(2900));
     LabRequest request = new LabRequest(new Value.Struct("LabelTestSlots", List.of(next)));
 
-    assertThat(MessageLabel.of(request).text()).endsWith("28, …");
+    assertThat(label(request).text()).endsWith("28, …");
   }
 
   @Test
@@ -54,6 +54,10 @@ class MessageLabelTest {
     assertThat(Replies.isPlainYes(reply("ok", true))).isTrue();
   }
 
+  private static MessageLabel label(Record message) {
+    return MessageLabel.of(message, new Timeline(new TraceBuilder("T", "test", 2).build()));
+  }
+
   private static LabRequest request(String... words) {
     Value list = new Value.Sequence(Stream.of(words).<Value>map(Value.Text::new).toList());
     return new LabRequest(
@@ -70,7 +74,7 @@ class MessageLabelTest {
     Value number = new Value.Scalar(111);
     for (Record message :
         List.of(new AcceptArgs(0, 6, number), new PrepareReply(true, 9, 6, number))) {
-      assertThat(MessageLabel.of(message).text()).containsPattern("6\\W+[a-z]+ 111");
+      assertThat(label(message).text()).containsPattern("6\\W+[a-z]+ 111");
     }
   }
 }
