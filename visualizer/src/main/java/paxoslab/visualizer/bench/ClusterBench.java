@@ -99,7 +99,7 @@ public final class ClusterBench implements Workload {
               .stepChoice(step, i * COMMAND_INTERVAL_MICROS);
       choices.put(choice.key(), choice.value());
     }
-    return new LiveSession(start.cluster(), start.solution(), choices);
+    return start.with(choices);
   }
 
   private static RunFields readFields(PreparedRun run, Path root) {

@@ -211,7 +211,7 @@ final class WhatIfWording {
       return newGoal.sentence();
     }
     int node = branch.lane(newGoal.index());
-    if (newGoal.kind() == Milestone.Kind.LEADER && node == parent.lane(oldGoal.index())) {
+    if (newGoal.key().kind() == Milestone.Kind.LEADER && node == parent.lane(oldGoal.index())) {
       return branch.laneName(node) + " leads all the same, but in " + newGoal.value();
     }
     return newGoal.sentence() + " instead";

@@ -139,9 +139,8 @@ public final class ClusterDrawing {
   }
 
   /** Hides the headlines, which may answer a lecture's open question. */
-  public ClusterDrawing keepQuestionOpen() {
+  public void keepQuestionOpen() {
     questionIsOpen = true;
-    return this;
   }
 
   /**

@@ -365,11 +365,7 @@ record Plan(
 
   /** An event's effect in two words, if its sign says so; empty for all others. */
   String inShort(int index) {
-    return stepLabel(index).text();
-  }
-
-  StepLabel stepLabel(int index) {
-    return StepLabel.at(index, this);
+    return StepLabel.at(index, this).text();
   }
 
   /** The events that the picture is about now: they are bright, also while a class guesses. */
@@ -588,6 +584,6 @@ record Plan(
 
   /** The labels at the number of an event's step. */
   Stream<StepLabel> labelsAtNumber(int index) {
-    return topic().stream().filter(i -> isWith(index, i)).map(this::stepLabel);
+    return topic().stream().filter(i -> isWith(index, i)).map(i -> StepLabel.at(i, this));
   }
 }

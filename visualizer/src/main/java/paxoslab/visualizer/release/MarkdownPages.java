@@ -74,8 +74,8 @@ final class MarkdownPages {
     return url == null ? Markup.escape(text) : SiteHtml.link(url, text);
   }
 
-  /** Publishes a file unless it is already published, and returns its path in the site. */
-  String publish(String path) throws IOException {
+  /** Publishes a file unless it is already published. */
+  void publish(String path) throws IOException {
     Path file = studentsFolder.resolve(path);
     if (published.add(file)) {
       Path target = siteFolder.resolve(pageOf(path));
@@ -94,7 +94,6 @@ final class MarkdownPages {
         Files.copy(file, target);
       }
     }
-    return pageOf(path);
   }
 
   /** Converts a Markdown file to HTML, and publishes every file that it links to. */

@@ -33,7 +33,6 @@ final class ScreenSwitcher extends StackPane {
   final HelpPane help = new HelpPane();
   private final Region blackCover = Styles.styled(new Region(), "blank");
   private final SlideControls slideControls;
-  private final PlaybackController player;
   private final Toast notice;
   private final WhatIfController whatIfs;
   private final Runnable onSwitched;
@@ -67,7 +66,6 @@ final class ScreenSwitcher extends StackPane {
       WhatIfController whatIfs,
       SlideControls slideControls,
       Runnable onSwitched) {
-    this.player = player;
     this.notice = notice;
     this.whatIfs = whatIfs;
     this.slideControls = slideControls;

@@ -192,8 +192,8 @@ final class TopBar extends HBox {
   /** Names the scenario at the diagram's playhead instead of the test, because both don't fit. */
   void updateTitle() {
     Timeline run = window.run().timeline();
-    boolean showsDiagram = window.showsRun() && !window.cluster.isShown();
-    Optional<String> scenario = showsDiagram ? run.scenarioAt(window.index()) : Optional.empty();
+    Optional<String> scenario =
+        window.showsRun() ? run.scenarioAt(window.index()) : Optional.empty();
     String testId = run.trace().header().scenario();
     title.setText(scenario.map(name -> testId + " › " + name).orElse(runTitle));
     Styles.setShown(subtitle, getWidth() >= MIN_WIDTH_FOR_LABELS && scenario.isEmpty());

@@ -273,8 +273,8 @@ class RingSlideTest {
     ClusterDrawing.Overlay plain = ClusterDrawing.Overlay.of(null);
 
     assertThat(words(cluster.draw(plain))).anyMatch(text -> text.contains("is chosen"));
-    assertThat(words(cluster.keepQuestionOpen().draw(plain)))
-        .noneMatch(text -> text.contains("is chosen"));
+    cluster.keepQuestionOpen();
+    assertThat(words(cluster.draw(plain))).noneMatch(text -> text.contains("is chosen"));
   }
 
   @Test

@@ -102,8 +102,7 @@ class DiagramTest {
   @Test
   void onlyTheMessagesOfTheEvidenceHaveArrows() throws IOException {
     Timeline run = new Timeline(gallery("03-why-promises"));
-    Content answer =
-        new Content.Excerpt(Origins.withCauses(run, List.of(30, 42, 55, 62)), List.of(30, 42));
+    Content answer = new Content.Excerpt(Origins.withCauses(run, List.of(30, 42, 55, 62)));
     DiagramLayout slide =
         new Diagram(run, MEASURE)
             .layOutSlide(new DrawingOptions(1920, 800, Theme.DARK, 1), 62, answer, false, null);

@@ -21,15 +21,14 @@ class MarkdownPagesTest {
 
   private String publish(String readme) throws IOException {
     put("tree/README.md", readme);
-    String page =
-        new MarkdownPages(
-                folder.resolve("tree"),
-                folder.resolve("site"),
-                List.of(
-                    new Site.Lecture(
-                        "Votes", folder.resolve("tree/gallery/a.jsonl"), "lectures/A/a & b.html")))
-            .publish("README.md");
-    return Files.readString(folder.resolve("site").resolve(page));
+    new MarkdownPages(
+            folder.resolve("tree"),
+            folder.resolve("site"),
+            List.of(
+                new Site.Lecture(
+                    "Votes", folder.resolve("tree/gallery/a.jsonl"), "lectures/A/a & b.html")))
+        .publish("README.md");
+    return Files.readString(folder.resolve("site/README.html"));
   }
 
   @Test

@@ -57,11 +57,7 @@ public sealed interface Content {
   }
 
   /** Some events, drawn as in a {@link Run}. */
-  record Excerpt(BitSet events, @Nullable List<Integer> marks) implements Content {
-    public Excerpt(BitSet events) {
-      this(events, null);
-    }
-  }
+  record Excerpt(BitSet events) implements Content {}
 
   /**
    * A lecture up to one of its notes. All its events keep their places from note to note.

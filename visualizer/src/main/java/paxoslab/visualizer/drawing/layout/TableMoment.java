@@ -33,11 +33,14 @@ public record TableMoment(int index, @Nullable String legendNote) {
   public static TableMoment choose(
       Timeline run, int present, Content content, StateTable table, @Nullable Finding violation) {
     BitSet drawn = content.events();
-    if (table.hasBallots() && MissedDeadline.endsAt(present, run) && drawn != null) {
+    if (table instanceof StateTable.Promises promises
+        && promises.hasBallots()
+        && MissedDeadline.endsAt(present, run)
+        && drawn != null) {
       // Rounds continue after the proof of a missed deadline, so show the table as of the last
       // drawn event. But an instance without any drawn event may not have begun by then.
       boolean isInstanceDrawn =
-          drawn.stream().anyMatch(i -> Acceptors.of(run).instance(i) == table.instance());
+          drawn.stream().anyMatch(i -> Acceptors.of(run).instance(i) == promises.instance());
       return isInstanceDrawn ? after(drawn.length() - 1, run, present) : current(present);
     }
     if (violation == null || run.indexOf(violation.at()) != present || present == run.size() - 1) {

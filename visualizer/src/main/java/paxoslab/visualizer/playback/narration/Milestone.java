@@ -89,10 +89,6 @@ public record Milestone(
     this(key, outcome, value, sentence, sentence, unreachedSentence, index);
   }
 
-  public Kind kind() {
-    return key.kind();
-  }
-
   /**
    * The milestones of Paxos peers, in time order.
    *

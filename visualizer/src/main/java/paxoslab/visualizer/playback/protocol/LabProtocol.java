@@ -256,7 +256,7 @@ final class LabProtocol extends Protocol {
 
   @Override
   public StateTable stateTable(int instance, int present) {
-    return new StateTable.Declared(run, instance);
+    return new StateTable.Declared(run);
   }
 
   @Override

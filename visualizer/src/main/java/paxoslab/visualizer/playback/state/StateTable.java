@@ -23,14 +23,6 @@ public sealed interface StateTable {
   /** A cell right after an event. */
   String at(int index, int lane, int column);
 
-  /** The Paxos instance that the table is about; -1 for none. */
-  int instance();
-
-  /** True if the table has the promises of one instance. */
-  default boolean hasBallots() {
-    return false;
-  }
-
   /** The promise of each acceptor in one instance; no column if there is no such instance. */
   record Promises(Timeline timeline, int instance) implements StateTable {
     @Override
@@ -38,7 +30,7 @@ public sealed interface StateTable {
       return hasBallots() ? List.of("promised") : List.of();
     }
 
-    @Override
+    /** True if there is such an instance, and its ballots mean something. */
     public boolean hasBallots() {
       return instance >= 0 && timeline.hasBallots();
     }
@@ -72,7 +64,7 @@ public sealed interface StateTable {
   }
 
   /** Each Paxos peer's done() and min() values. */
-  record DoneAndMin(Timeline timeline, int instance) implements StateTable {
+  record DoneAndMin(Timeline timeline) implements StateTable {
     @Override
     public List<String> headings() {
       return List.of("done", "min");
@@ -90,7 +82,7 @@ public sealed interface StateTable {
   }
 
   /** The columns that a lab declares. */
-  record Declared(Timeline timeline, int instance) implements StateTable {
+  record Declared(Timeline timeline) implements StateTable {
     @Override
     public List<String> headings() {
       return ServerTable.of(timeline).headings();

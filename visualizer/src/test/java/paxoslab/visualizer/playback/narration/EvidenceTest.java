@@ -166,9 +166,9 @@ class EvidenceTest {
         .map(lane -> columns.at(waits, lane, 0) + columns.at(waits, lane, 1))
         .containsExactly("00", "00", "–0");
     assertThat(columns.at(run.size() - 1, 1, 1)).isEqualTo("1");
-    assertThat(Protocol.of(run).stateTable(0, 0).hasBallots())
+    assertThat(Protocol.of(run).stateTable(0, 0).headings())
         .as("before anybody is done")
-        .isTrue();
+        .containsExactly("promised");
   }
 
   @Test

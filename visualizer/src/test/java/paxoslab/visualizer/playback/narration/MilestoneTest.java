@@ -34,7 +34,7 @@ class MilestoneTest {
 
   private static List<Milestone> entries(Timeline run) {
     return Protocol.of(run).milestones(0).stream()
-        .filter(m -> m.kind() == Milestone.Kind.ENTRY)
+        .filter(m -> m.key().kind() == Milestone.Kind.ENTRY)
         .toList();
   }
 

@@ -59,7 +59,7 @@ class OnlyProvenStateTest {
     TraceBuilder trace = new TraceBuilder("F01", "min", 2);
     int last = trace.number(0, "min", -1);
     Timeline run = new Timeline(trace.build());
-    StateTable table = new StateTable.DoneAndMin(run, 0);
+    StateTable table = new StateTable.DoneAndMin(run);
 
     assertThat(table.at(run.indexOf(last), 0, 1)).isEqualTo("-1");
     assertThat(table.at(run.indexOf(last), 1, 1)).isEqualTo(StateTable.UNKNOWN);
