@@ -75,7 +75,7 @@ record CitedMessages(Timeline run, PlaybackMoment now, List<Integer> events, int
         Point rim = Pen.ahead(ring.centreOf(lane), angle, ring.radius(lane) + 6);
         Box box = ring.moveInside(Box.around(rim, 2 * Pen.NUMBER_RADIUS, 2 * Pen.NUMBER_RADIUS));
         ring.reserve(box);
-        pen.number(i + 1, Pen.centre(box), run.findingIndexes().contains(now.index()));
+        pen.number(i + 1, box.centre(), run.findingIndexes().contains(now.index()));
       }
     }
   }

@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -109,14 +108,8 @@ public final class ClusterDrawing {
     this.frame = frame;
     this.measure = measure;
     this.instance = Protocol.of(run).currentInstance(now.index());
-    this.nodes = nodeStates();
+    this.nodes = Protocol.of(run).nodes(now.index(), instance);
     this.violation = violationAt(run, now).orElse(null);
-  }
-
-  private List<NodeState> nodeStates() {
-    return IntStream.range(0, run.laneNames().size())
-        .mapToObj(lane -> Protocol.of(run).node(now.index(), lane, instance))
-        .toList();
   }
 
   /** The violation that ends the run, if it has happened by now. */
@@ -153,7 +146,7 @@ public final class ClusterDrawing {
         && current.diagram() instanceof Content.Stepwise diagram
         && diagram.instance() >= 0) {
       instance = diagram.instance();
-      nodes = nodeStates();
+      nodes = Protocol.of(run).nodes(now.index(), instance);
     }
     if (current.text().violation() == null) {
       violation = null;
@@ -240,9 +233,8 @@ public final class ClusterDrawing {
   private void drawDragLine(Pen pen, double scale) {
     if (dragLine != null) {
       // The line is in pixels of the frame, so cancel the pen's scaling.
-      Point origin = new Point(0, 0);
-      Point from = origin.toward(dragLine.from(), 1 / scale);
-      Point to = origin.toward(dragLine.to(), 1 / scale);
+      Point from = dragLine.from().scaled(1 / scale);
+      Point to = dragLine.to().scaled(1 / scale);
       pen.line(from, to, /* width= */ 4, /* dash= */ 10, pen.theme.text());
     }
   }

@@ -25,7 +25,7 @@ public record ClusterTargets(
   private static final double MAX_LINK_DISTANCE = 7;
 
   private Point unscaled(Point point) {
-    return new Point(point.x() / scale, point.y() / scale);
+    return point.scaled(1 / scale);
   }
 
   /** True for a point in the ring's half of the frame. */
@@ -35,7 +35,7 @@ public record ClusterTargets(
 
   /** The centre of a node. */
   public Point centreOf(int lane) {
-    return new Point(ring.centreOf(lane).x() * scale, ring.centreOf(lane).y() * scale);
+    return ring.centreOf(lane).scaled(scale);
   }
 
   /** The lane of a server or client. */

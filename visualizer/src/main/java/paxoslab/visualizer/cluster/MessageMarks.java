@@ -212,7 +212,7 @@ final class MessageMarks {
     Point sender = ring.centreOf(arrow.from());
     if (arrow.loopback()) {
       // A message to oneself has only a label, on the side of the server that faces the centre.
-      double inward = sender.x() > Pen.centre(ring.area).x() + 1 ? -1 : 1;
+      double inward = sender.x() > ring.area.centre().x() + 1 ? -1 : 1;
       Point rim = sender.plus(inward * ring.radius(arrow.from()), -18);
       return new PlacedArrow(flight, rim, rim, rim.plus(inward, 0), /* hasOptionalLabel= */ false);
     }
@@ -332,7 +332,7 @@ final class MessageMarks {
     for (int number : numbers(flight)) {
       pen.number(
           number,
-          new Point(box.x() + Pen.NUMBER_RADIUS, Pen.centre(box).y()),
+          new Point(box.x() + Pen.NUMBER_RADIUS, box.centre().y()),
           /* violation= */ run.findingIndexes().contains(now.index()));
       box =
           new Box(
@@ -362,6 +362,6 @@ final class MessageMarks {
       pen.fill(box, corner, colour);
       textColour = RunPalette.contrastingInk(colour);
     }
-    pen.text(label.text(), Pen.centre(box), font(flight), textColour, Pen.CENTRE);
+    pen.text(label.text(), box.centre(), font(flight), textColour, Pen.CENTRE);
   }
 }

@@ -128,7 +128,7 @@ record NodeMarks(
       // Paint a background, so that a partition's border doesn't strike through the text.
       pen.fill(box, /* cornerRadius= */ 6, network().tint(lane));
     }
-    pen.text(fitted, Pen.centre(box), font, ink, Pen.CENTRE);
+    pen.text(fitted, box.centre(), font, ink, Pen.CENTRE);
   }
 
   /**

@@ -49,7 +49,7 @@ final class Pen {
   }
 
   private Point scaled(Point point) {
-    return new Point(point.x() * scale, point.y() * scale);
+    return point.scaled(scale);
   }
 
   Box scaled(Box box) {
@@ -172,10 +172,6 @@ final class Pen {
   /** A sketch that adds to this pen's marks. Its coordinates are those of the real frame. */
   Sketch sketch() {
     return new Sketch(new DrawingOptions(1, 1, theme, scale), measure, marks, /* isDown= */ false);
-  }
-
-  static Point centre(Box box) {
-    return new Point(box.x() + box.width() / 2, box.y() + box.height() / 2);
   }
 
   /** The point at a distance from {@code at}, in the direction {@code angle} (in radians). */

@@ -131,7 +131,7 @@ final class RingLogs {
                   area.y() + HEADER_HEIGHT,
                   cellWidth,
                   area.height() - HEADER_HEIGHT - LEGEND_HEIGHT));
-      drawRow(LogTable.ofOne(cells, index, /* position= */ 0, place), lane, Pen.centre(place).y());
+      drawRow(LogTable.ofOne(cells, index, /* position= */ 0, place), lane, place.centre().y());
       x += cellWidth;
     }
     drawLegend(new Point(area.x() + 2, area.bottom() - LEGEND_HEIGHT / 2));

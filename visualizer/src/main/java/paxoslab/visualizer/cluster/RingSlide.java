@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -129,7 +128,7 @@ public final class RingSlide {
   /** The index of the node at a pixel of the still frame. */
   public Optional<Integer> nodeAt(Point pixel, DrawingOptions frame, TextMeasure measure) {
     Rendering still = stillFrame(frame, measure);
-    return still.ring().nodeAt(new Point(pixel.x() / still.scale(), pixel.y() / still.scale()));
+    return still.ring().nodeAt(pixel.scaled(1 / still.scale()));
   }
 
   /** Describes the still frame for screen readers, without revealing more than it shows. */
@@ -235,9 +234,7 @@ public final class RingSlide {
   }
 
   private List<NodeState> nodeStatesAfter(int event) {
-    return IntStream.range(0, run.laneNames().size())
-        .mapToObj(lane -> Protocol.of(run).node(event, lane))
-        .toList();
+    return Protocol.of(run).nodes(event, Protocol.of(run).currentInstance(event));
   }
 
   /**

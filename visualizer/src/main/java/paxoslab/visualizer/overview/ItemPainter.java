@@ -22,7 +22,7 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
   /** Draws a period across a box, or a moment at its centre. */
   void draw(Kind kind, int epoch, Box box) {
     Theme theme = sketch.theme();
-    Point centre = new Point(box.x() + box.width() / 2, box.y() + box.height() / 2);
+    Point centre = box.centre();
     Box bar = bar(box);
     switch (kind) {
       case START -> sketch.box(Box.around(centre, sketch.px(10), sketch.px(10)), 1.5, theme.text());
@@ -107,8 +107,7 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
       }
     }
     if (kind == Kind.CRASHED) {
-      Point centre = new Point(box.x() + box.width() / 2, box.y() + box.height() / 2);
-      sketch.bolt(centre, sketch.px(6), sketch.theme().text());
+      sketch.bolt(box.centre(), sketch.px(6), sketch.theme().text());
     }
     return false;
   }

@@ -180,7 +180,6 @@ final class DiagramTransition implements Transition {
     placedLabels.add(box);
     sketch.box(box.grown(sketch.px(1.5)), 5, colour);
     sketch.box(box, 4, sketch.theme().ground());
-    sketch.centred(
-        new Point(left + width / 2, box.y() + height / 2), text, font, sketch.theme().text());
+    sketch.centred(box.centre(), text, font, sketch.theme().text());
   }
 }

@@ -29,7 +29,7 @@ class PartitionMarksTest {
     int tint(int lane) {
       // Just inside the node's rim, on the side that no link reaches.
       Point centre = ring.centreOf(lane);
-      Point at = Pen.ahead(centre, Pen.centre(ring.area).angleTo(centre), ring.radius(lane) - 4);
+      Point at = Pen.ahead(centre, ring.area.centre().angleTo(centre), ring.radius(lane) - 4);
       return image.getRGB((int) (at.x() * SCALE), (int) (at.y() * SCALE));
     }
 

@@ -12,6 +12,11 @@ public record Point(double x, double y) {
     return new Point(x + right, y + down);
   }
 
+  /** The point with both coordinates multiplied by a factor. */
+  public Point scaled(double factor) {
+    return new Point(x * factor, y * factor);
+  }
+
   public double distance(Point there) {
     return Math.hypot(there.x - x, there.y - y);
   }
