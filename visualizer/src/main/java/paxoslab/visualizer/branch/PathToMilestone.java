@@ -234,8 +234,7 @@ record PathToMilestone(
 
   /** True if a timer or timeout after the divergence triggered the message. */
   private boolean followsTimeout(Arrow message) {
-    int cause = Origins.trigger(run, message.start());
-    return cause >= divergence && Origins.isTimerOrTimeout(run.event(cause));
+    return Origins.timerTrigger(run, message.start()) >= divergence;
   }
 
   /** The last leader change before the goal. */

@@ -129,7 +129,7 @@ public final class ClusterHeadlines {
   private void addRecoveries(Arrow request) {
     Phase phase = protocol.phase(request);
     LogTerms terms = protocol.logTerms().orElse(null);
-    if (terms == null || (phase != Phase.PREPARE && phase != Phase.ACCEPT)) {
+    if (terms == null || !phase.isVoting()) {
       return;
     }
     int index = request.start();

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
@@ -59,8 +58,6 @@ final class RoutineMessages {
   }
 
   private boolean isPeriodic(Arrow request) {
-    int trigger = Origins.trigger(run, request.start());
-    TraceEvent cause = trigger < 0 ? null : run.event(trigger);
-    return cause != null && Origins.isTimerOrTimeout(cause) && !request.isOfClient(run);
+    return Origins.timerTrigger(run, request.start()) >= 0 && !request.isOfClient(run);
   }
 }

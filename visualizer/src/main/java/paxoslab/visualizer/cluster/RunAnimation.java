@@ -166,10 +166,8 @@ public final class RunAnimation {
 
   /** Adds a wait if a timer or timeout has triggered the send. */
   private void addTimerWaitBefore(int sendIndex, long idleSince) {
-    int trigger = Origins.trigger(run, sendIndex);
-    if (trigger >= 0
-        && Origins.isTimerOrTimeout(run.event(trigger))
-        && idleSince < run.time(trigger)) {
+    int trigger = Origins.timerTrigger(run, sendIndex);
+    if (trigger >= 0 && idleSince < run.time(trigger)) {
       firstEventByWait.putIfAbsent(
           new Wait(run.lane(sendIndex), idleSince, run.time(trigger), /* disk= */ false), -1);
     }

@@ -39,11 +39,19 @@ public final class Origins {
       vote.ifPresent(counted::add);
       IntStream.of(timeline.cause(i), timeline.sent(i)).filter(at -> at >= 0).forEach(causes::set);
     }
-    int first = causes.nextSetBit(0);
-    timeline.where(Origins::isCrashOrRestart).get(0, causes.length()).stream()
-        .filter(i -> i > first)
-        .forEach(causes::set);
-    return causes;
+    return withCrashes(causes, List.of(), timeline);
+  }
+
+  /**
+   * Adds the crashes and restarts between the first and last kept event, except on the omitted
+   * lanes.
+   */
+  public static BitSet withCrashes(BitSet kept, List<Integer> omittedLanes, Timeline run) {
+    BitSet crashes =
+        run.where(event -> isCrashOrRestart(event) && !omittedLanes.contains(event.peer()));
+    int first = kept.nextSetBit(0);
+    crashes.get(0, kept.length()).stream().filter(i -> i > first).forEach(kept::set);
+    return kept;
   }
 
   /** True for a timer or timeout, where a peer acts on its own initiative. */
@@ -63,6 +71,12 @@ public final class Origins {
       cause = timeline.cause(cause);
     }
     return cause;
+  }
+
+  /** The {@link #trigger} of an event if that is a timer or timeout, and otherwise -1. */
+  public static int timerTrigger(Timeline timeline, int index) {
+    int trigger = trigger(timeline, index);
+    return trigger >= 0 && isTimerOrTimeout(timeline.event(trigger)) ? trigger : -1;
   }
 
   /**

@@ -64,7 +64,7 @@ public record Attempt(Kind kind, List<Round> rounds) {
 
   /** The ballot or term for which a round asks for votes; empty for other rounds. */
   private static OptionalInt ballot(Round round, Timeline run) {
-    if (round.first().phase() == Phase.PREPARE || round.first().phase() == Phase.ACCEPT) {
+    if (round.first().phase().isVoting()) {
       return OptionalInt.of(run.matter().ballot(round.start()));
     }
     return ServerTable.ofReplication(run).asksForVote(round.start())
@@ -80,12 +80,10 @@ public record Attempt(Kind kind, List<Round> rounds) {
       return List.of(Kind.HEARTBEAT, Roles.of(run).epochOfMessage(round.start(), run));
     }
     // A server's poll may carry a counter, which its brief label omits.
-    int trigger = Origins.trigger(run, round.start());
     boolean isPoll =
         round.first().phase() == Phase.OTHER
             && !run.isClient(round.first().from())
-            && trigger >= 0
-            && Origins.isTimerOrTimeout(run.event(trigger));
+            && Origins.timerTrigger(run, round.start()) >= 0;
     return isPoll
         ? MessageLabel.of(round.first(), run).brief()
         : Objects.requireNonNull(run.carries(round.start()));

@@ -295,7 +295,7 @@ public final class EventSelection {
   }
 
   private BitSet withCrashes(BitSet events) {
-    return ProofEvents.withCrashes(events, /* omittedLanes= */ List.of(), timeline);
+    return Origins.withCrashes(events, /* omittedLanes= */ List.of(), timeline);
   }
 
   /** Removes the clients' events and messages from {@code kept}, except the captioned events. */

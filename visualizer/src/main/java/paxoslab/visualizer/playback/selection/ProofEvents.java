@@ -84,7 +84,7 @@ final class ProofEvents {
     var candidacies = proof.numbers().keySet().stream().filter(ServerTable.of(run)::asksForVote);
     candidacies.map(i -> Origins.trigger(run, i)).filter(i -> i >= 0).forEach(kept::set);
     addPendingCalls(kept, last, run);
-    return Optional.of(withCrashes(withRequests(kept, run), omittedLanes, run));
+    return Optional.of(Origins.withCrashes(withRequests(kept, run), omittedLanes, run));
   }
 
   /**
@@ -125,18 +125,6 @@ final class ProofEvents {
         kept.set(operation.call());
       }
     }
-  }
-
-  /**
-   * Adds the crashes and restarts between the first and last kept event, except on the omitted
-   * lanes.
-   */
-  static BitSet withCrashes(BitSet kept, List<Integer> omittedLanes, Timeline run) {
-    BitSet crashes =
-        run.where(event -> Origins.isCrashOrRestart(event) && !omittedLanes.contains(event.peer()));
-    int first = kept.nextSetBit(0);
-    crashes.get(0, kept.length()).stream().filter(i -> i > first).forEach(kept::set);
-    return kept;
   }
 
   /**

@@ -21,8 +21,8 @@ public record ProofRetries(Timeline run) {
       for (Attempt attempt : series.subList(1, series.size() - 1)) {
         BitSet attemptEvents = new BitSet();
         attempt.messages().forEach(message -> message.addTo(attemptEvents));
-        int trigger = Origins.trigger(run, attempt.start());
-        if (trigger >= 0 && Origins.isTimerOrTimeout(run.event(trigger))) {
+        int trigger = Origins.timerTrigger(run, attempt.start());
+        if (trigger >= 0) {
           attemptEvents.set(trigger);
         }
         if (evidence.stream()

@@ -102,14 +102,13 @@ record ReplicationEvents(Timeline timeline) {
    */
   BitSet phaseMessages(int last) {
     Protocol protocol = Protocol.of(timeline);
-    Set<Phase> votingPhases = Set.of(Phase.PREPARE, Phase.ACCEPT);
     LogHistory log = ServerTable.of(timeline).log();
     Predicate<Arrow> changesSlot =
         arrow -> log.hasSlots() && arrow.kind() == Arrow.Kind.REQUEST && log.isChangedBy(arrow);
     Predicate<Arrow> ended = arrow -> !arrow.loopback() && arrow.end() >= 0 && arrow.end() <= last;
     return timeline
         .arrows()
-        .events(ended.and(changesSlot.or(arrow -> votingPhases.contains(protocol.phase(arrow)))));
+        .events(ended.and(changesSlot.or(arrow -> protocol.phase(arrow).isVoting())));
   }
 
   /** The rejections that arrive at the given events, with the rejected requests. */

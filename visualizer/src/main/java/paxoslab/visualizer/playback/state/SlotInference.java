@@ -89,7 +89,7 @@ final class SlotInference {
 
   /** True for a phase 2 request, which asks its receiver to accept a value. */
   boolean proposes(@Nullable Record message) {
-    return slotsIn(message).stream().anyMatch(slot -> !slot.chosen());
+    return !proposalsIn(message).isEmpty();
   }
 
   /** True for a message that carries chosen values. */
