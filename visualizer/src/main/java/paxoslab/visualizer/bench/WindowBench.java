@@ -84,7 +84,7 @@ public final class WindowBench implements Workload {
     Stream<JsonObject> json =
         lines.stream().map(line -> JsonParser.parseString(line).getAsJsonObject());
     List<JsonObject> recorded = json.filter(event -> event.has("id")).toList();
-    long durationMicros = recorded.get(recorded.size() - 1).get("t").getAsLong() + 1;
+    long durationMicros = recorded.getLast().get("t").getAsLong() + 1;
     List<String> all = new ArrayList<>(List.of(lines.get(0)));
     for (int i = 0; i < events; i++) {
       JsonObject event = recorded.get(i % recorded.size()).deepCopy();

@@ -202,7 +202,7 @@ final class ExportCommand implements Callable<Integer> {
   /** A slip of the pen must neither show another event nor make directories. */
   private void refuseWhatIsNotThere(Trace run) {
     List<TraceEvent> events = run.events();
-    int last = events.isEmpty() ? at : events.get(events.size() - 1).id();
+    int last = events.isEmpty() ? at : events.getLast().id();
     if (at != TraceEvent.NONE && (at < 0 || at > last)) {
       throw new UserError("there is no event %d in %s; the last is %d".formatted(at, trace, last));
     }

@@ -104,7 +104,7 @@ final class StateColumns extends DiagramPainter {
 
   /** Draws a server's row, whose middle is at {@code y}. */
   void drawRow(int lane, double y) {
-    double fontSize = Math.min(sketch.px(16), Math.max(sketch.px(14), row.height()));
+    double fontSize = Math.clamp(row.height(), sketch.px(14), sketch.px(16));
     double baseline = y + 0.4 * fontSize;
     if (timeline.isScripted(plan.present(), lane)) {
       String text = "scripted by the test";

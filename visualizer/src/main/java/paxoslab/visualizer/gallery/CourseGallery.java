@@ -61,7 +61,7 @@ record CourseGallery(Path root, Consumer<String> warnings) {
   private static Map<Integer, Note> mergedNotes(
       Notes existingNotes, Trace recorded, String caption, String question) {
     Map<Integer, Note> byEvent = existingNotes.all();
-    int lastEventId = recorded.events().get(recorded.events().size() - 1).id();
+    int lastEventId = recorded.events().getLast().id();
     int eventId = recorded.failure().map(finding -> finding.at()).orElse(lastEventId);
     if (question.isEmpty() && !caption.isEmpty()) {
       byEvent.merge(eventId, new Note(caption), (existing, added) -> added.mergedWith(existing));

@@ -218,7 +218,7 @@ public final class GalleryCommand implements Callable<Integer> {
     if (stops.isEmpty() || !pendingEvents.isEmpty()) {
       stops.add(stopWithoutCaption(pendingEvents));
     }
-    if (!seededBug.isEmpty() && !stops.get(stops.size() - 1).eventSelectors().isEmpty()) {
+    if (!seededBug.isEmpty() && !stops.getLast().eventSelectors().isEmpty()) {
       stops.add(stopWithoutCaption(List.of()));
     }
     return stops;

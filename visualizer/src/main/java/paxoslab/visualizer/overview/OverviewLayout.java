@@ -91,9 +91,7 @@ public final class OverviewLayout {
     firstRow = Math.max(0, Math.min(wantedRow, overview.rowCount() - count));
     rows = overview.rows.subList(firstRow, firstRow + count);
     rowHeight =
-        Math.max(
-            sketch.px(minRowHeight()),
-            Math.min(sketch.px(MAX_ROW_HEIGHT), room / Math.max(1, count)));
+        Math.clamp(room / Math.max(1, count), sketch.px(minRowHeight()), sketch.px(MAX_ROW_HEIGHT));
 
     double gap = sketch.px(isNarrow ? 10 : 20);
     double right = frame.width() - margin;
@@ -118,7 +116,7 @@ public final class OverviewLayout {
     double neededHeight =
         headHeight() + overview.rowCount() * minRowHeight() + RULER_HEIGHT + 3 * LINE_HEIGHT;
     double fittingScale = Math.max(1, (frame.height() - top) / neededHeight);
-    return frame.scaled(Math.min(1, Math.max(MIN_SHRINK, fittingScale / frame.scale())));
+    return frame.scaled(Math.clamp(fittingScale / frame.scale(), MIN_SHRINK, 1));
   }
 
   private double headHeight() {

@@ -36,8 +36,7 @@ public record DrawingOptions(
 
   /** A frame whose texts grow with the picture. */
   public static DrawingOptions of(double width, double height, Theme theme) {
-    double scale = Math.min(1.3, Math.max(1.0, height / DESK));
-    return new DrawingOptions(width, height, theme, scale);
+    return new DrawingOptions(width, height, theme, Math.clamp(height / DESK, 1, 1.3));
   }
 
   public DrawingOptions withHeight(double other) {

@@ -57,7 +57,7 @@ public record Viewport(
     // One more than there are: marks and numbers hang over the last one.
     double columns = Math.max(1, axis.length()) + 1;
     double whole = area.width() / columns;
-    double readable = Math.max(NARROWEST * scale, Math.min(WIDEST * scale, whole));
+    double readable = Math.clamp(whole, NARROWEST * scale, WIDEST * scale);
     double least = Math.min(1, whole / readable);
     double wide = readable * Math.max(least, zoom);
     double shown = area.width() / wide;

@@ -61,7 +61,7 @@ public record ProofPoint(int number, int index, String caption) {
                 && point.number() > 0
                 && run.column(point.index()) >= run.column(lineEvent))
         .findFirst()
-        .orElse(points.isEmpty() ? null : points.get(points.size() - 1));
+        .orElse(points.isEmpty() ? null : points.getLast());
   }
 
   /**
@@ -75,7 +75,7 @@ public record ProofPoint(int number, int index, String caption) {
     boolean isLecture = !LectureStops.of(run).notes().isEmpty();
     if (cause != null && !isLecture && finding.blamed().isPresent()) {
       // A server may behave correctly between a known cause and its effect.
-      int lastStepStart = run.firstOfStep(points.get(points.size() - 1).index);
+      int lastStepStart = run.firstOfStep(points.getLast().index);
       return index -> index >= lastStepStart || run.column(index) == run.column(cause.index);
     }
     int from = cause == null || isLecture ? 0 : run.firstOfStep(cause.index);

@@ -94,7 +94,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
           candidates.add(step.get(0));
         }
       } else if (hasKeyEvent(step) || substitutesForKeyEvent(step)) {
-        candidates.add(step.get(step.size() - 1));
+        candidates.add(step.getLast());
       }
     }
     TreeMap<Integer, String> captions = new TreeMap<>();
@@ -155,7 +155,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
    * replies to.
    */
   private boolean substitutesForKeyEvent(List<Integer> step) {
-    int last = step.get(step.size() - 1);
+    int last = step.getLast();
     boolean answered =
         finding.evidence().stream()
             .map(timeline::indexOf)

@@ -39,7 +39,7 @@ public record BugDiff(String description, List<Snippet> pages) {
           isFileNamed = false;
         }
         freeLines -= lines;
-        List<Row> page = pages.get(pages.size() - 1);
+        List<Row> page = pages.getLast();
         if (!isFileNamed) {
           page.add(new Row(Row.NO_NUMBER, 0, diff.file(), Kind.FILE_NAME, /* gap= */ false));
         }

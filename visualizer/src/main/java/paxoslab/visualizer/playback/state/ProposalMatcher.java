@@ -86,7 +86,7 @@ record ProposalMatcher(
     List<Value> leaves = parts.stream().flatMap(ProposalMatcher::withoutRecords).toList();
     List<RequestedOperation.Id> ids = new ArrayList<>();
     for (Value leaf : leaves) {
-      if (leaf instanceof Value.Scalar scalar && scalar.boxed() instanceof Number number) {
+      if (leaf instanceof Value.Scalar(Number number)) {
         for (Value other : leaves) {
           if (other instanceof Value.Text clientId) {
             ids.add(new RequestedOperation.Id(clientId.text(), number.longValue()));

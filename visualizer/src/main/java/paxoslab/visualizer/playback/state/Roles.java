@@ -235,8 +235,8 @@ public final class Roles {
   private Map<Integer, Integer> epochWrites(Timeline timeline) {
     Map<Integer, Integer> writes = new HashMap<>();
     for (int i = 0; i < timeline.size() && savedEpoch != null; i++) {
-      if (savedEpoch.writtenBy(timeline.event(i)).orElse(null) instanceof Value.Scalar scalar
-          && scalar.boxed() instanceof Integer epoch) {
+      if (savedEpoch.writtenBy(timeline.event(i)).orElse(null)
+          instanceof Value.Scalar(Integer epoch)) {
         int cause = timeline.cause(i);
         boolean isFirstOfStep =
             cause >= 0 && timeline.time(cause) == timeline.time(i) && !writes.containsKey(cause);

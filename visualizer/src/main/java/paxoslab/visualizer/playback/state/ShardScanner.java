@@ -187,7 +187,7 @@ final class ShardScanner {
       return;
     }
     String object = strings.get(0);
-    String argument = strings.get(strings.size() - 1);
+    String argument = strings.getLast();
     TimelineOperation operation = Operations.of(timeline).at(index).orElse(null);
     boolean comesFromGroup = groupOf(reply.to()) >= 0;
     if (operation == null

@@ -67,7 +67,7 @@ public final class DiagramScale {
     if (content instanceof Content.Replay page) {
       rows = page.lanes().size();
     }
-    return Math.max(MIN_SCALE, Math.min(1, height / (STEP_MARGINS + TIGHT_LANE_HEIGHT * rows)));
+    return Math.clamp(height / (STEP_MARGINS + TIGHT_LANE_HEIGHT * rows), MIN_SCALE, 1);
   }
 
   private static double neededHeight(Content content, Timeline run) {

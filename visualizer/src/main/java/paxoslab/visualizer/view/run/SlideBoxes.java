@@ -148,7 +148,7 @@ public record SlideBoxes(
   private int equivalentChars(Blame line) {
     List<String> rows = sourceRows(line);
     int tagLength = line.tag().length();
-    int widestRow = Math.max(tagLength + rows.get(0).length(), rows.get(rows.size() - 1).length());
+    int widestRow = Math.max(tagLength + rows.get(0).length(), rows.getLast().length());
     return Math.min(MAX_EQUIVALENT_CHARS, CAPTION_ROWS * widestRow);
   }
 

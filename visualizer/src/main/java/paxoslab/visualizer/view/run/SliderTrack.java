@@ -110,7 +110,7 @@ public record SliderTrack(double position, String label, List<Sign> signs) {
 
   /** The position at a pixel of a slider. */
   public static double positionAt(double x, double width) {
-    return Math.max(0, Math.min(1, (x - INSET) / Math.max(1, width - 2 * INSET)));
+    return Math.clamp((x - INSET) / Math.max(1, width - 2 * INSET), 0, 1);
   }
 
   public Drawing draw(DrawingOptions frame, TextMeasure measure) {
