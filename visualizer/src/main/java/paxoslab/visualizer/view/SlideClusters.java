@@ -14,16 +14,7 @@ import paxoslab.visualizer.view.run.OpenRun;
  * Turns a lecture's slide into a live cluster: it simulates the lecture's run up to that slide, so
  * that the lecturer can give commands from there.
  */
-final class SlideClusters {
-
-  private final LabPane window;
-  private final ClusterScreen screen;
-  private final Path root = ProjectRoot.ofProcess();
-
-  SlideClusters(LabPane window, ClusterScreen screen) {
-    this.window = window;
-    this.screen = screen;
-  }
+record SlideClusters(LabPane window, ClusterScreen screen) {
 
   /** Turns a lecture's slide into a live cluster, and shows any other run as a cluster. */
   void showCluster() {
@@ -63,6 +54,7 @@ final class SlideClusters {
    * recording if the code can't be run.
    */
   private Runnable reenact(OpenRun lecture, int index) {
+    Path root = ProjectRoot.ofProcess();
     Trace trace = lecture.timeline().trace();
     try {
       if (screen.solutionName != null) {

@@ -11,7 +11,7 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.source.Snippet;
 
 /** Draws the student's lines that a violation points to, or the diff of a seeded bug. */
-public final class CodeDrawing {
+public record CodeDrawing(Snippet code, Sketch sketch, Mark.Font font) {
   private static final double MARGIN = 24;
   private static final double MAX_FONT_SIZE = 17;
   private static final double LINE_SPACING = 1.45;
@@ -23,16 +23,6 @@ public final class CodeDrawing {
 
   /** A line of ordinary length reads better in smaller type than wrapped. */
   private static final int MAX_UNWRAPPED_CHARS = 100;
-
-  private final Snippet code;
-  private final Sketch sketch;
-  private final Mark.Font font;
-
-  private CodeDrawing(Snippet code, Sketch sketch, Mark.Font font) {
-    this.code = code;
-    this.sketch = sketch;
-    this.font = font;
-  }
 
   public static Drawing render(Snippet code, DrawingOptions frame, TextMeasure measure) {
     Sketch sketch = new Sketch(frame, measure);
