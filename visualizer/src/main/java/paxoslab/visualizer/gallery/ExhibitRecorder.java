@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import paxoslab.check.Checks;
+import paxoslab.cli.run.FaultsCommand;
 import paxoslab.explore.ScheduleRunner;
 import paxoslab.explore.Scope;
 import paxoslab.faults.FaultFile;
@@ -51,8 +52,6 @@ record ExhibitRecorder(Path root) {
    */
   private static final String BUG_INDEX_FILE = "gallery.txt";
 
-  static final String SEEDED_BUGS_FOLDER = "reference-solution/src/faults";
-
   /** The folder of the protocols that lead up to Paxos, and the file that they share. */
   private static final String SIMPLER_PROTOCOLS_FOLDER = "reference-solution/src/gallery/";
 
@@ -62,7 +61,7 @@ record ExhibitRecorder(Path root) {
 
   /** True if this tree has what the exhibits need. */
   static boolean canRecord(Path root) {
-    return Files.isRegularFile(root.resolve(SEEDED_BUGS_FOLDER).resolve(BUG_INDEX_FILE));
+    return Files.isRegularFile(FaultsCommand.catalogue(root).resolve(BUG_INDEX_FILE));
   }
 
   /**
@@ -99,7 +98,7 @@ record ExhibitRecorder(Path root) {
     if (!exhibit.hasSeededBug()) {
       return correct;
     }
-    Path bugs = root.resolve(SEEDED_BUGS_FOLDER);
+    Path bugs = FaultsCommand.catalogue(root);
     Properties bugByExhibit = new Properties();
     bugByExhibit.load(new StringReader(Files.readString(bugs.resolve(BUG_INDEX_FILE))));
     Path bugFile = bugs.resolve(bugByExhibit.getProperty(exhibit.name()) + ".fault");

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.LessonChoice;
 import paxoslab.cli.common.UserError;
+import paxoslab.cli.run.FaultsCommand;
 import paxoslab.config.Nearest;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
@@ -239,8 +240,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     if (seededBug.isEmpty()) {
       return assignment.sources(InstalledLab.REFERENCE, root);
     }
-    Path faults =
-        lab == null ? root.resolve(ExhibitRecorder.SEEDED_BUGS_FOLDER) : lab.seededBugFolder();
+    Path faults = lab == null ? FaultsCommand.catalogue(root) : lab.seededBugFolder();
     Path file = faults.resolve(seededBug + ".fault");
     if (!Files.isRegularFile(file)) {
       throw new UserError(
