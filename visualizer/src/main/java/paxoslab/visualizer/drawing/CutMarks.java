@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -32,7 +33,9 @@ final class CutMarks extends DiagramPainter {
   private static final double CUT_OFF_SHADE = 0.13;
   private static final double EARLIER_SHADE = 0.055;
   private static final int MAX_TINTS = 3;
-  private static final double EARLIER_OPACITY = 0.3;
+
+  /** The gap between the tints of two sides on a page. */
+  private static final double SEAM = 4;
 
   CutMarks(Plan plan) {
     super(plan);
@@ -106,13 +109,13 @@ final class CutMarks extends DiagramPainter {
       return; // Messages on one side would cross its walls.
     }
     if (plan.isSlide() && !plan.isHidden(cut.start()) && hasTints(cut)) {
-      tint(cut, left, right, /* isEarlier= */ false);
+      tint(cut, left, right);
     }
     if (plan.isSlide() && sketch.isDown()) {
       // The names above the columns say who is cut off.
       borders(cut).stream()
           .filter(y -> y > view.area().y() && !plan.isHidden(cut.start()))
-          .forEach(y -> wall(left, right, y, begun, over, /* opacity= */ 1));
+          .forEach(y -> wall(left, right, y, begun, over));
       return;
     }
     // The words stand on the wall where it begins, and are longer than it only if it is short.
@@ -132,7 +135,7 @@ final class CutMarks extends DiagramPainter {
         labels.line(List.of(new Point(last, y), new Point(end, y)));
       }
       if (!plan.isHidden(cut.start())) {
-        wall(left, right, y, begun, over, /* opacity= */ 1);
+        wall(left, right, y, begun, over);
       }
       beside.add(new Point(left - wide / 2 - sketch.px(6), y));
     }
@@ -161,32 +164,35 @@ final class CutMarks extends DiagramPainter {
     if (plan.isHidden(cut.start()) || right <= left) {
       return;
     }
-    if (hasTints(cut)) {
-      tint(cut, left, right, over);
+    if (over) {
+      // Without labels, the shades of earlier sides would suggest who reached whom.
+      int ink = theme.faint(theme.text(), EARLIER_SHADE);
+      Box band = new Box(left, view.area().y(), right - left, view.area().height());
+      sketch.behind(band, ink);
+      labels.background(band, ink);
+      legend.shade("an earlier partition", ink);
+    } else if (hasTints(cut)) {
+      tint(cut, left, right);
     } else {
-      for (double y : borders(cut)) {
-        wall(left, right, y, hasVisibleStart(cut, left), over, over ? EARLIER_OPACITY : 1);
-      }
+      borders(cut).forEach(y -> wall(left, right, y, hasVisibleStart(cut, left), over));
     }
   }
 
-  private void wall(
-      double left, double right, double y, boolean begun, boolean over, double opacity) {
-    sketch.line(
-        new Point(left, y), new Point(right, y), WALL, theme.faint(theme.text(), 0.12 * opacity));
+  private void wall(double left, double right, double y, boolean begun, boolean over) {
+    sketch.line(new Point(left, y), new Point(right, y), WALL, theme.faint(theme.text(), 0.12));
     // The hatching tells a wall from a lane.
     List<Point> zigzag = new ArrayList<>();
     for (double x = left; x <= right; x += sketch.px(HATCH)) {
       zigzag.add(new Point(x, y + sketch.px(zigzag.size() % 2 == 0 ? WALL : -WALL)));
     }
     if (zigzag.size() > 1 && !view.dense()) {
-      sketch.add(new Mark.Path(zigzag, sketch.px(1.2), SOLID, theme.faint(theme.muted(), opacity)));
+      sketch.add(new Mark.Path(zigzag, sketch.px(1.2), SOLID, theme.muted()));
     }
     if (begun) {
-      stop(left, y, opacity);
+      stop(left, y);
     }
     if (over) {
-      stop(right, y, opacity);
+      stop(right, y);
     }
   }
 
@@ -195,25 +201,55 @@ final class CutMarks extends DiagramPainter {
   }
 
   /** Gives each side that is cut off its own tint, because a wall looks like one more lane. */
-  private void tint(Cut cut, double left, double right, boolean isEarlier) {
-    List<List<Integer>> sides = cut.smallerSides(timeline);
+  private void tint(Cut cut, double left, double right) {
+    // A side without a tint would seem to be the majority.
+    List<List<Integer>> sides =
+        plan.isReplay() && cut.leavesNoMajority(timeline)
+            ? cut.allSides(timeline)
+            : cut.smallerSides(timeline);
     for (int side = 0; side < sides.size(); side++) {
-      double shade =
-          isEarlier ? EARLIER_SHADE * (1 + side % 2) : CUT_OFF_SHADE * (1 + side % MAX_TINTS);
+      double shade = CUT_OFF_SHADE * (plan.hasWalls() ? 1 + side % MAX_TINTS : 1);
       int ink = theme.faint(theme.text(), shade);
       List<Integer> lanes = sides.get(side).stream().filter(lane -> !view.isFolded(lane)).toList();
       for (int lane : lanes) {
         Box band =
             new Box(
                 left, view.y(lane) - view.laneHeight() / 2, right - left, view.laneHeight() + 1);
-        sketch.behind(band, ink);
+        boolean continuesSide =
+            lanes.stream()
+                .anyMatch(other -> view.lanes().indexOf(other) == view.lanes().indexOf(lane) - 1);
+        double seam = plan.hasWalls() || continuesSide ? 0 : sketch.px(SEAM);
+        sketch.behind(new Box(left, band.y() + seam, band.width(), band.height() - seam), ink);
         labels.background(band, ink);
+        if (!plan.hasWalls() && (sides.size() > 1 || !areAdjacent(lanes))) {
+          nameSide(band, lanes.stream().filter(other -> other != lane).map(view::name).toList());
+        }
       }
       // A wall has its own label.
       if (!plan.hasWalls() && !lanes.isEmpty()) {
-        List<String> names = lanes.stream().map(view::name).distinct().toList();
-        legend.shade(isEarlier ? "cut off earlier" : "cut off: " + Legend.listed(names), ink);
+        legend.shade("cut off", ink);
       }
+    }
+  }
+
+  private boolean areAdjacent(List<Integer> lanes) {
+    return Collections.indexOfSubList(
+            view.lanes(), view.lanes().stream().filter(lanes::contains).toList())
+        >= 0;
+  }
+
+  /** The lanes of a side are often not adjacent, so each says whom it reaches. */
+  private void nameSide(Box band, List<String> others) {
+    String text = others.isEmpty() ? "alone" : "with " + Legend.listed(others);
+    Font font = plainFont(14);
+    double width = sketch.width(text, font);
+    Box place =
+        new Box(
+            band.right() - width - sketch.px(6), band.y() + sketch.px(SEAM), width, font.size());
+    if (place.x() > Math.max(band.x(), view.x(plan.present()) + view.columnWidth())
+        && place.centre().y() < band.centre().y()) {
+      sketch.words(place.x(), place.bottom() - sketch.px(2), text, font, theme.second());
+      labels.reserve(place);
     }
   }
 
@@ -280,10 +316,9 @@ final class CutMarks extends DiagramPainter {
     return Cut.after(index, timeline).stream().anyMatch(cut -> fencedLanes(cut).contains(lane));
   }
 
-  private void stop(double x, double y, double opacity) {
+  private void stop(double x, double y) {
     double half = sketch.px(STOP);
-    sketch.line(
-        new Point(x, y - half), new Point(x, y + half), 2, theme.faint(theme.text(), opacity));
+    sketch.line(new Point(x, y - half), new Point(x, y + half), 2, theme.text());
   }
 
   private boolean splitsLane(Cut cut) {

@@ -14,6 +14,7 @@ import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.layout.BallotAxis;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.DiagramSizes;
@@ -23,6 +24,7 @@ import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.LearnedDecision;
+import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -117,17 +119,12 @@ final class EventMarks extends DiagramPainter {
     boolean completes = e instanceof TraceEvent.Result r && r.isStores();
     boolean barred = Operations.isCallOrResult(e) && plan.hasBars(); // Its bar begins or ends here.
     if (!barred && (e instanceof TraceEvent.Call || completes)) {
-      Box box = Box.around(at, sketch.px(12), sketch.px(12));
-      sketch.box(box, 2, text);
+      boolean isIdle = isPageOfBallots() && isIdleStart(i);
+      drawSquare(sketch, at, text, completes || isIdle);
       if (e instanceof TraceEvent.Call call && !call.isStores() && !plan.hasDisc(i)) {
         legend.sign(
-            call.op(),
-            (page, centre) ->
-                page.box(Box.around(centre, page.px(11), page.px(11)), 0, theme.text()));
-      }
-      if (completes) {
-        // It ends as it began, with a box; this one is empty.
-        sketch.box(box.grown(-sketch.px(2)), 1, theme.ground());
+            isIdle ? "repeated or late start" : call.op(),
+            (page, centre) -> drawSquare(page, centre, theme.text(), isIdle));
       }
     } else if (hasDiamond(i)) {
       int ink = past ? plan.chosenInk(Acceptors.of(timeline).instance(i)) : theme.decided();
@@ -174,6 +171,14 @@ final class EventMarks extends DiagramPainter {
     boolean atPlayhead = (hasPlayhead() ? i == playhead : isSymbolAtStop) && curtain.isOpen();
     if ((plan.isCurrent(i) || curtain.isCurrent(i) || atPlayhead) && done) {
       sketch.add(new Mark.Ring(at, sketch.px(RING), sketch.px(2.5), theme.text()));
+    }
+  }
+
+  private static void drawSquare(Sketch page, Point at, int ink, boolean isEmpty) {
+    Box square = Box.around(at, page.px(12), page.px(12));
+    page.box(square, 2, ink);
+    if (isEmpty) {
+      page.box(square.grown(-page.px(2)), 1, page.theme().ground());
     }
   }
 
@@ -254,10 +259,13 @@ final class EventMarks extends DiagramPainter {
         .draw(ticks, view.dense() ? new int[0] : revealed, current);
   }
 
-  /** On a page, a vote's reply and a repeated request leave no mark after their step. */
+  /** On a page, a vote's reply leaves no mark after its step. */
   private boolean leavesMark(int index) {
-    Vote vote = isPageOfBallots() ? Votes.of(timeline).shownBy(index) : null;
-    return vote == null || (!vote.isCopy() && vote.place() == index);
+    Vote vote = Votes.of(timeline).shownBy(index);
+    return !isPageOfBallots()
+        || (vote == null
+            ? !(timeline.event(index) instanceof TraceEvent.DeliverReply)
+            : vote.place() == index);
   }
 
   /**
@@ -314,7 +322,7 @@ final class EventMarks extends DiagramPainter {
       rank =
           plan.isCurrent(i)
               ? Labels.CURRENT
-              : hasOnlyInstance(i) ? Labels.PROOF - 1 : hasDiamond(i) ? Labels.PROOF : 1;
+              : hasOnlyInstance(i) || hasDiamond(i) ? Labels.PROOF : 1;
     } else if (hasOnlyInstance(i)) {
       rank = 3 * Labels.PROOF; // Nothing else says which instance it is.
     }
@@ -343,7 +351,7 @@ final class EventMarks extends DiagramPainter {
     }
     if (curtain.isCurrent(i)
         || plan.isCurrent(i)
-        || (hasOnlyInstance(i) && !plan.isReplay())
+        || hasOnlyInstance(i)
         || (starts && protocol.drawsVoteBoxes() && !(content instanceof Content.Run))) {
       labels.requireFrom(labels.size() - 1);
     }
@@ -371,20 +379,16 @@ final class EventMarks extends DiagramPainter {
           ? "complete"
           : (r.op().equals("get") ? "read " : "") + Wording.value(r.value(), Wording.LABEL_VALUE);
     } else if (e instanceof TraceEvent.Call call && protocol.drawsVoteBoxes()) {
-      // A peer that has learned the value proposes nothing.
-      boolean isIdle =
-          plan.isReplay()
-              && call.op().equals("start")
-              && Acceptors.of(timeline).at(i, call.seq(), call.peer()).chosen() != null;
-      return isIdle ? "" : BallotAxis.callLabel(call, plan.manyInstances(), timeline);
+      return plan.isReplay() && isIdleStart(i)
+          ? ""
+          : BallotAxis.callLabel(call, plan.manyInstances(), timeline);
     } else if (hasOnlyInstance(i)) {
-      String client =
+      String clients =
           Operations.of(timeline)
-              .at(i)
-              .filter(_ -> e instanceof TraceEvent.Call)
-              .map(operation -> " for " + timeline.laneName(operation.client()))
-              .orElse("");
-      return "#" + Acceptors.of(timeline).instance(i) + client;
+              .clientsOf(e instanceof TraceEvent.Call call ? call.value() : null);
+      return "#"
+          + Acceptors.of(timeline).instance(i)
+          + (clients.isEmpty() ? "" : " for " + clients);
     } else if (e instanceof TraceEvent.Call c) {
       return c.op().equals("start") ? started(c, timeline) : "done " + c.seq();
     } else if (e instanceof TraceEvent.Result r && chosen(e)) {
@@ -465,6 +469,15 @@ final class EventMarks extends DiagramPainter {
     return fully || (e instanceof TraceEvent.Result r && ForgettingTracker.isMinAboveZero(r))
         ? aside(e)
         : "";
+  }
+
+  /** True for a start of a peer that already has a value to propose, or has learned one. */
+  private boolean isIdleStart(int index) {
+    if (!(timeline.event(index) instanceof TraceEvent.Call call) || !call.op().equals("start")) {
+      return false;
+    }
+    return Acceptors.of(timeline).at(index, call.seq(), call.peer()).chosen() != null
+        || !Proposers.of(timeline).ownValues(index).isEmpty();
   }
 
   /**

@@ -13,12 +13,14 @@ import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.drawing.layout.HeadingRoom;
 import paxoslab.visualizer.drawing.layout.TableMoment;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.StateTable;
+import paxoslab.visualizer.playback.state.ValueLabel;
 
 /**
  * Draws the table to the left of a diagram's lanes, which shows each node's name and current state.
@@ -239,9 +241,16 @@ final class LaneHeaders extends DiagramPainter {
     } else if (timeline.faultsAfter(index).isDeaf(lane)) {
       drawDetail(left, "receives no requests", plainFont(14), theme.second());
     } else {
-      String text = tracker.describeInstance(index, lane, plan.lastInstance());
-      drawDetail(left, text, plainFont(14), theme.second());
+      drawDetail(left, ownValue(index, lane), plainFont(14), theme.second());
     }
+  }
+
+  /** The start may lie on an earlier page. */
+  private String ownValue(int index, int lane) {
+    return Acceptors.of(timeline).pendingValues(index, plan.lastInstance(), lane).stream()
+        .findFirst()
+        .map(value -> "own: " + ValueLabel.format(value, Wording.LABEL_VALUE, timeline))
+        .orElse("");
   }
 
   /** Writes the next detail line if there is room. */

@@ -14,6 +14,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState.Cell;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Acceptors;
 
 /**
  * Places the {@link LogTable} in a diagram. A diagram of ballots shows only its own instance. The
@@ -22,6 +23,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  */
 final class LaneLogs extends DiagramPainter {
   private static final double ONE_LINE_HEIGHT = 26;
+  private static final double PROPOSAL_SIZE = 6;
 
   /** Room for a heading such as "instance 12". */
   private static final double MIN_INSTANCE_WIDTH = 84;
@@ -104,6 +106,9 @@ final class LaneLogs extends DiagramPainter {
   /** Draws a server's row, whose middle is at {@code y}. */
   void drawRow(int lane, double y) {
     table.drawRow(lane, y);
+    if (plan.isReplay() && isOnlyColumn(timeline)) {
+      table.positions().forEach(instance -> markProposal(lane, instance, y));
+    }
     Finding violation = shownViolation().orElse(null);
     if (violation != null && violation.peer() == lane && curtain.isOpen() && timeline.size() > 0) {
       OptionalInt blamed =
@@ -133,8 +138,19 @@ final class LaneLogs extends DiagramPainter {
               case DECIDED -> "filled cell: " + terms.finalLabel();
               case FORGOTTEN -> "grey entry: forgotten after done()";
               case BARE_EPOCH -> "number: " + terms.epochName();
+              case UNDECIDED_GAP -> "dashed …: not all " + terms.finalLabel();
             });
       }
+    }
+  }
+
+  /** The proposal's own symbol may lie on an earlier page. */
+  private void markProposal(int lane, int instance, double y) {
+    if (!Acceptors.of(timeline).pendingValues(index, instance, lane).isEmpty()) {
+      Box cell = table.place(instance, y).orElseThrow();
+      double size = sketch.px(PROPOSAL_SIZE);
+      sketch.box(new Box(cell.x() + size, cell.bottom() - 2 * size, size, size), 1, theme.text());
+      addToLegend("square in a cell: proposing");
     }
   }
 

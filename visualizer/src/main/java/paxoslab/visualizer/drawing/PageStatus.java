@@ -26,8 +26,17 @@ final class PageStatus extends DiagramPainter {
     Box area = view.area();
     String partition =
         Cut.after(plan.present(), timeline).stream()
-            .map(cut -> cut.words(timeline, lane -> true))
+            .map(cut -> cut.status(timeline))
             .collect(Collectors.joining("; "));
+    addToLegend("time not to scale");
+    if (protocol.drawsVoteBoxes() && !page.current().arrows().isEmpty()) {
+      addToLegend("only this step's arrows");
+    }
+    double axisStart = new VoteMarks(plan).axisStart();
+    if (axisStart > area.x()) {
+      double end = axisStart - sketch.px(8) - sketch.width("earlier", plainFont(14));
+      sketch.words(end, area.bottom() + sketch.px(22), "earlier", plainFont(14), theme.muted());
+    }
     double left = write(area.x(), choice(page), boldFont(14), theme.words(theme.decided()));
 
     String fitting = sketch.fit(partition, plainFont(14), area.right() - left);

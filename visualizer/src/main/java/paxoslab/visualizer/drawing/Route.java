@@ -175,7 +175,11 @@ public record Route(Arrow arrow, List<Point> points) {
       Route route = placed.get(i);
       List<Route> others = new ArrayList<>(placed);
       others.remove(i);
-      if (route.isLoose() && route.points.size() == 2) {
+      boolean isInFlight =
+          plan.isReplay()
+              && Protocol.of(plan.timeline()).drawsVoteBoxes()
+              && route.arrow.isUnderWay(plan.present());
+      if ((route.isLoose() || isInFlight) && route.points.size() == 2) {
         List<Route> places = route.shifted(cross / 2, plan);
         Predicate<Route> isOffLines =
             moved ->

@@ -56,13 +56,8 @@ final class StepMarks extends DiagramPainter {
       }
       Polyline line = labels.arrow(draw(route.clear(plan), current));
       boolean isAck = MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK;
-      // The bar at a request's beginning names it.
-      boolean isNamedByBar =
-          plan.isOfBar(arrow)
-              && !arrow.copy()
-              && arrow.kind() == Arrow.Kind.REQUEST
-              && (arrow.start() >= step.firstEvent() || !current);
-      if (!isNamedByBar && (current || !(isAck || plan.isInBar(arrow)))) {
+      // Among the clients' bars, a label would seem to belong to a neighbour.
+      if (!plan.isOfBar(arrow) && (current || !isAck)) {
         int requestColumn =
             timeline.column(Math.max(0, timeline.matter().requestIndex(arrow.start())));
         int ink = current ? theme.text() : theme.muted();

@@ -53,9 +53,7 @@ final class VoteMarks extends DiagramPainter {
   /** The votes in sight, including those that a later step reveals. */
   List<Vote> inSight() {
     Stream<Vote> candidates =
-        plan.isReplay()
-            ? boxes.keySet().stream()
-            : plan.inSight().boxed().flatMap(index -> votes.touching(index).stream());
+        plan.isReplay() ? boxes.keySet().stream() : plan.inSight().boxed().flatMap(votes::boxesOf);
     return candidates
         .filter(vote -> boxes.containsKey(vote) && !view.isFolded(vote.acceptor()))
         .distinct()
@@ -64,7 +62,12 @@ final class VoteMarks extends DiagramPainter {
 
   /** The vote whose request arrives at an event or whose reply leaves there, if it has a box. */
   @Nullable Vote shownBy(int index) {
-    Vote vote = votes.shownBy(index);
+    Vote vote =
+        votes
+            .boxesOf(index)
+            .filter(box -> box.isUnknown() && box.arrival() == index)
+            .findFirst()
+            .orElse(votes.shownBy(index));
     return vote != null && boxes.containsKey(vote) && !isCarried(vote) ? vote : null;
   }
 
@@ -102,22 +105,14 @@ final class VoteMarks extends DiagramPainter {
 
   void draw(List<Arrow> currentMessages) {
     List<Vote> inSight = inSight();
-    // Without its arrow, nothing on a page would say which request a copy repeats.
-    List<Vote> visible =
-        inSight.stream()
-            .filter(this::isVisible)
-            .filter(vote -> !vote.isCopy() || !plan.isReplay() || hasArrow(vote, currentMessages))
-            .toList();
+    List<Vote> visible = inSight.stream().filter(this::isVisible).toList();
     (plan.isReplay() ? visible : inSight)
         .forEach(vote -> labels.reserve(bounds(vote), plan.isReplay()));
     drawEarlierColumn();
     explainInstances();
-    if (plan.isReplay()
-        && visible.stream().anyMatch(vote -> !Proposers.of(timeline).asksItself(vote.proposer()))) {
-      addToLegend("own votes may be missing");
-    }
     for (Vote vote : visible) {
-      boolean isAnswering = replies(vote, currentMessages).findAny().isPresent();
+      boolean isAnswering =
+          currentMessages.stream().anyMatch(reply -> reply.start() == vote.index());
       drawTail(vote, visible, isAnswering || isCurrent(vote, currentMessages));
     }
     Map<String, List<Vote>> promisesByReport = new LinkedHashMap<>();
@@ -127,15 +122,9 @@ final class VoteMarks extends DiagramPainter {
               && (plan.isLit(vote.index()) || plan.isLit(vote.place()));
       boolean current = bright && isCurrent(vote, currentMessages);
       drawVote(vote, bright, current);
-      // On a page, a promise reports its value when it reaches the proposer.
-      List<Arrow> replies = replies(vote, currentMessages).toList();
-      boolean reports =
-          plan.isReplay() && !replies.isEmpty()
-              ? bright
-                  && replies.stream()
-                      .anyMatch(reply -> reply.isHeard() && reply.end() <= plan.present())
-              : current;
-      if (reports
+      // On a page, the caption names the report that decides a proposer's value.
+      if (current
+          && !plan.isReplay()
           && vote.kind() == Vote.Kind.REPLIED
           && timeline.carries(vote.index()) instanceof PrepareReply promise
           && timeline.bringsValue(vote.index())) {
@@ -145,13 +134,8 @@ final class VoteMarks extends DiagramPainter {
             .add(vote);
       }
     }
-    // If a crowded page had room only for a lower report, that would seem to decide the value.
-    int highest = promisesByReport.values().stream().mapToInt(this::reportedBallot).max().orElse(0);
-    promisesByReport.forEach((report, promises) -> {
-      if (!plan.isReplay() || reportedBallot(promises) == highest) {
-        labelReport(report, promises, promisesByReport.size() > 1);
-      }
-    });
+    promisesByReport.forEach(
+        (report, promises) -> labelReport(report, promises, promisesByReport.size() > 1));
     plan.inSight()
         .filter(index -> timeline.carries(index) instanceof AcceptArgs)
         .map(Proposers.of(timeline)::firstAccept)
@@ -185,12 +169,15 @@ final class VoteMarks extends DiagramPainter {
   private void explainBox(Vote vote) {
     String name = vote.isAcceptance() ? "accepted" : vote.granted() ? "promise" : "rejected";
     if (vote.isCopy()) {
-      legend.sign("repeated request", (page, at) -> VoteBox.drawCopy(page, at, page.px(1)));
+      legend.sign(
+          "a ballot's request arrives again", (page, at) -> VoteBox.drawCopy(page, at, page.px(1)));
+    } else if (vote.isUnknown()) {
+      legend.sign("with ?: may have voted", sample(vote.phase(), /* granted= */ true, vote.kind()));
     } else {
       legend.sign(name, sample(vote.phase(), vote.granted(), Vote.Kind.REPLIED));
     }
     if (vote.inferred()) {
-      legend.sign("vote without a reply", sample(vote.phase(), vote.granted(), vote.kind()));
+      legend.sign("inferred vote", sample(vote.phase(), vote.granted(), vote.kind()));
     }
   }
 
@@ -217,7 +204,7 @@ final class VoteMarks extends DiagramPainter {
   private boolean isCurrent(Vote vote, List<Arrow> messages) {
     if (content instanceof Content.Replay page && !page.current().votes().isEmpty()) {
       return page.current().votes().contains(vote);
-    } else if (isCarried(vote)) {
+    } else if (isCarried(vote) || vote.isUnknown()) {
       return false;
     } else if (vote.inferred()) {
       return messages.stream()
@@ -249,7 +236,7 @@ final class VoteMarks extends DiagramPainter {
       explainFrame();
     }
     box(vote).draw(sketch.upright(), sketch.place(place), current, bright ? 1 : DIMMED_OPACITY);
-    if (!vote.isCopy()) {
+    if (!vote.isCopy() && !vote.isUnknown()) {
       plan.boxes().put(vote, place);
     }
     int undone = votes.undoneAt(vote);
@@ -283,7 +270,7 @@ final class VoteMarks extends DiagramPainter {
   }
 
   /** Where the time axis begins, after the votes and diamonds of earlier pages. */
-  private double axisStart() {
+  double axisStart() {
     double diamond = earlierLearners().isEmpty() ? 0 : BallotAxis.DIAMOND_ROOM;
     return carried()
         .mapToDouble(this::framedRight)
@@ -321,7 +308,6 @@ final class VoteMarks extends DiagramPainter {
           new Point(line, view.area().bottom()),
           1,
           theme.muted());
-      addToLegend("left of the line: earlier");
     }
     double radius = BallotAxis.DIAMOND_RADIUS * view.boxScale();
     for (int lane : earlierLearners()) {
@@ -334,16 +320,6 @@ final class VoteMarks extends DiagramPainter {
       sketch.diamond(new Point(middle, view.y(lane)), radius, theme.decided());
       EventMarks.explainDiamond(legend);
     }
-  }
-
-  private int reportedBallot(List<Vote> equalPromises) {
-    return timeline.carries(equalPromises.getFirst().index()) instanceof PrepareReply promise
-        ? promise.na()
-        : -1;
-  }
-
-  private static Stream<Arrow> replies(Vote vote, List<Arrow> messages) {
-    return messages.stream().filter(message -> message.start() == vote.index());
   }
 
   /** True if an acceptor replies later than it has handled the request. */

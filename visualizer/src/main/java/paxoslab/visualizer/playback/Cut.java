@@ -105,6 +105,13 @@ public record Cut(int start, int end, CutLinks fault) {
             + timeline.cached(this, () -> except(timeline));
   }
 
+  /** The same, except that it says so if no side can decide. */
+  public String status(Timeline timeline) {
+    return leavesNoMajority(timeline)
+        ? "no majority: " + timeline.run().groups(withLonePeers(timeline))
+        : words(timeline, _ -> true);
+  }
+
   /** The groups, and one more for each peer that they don't name. */
   public NetworkCut withLonePeers(Timeline timeline) {
     return links() instanceof NetworkCut.Sides sides
@@ -157,6 +164,12 @@ public record Cut(int start, int end, CutLinks fault) {
 
   /** The lanes of each side except the main one, which has the free clients or the most servers. */
   public List<List<Integer>> smallerSides(Timeline timeline) {
+    List<List<Integer>> sides = allSides(timeline);
+    return sides.subList(0, sides.size() - 1);
+  }
+
+  /** The lanes of each side, with the main one last. */
+  public List<List<Integer>> allSides(Timeline timeline) {
     int[] sides = sides(timeline);
     List<List<Integer>> lanes =
         new ArrayList<>(
@@ -167,7 +180,15 @@ public record Cut(int start, int end, CutLinks fault) {
     lanes.sort(
         Comparator.comparing((List<Integer> side) -> side.stream().anyMatch(this::reachesAll))
             .thenComparing(side -> servers(side, timeline)));
-    return lanes.subList(0, lanes.size() - 1);
+    return lanes;
+  }
+
+  /** True for a partition of one replica group in which no side can decide. */
+  public boolean leavesNoMajority(Timeline timeline) {
+    return groups().size() > 1
+        && !timeline.hasGroups()
+        && groups().stream()
+            .allMatch(side -> 2 * servers(side, timeline) <= timeline.peerLanes().size());
   }
 
   private static long servers(List<Integer> side, Timeline timeline) {

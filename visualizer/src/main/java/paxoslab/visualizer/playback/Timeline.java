@@ -115,11 +115,19 @@ public final class Timeline {
     if (index < 0 || index >= size()) {
       return Optional.empty();
     }
-    // A straggler from another scenario belongs to neither.
-    int request = isPaxosAlone() ? matter().requestIndex(index) : -1;
-    Optional<String> scenario = trace.scenarioAt(event(index).id());
-    return scenario.filter(
-        _ -> request < 0 || scenario.equals(trace.scenarioAt(event(request).id())));
+    // A passing run is told by instance, and an instance's stragglers outlast its scenario.
+    int instance = isPaxosAlone() && failure == null ? matter().paxosInstance(index) : -1;
+    int first =
+        instance < 0
+            ? index
+            : cached(
+                List.of(Trace.class, instance),
+                () ->
+                    IntStream.range(0, size())
+                        .filter(i -> matter().paxosInstance(i) == instance)
+                        .findFirst()
+                        .orElseThrow());
+    return trace.scenarioAt(event(first).id());
   }
 
   public @Nullable Notes notes() {
@@ -391,17 +399,22 @@ public final class Timeline {
 
   /** The index of the restart that has begun the life of an event's node; -1 in its first life. */
   public int lifeAt(int index) {
+    return lifeAt(index, lane(index));
+  }
+
+  /** The same for any node. */
+  public int lifeAt(int index, int lane) {
     if (!hasCrashes) {
       return -1;
     }
     BitSet restarts =
         cached(
-            List.of(TraceEvent.Restart.class, lane(index)),
+            List.of(TraceEvent.Restart.class, lane),
             () ->
                 where(event ->
                     event instanceof TraceEvent.Restart restart
                         && !restart.memory()
-                        && restart.peer() == lane(index)));
+                        && restart.peer() == lane));
     return restarts.previousSetBit(index);
   }
 

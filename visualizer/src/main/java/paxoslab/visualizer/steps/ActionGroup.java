@@ -46,7 +46,7 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
     }
     List<Action> joined = new ArrayList<>(actions);
     boolean isSame =
-        isAlike(run.event(index()), run.event(next.index()))
+        isAlike(run.event(index()), run.event(next.index()), run)
             && run.time(next.index()) - run.time(last().firstEvent()) < Pause.MIN_MICROS
             && !last().layer().lanes(run).contains(next.lane());
     if (next.kind() == last().kind()
@@ -66,7 +66,7 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
    * True if two events are the same call, result, crash or restart, apart from their nodes and
    * proposed values.
    */
-  private static boolean isAlike(TraceEvent first, TraceEvent second) {
+  private static boolean isAlike(TraceEvent first, TraceEvent second, Timeline run) {
     if (first instanceof TraceEvent.Result a && second instanceof TraceEvent.Result b) {
       return !a.isStores()
           && a.op().equals(b.op())
@@ -74,7 +74,11 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
           && a.number() == b.number()
           && Objects.equals(a.value(), b.value());
     } else if (first instanceof TraceEvent.Call a && second instanceof TraceEvent.Call b) {
-      return !a.isStores() && a.op().equals(b.op()) && a.seq() == b.seq();
+      // A list of several stores' values wouldn't say which is whose.
+      return !a.isStores()
+          && a.op().equals(b.op())
+          && a.seq() == b.seq()
+          && (!run.hasClients() || Objects.equals(a.value(), b.value()));
     } else if (first instanceof TraceEvent.Restart a && second instanceof TraceEvent.Restart b) {
       return a.memory() == b.memory();
     }

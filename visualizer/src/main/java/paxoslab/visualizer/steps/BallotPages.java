@@ -63,9 +63,12 @@ final class BallotPages implements Pages {
       symbols.addAll(step.layer().points());
       step.claims().forEach(claim -> claim.votes().forEach(this::addSymbols));
     }
-    BitSet sends = new BitSet();
+
     for (Arrow message : chapter.drawn().arrows()) {
-      sends.set(message.start());
+      Stream.of(message.start(), message.end())
+          .flatMap(Votes.of(run)::boxesOf)
+          .filter(box -> box.isUnknown() || (box.inferred() && box.place() == message.start()))
+          .forEach(this::addSymbols);
       Vote vote =
           Votes.of(run)
               .shownBy(message.kind() == Arrow.Kind.REPLY ? message.start() : message.end());
@@ -74,11 +77,6 @@ final class BallotPages implements Pages {
       }
       if (message.phase().isVoting()) {
         firstSendByBallot.merge(run.matter().ballot(message.start()), message.start(), Math::min);
-      }
-    }
-    for (Vote vote : Votes.of(run).inInstance(chapter.instance())) {
-      if (vote.inferred() && sends.get(vote.place())) {
-        addSymbols(vote);
       }
     }
     pagesByFirstStep.put(0, fill(0, 0));
@@ -109,7 +107,7 @@ final class BallotPages implements Pages {
         .anyMatch(lane -> chapter.instance() >= ForgettingTracker.of(run).min(before, lane))) {
       run.peerLanes()
           .forEach(
-              lane -> votes.addAll(Votes.of(run).grantsInForce(chapter.instance(), lane, before)));
+              lane -> votes.addAll(Votes.of(run).boxesInForce(chapter.instance(), lane, before)));
     }
     claimedVotes(page)
         .filter(vote -> vote.place() <= before)

@@ -21,7 +21,7 @@ public record Claim(Kind kind, List<Vote> votes, List<Integer> events) {
     COUNTED,
     /** With these promises, the proposer begins phase 2. */
     PROPOSED,
-    /** The proposer adopts the value of this acceptance. */
+    /** The proposer adopts the value of these acceptances. */
     ADOPTED,
     /** These acceptances are a majority. */
     MAJORITY,

@@ -14,7 +14,6 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.wire.Brief;
@@ -96,23 +95,7 @@ record FaultCaptions(Timeline run) {
             .map(this::undoneWritesSuffix)
             .collect(Collectors.joining());
     String loss = "; " + clause(erased, "loses", "lose") + " the learned value from memory";
-    List<Integer> voters =
-        action.layer().points().stream()
-            .filter(crash -> interruptsVote(crash, instance))
-            .map(run::lane)
-            .toList();
-    String doubt = "; " + clause(voters, "was", "were") + " handling a request, and may have voted";
-    return writes + (erased.isEmpty() ? "" : loss) + (voters.isEmpty() ? "" : doubt);
-  }
-
-  /** True if a peer crashes during a prepare or accept whose outcome no later event implies. */
-  private boolean interruptsVote(int crash, int instance) {
-    return instance >= 0
-        && IntStream.range(run.lifeAt(crash) + 1, crash)
-            .filter(index -> run.event(index) instanceof TraceEvent.Deliver)
-            .filter(index -> run.lane(index) == run.lane(crash) && run.matter().ballot(index) >= 0)
-            .anyMatch(index ->
-                run.matter().instance(index) == instance && Votes.of(run).shownBy(index) == null);
+    return writes + (erased.isEmpty() ? "" : loss);
   }
 
   /** Counts the writes that a crash undoes, and names their files; empty for any other event. */

@@ -7,11 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Proposers;
+import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.RequestedOperation;
 
@@ -36,7 +41,7 @@ final class LogActions {
     List<Action> actions = new ArrayList<>();
     Map<Integer, List<Action>> proposals = new HashMap<>();
     Map<Integer, Integer> firstLearned = new HashMap<>();
-    Map<Integer, Integer> lateStartByLane = new HashMap<>();
+    Map<List<Integer>, Integer> lateStarts = new HashMap<>();
     Action catchUp = null;
     for (Action action : nodeActions) {
       int index = action.index();
@@ -50,8 +55,8 @@ final class LogActions {
           continue;
         } else if (!firstLearned.containsKey(instance)) {
           proposals.computeIfAbsent(instance, any -> new ArrayList<>()).add(action);
-        } else if (!Objects.equals(lateStartByLane.put(action.lane(), instance), instance - 1)) {
-          silentPoints.add(index); // A server that catches up starts one instance after the other.
+        } else {
+          lateStarts.put(List.of(action.lane(), instance), index);
         }
       } else if (firstLearned.putIfAbsent(instance, index) == null) {
         List<Integer> points = new ArrayList<>();
@@ -74,6 +79,9 @@ final class LogActions {
             && catchUp.equals(actions.get(actions.size() - 1))) {
           actions.remove(actions.size() - 1);
           points = List.of(catchUp.layer().points().get(0), index);
+          if (spansInstances(catchUp, run)) {
+            lateStarts.remove(List.of(action.lane(), instance - 1));
+          }
         }
         catchUp =
             new Action(Action.Kind.INSTANCE, index, action.lane(), new Layer(List.of(), points));
@@ -82,6 +90,7 @@ final class LogActions {
         silentPoints.add(index);
       }
     }
+    silentPoints.addAll(lateStarts.values());
     proposals.values().forEach(actions::addAll);
     actions.sort(Comparator.comparingInt(Action::index));
     return actions;
@@ -106,7 +115,7 @@ final class LogActions {
         : operations.stream().map(RequestedOperation::operation).toList();
   }
 
-  /** The caption names only the proposals that the diagram marks. */
+  /** The proposals of earlier pages are marked in the servers' logs. */
   String describe(Action action, Content.Stepwise diagram) {
     List<Integer> points = action.layer().points();
     List<Integer> starts =
@@ -116,43 +125,58 @@ final class LogActions {
     String server = run.laneName(action.lane());
     String value = new StepCaptions(run).formatValue(run.matter().value(action.index()));
     if (spansInstances(action, run)) {
-      return "%s learns instances %d to %d"
-          .formatted(server, run.matter().instance(points.get(0)), action.instance(run));
+      int first = run.matter().instance(points.get(0));
+      int last = action.instance(run);
+      return last == first + 1
+          ? "%s learns instances %d and %d".formatted(server, first, last)
+          : "%s learns instances %d to %d; those in between aren't drawn"
+              .formatted(server, first, last);
     }
     Object chosen = content(action.index());
-    Map<Boolean, List<Integer>> proposers =
-        starts.stream()
-            .collect(
-                Collectors.partitioningBy(
-                    start -> Objects.equals(content(start), chosen),
-                    Collectors.mapping(run::lane, Collectors.toList())));
-    List<Integer> winners = proposers.getOrDefault(true, List.of());
-    List<Integer> losers = proposers.getOrDefault(false, List.of());
+    Map<Boolean, List<Integer>> byOutcome =
+        Stream.concat(
+                starts.stream(),
+                Proposers.of(run).firstStarts(action.instance(run), action.index()).stream()
+                    .filter(
+                        first -> starts.stream().noneMatch(s -> run.lane(s) == run.lane(first))))
+            .collect(Collectors.partitioningBy(start -> Objects.equals(content(start), chosen)));
+    List<Integer> winners = byOutcome.getOrDefault(true, List.of());
+    List<Integer> losers = byOutcome.getOrDefault(false, List.of());
+
     // The value may have been chosen long before anybody learns that.
     String text =
-        winners.equals(List.of(action.lane()))
+        names(winners).equals(server) && starts.containsAll(winners)
             ? "%s proposes %s, and learns that it was chosen".formatted(server, value)
-            : "%s learns that %s%s was chosen"
+            : "%s learns that %s%s was chosen%s"
                 .formatted(
                     server,
                     value,
-                    winners.isEmpty()
-                        ? ""
-                        : ", proposed by " + StepCaptions.listNames(winners, run) + ",");
-    if (losers.size() == 1) {
-      int start =
-          starts.stream()
-              .filter(index -> !Objects.equals(content(index), chosen))
-              .findFirst()
-              .orElseThrow();
-      return "%s; %s proposed %s in vain"
-          .formatted(
-              text,
-              run.laneName(losers.getFirst()),
-              new StepCaptions(run).formatValue(run.matter().value(start)));
+                    winners.isEmpty() ? "" : ", proposed by " + names(winners) + ",",
+                    timeOfChoice(action));
+    if (losers.isEmpty()) {
+      return text;
     }
-    return losers.isEmpty()
-        ? text
-        : text + ", and not what " + StepCaptions.listNames(losers, run) + " proposed";
+    return losers.size() > 1
+        ? text + "; " + names(losers) + " proposed other values"
+        : "%s; %s proposed %s in vain"
+            .formatted(
+                text,
+                names(losers),
+                new StepCaptions(run).formatValue(run.matter().value(losers.getFirst())));
+  }
+
+  /** Says when the value was chosen, if the network may have changed since. */
+  private String timeOfChoice(Action learning) {
+    return Votes.of(run).choices(learning.instance(run)).keySet().stream()
+        .findFirst()
+        .filter(choice ->
+            isSlow(choice, learning.index())
+                || !Cut.after(choice, run).equals(Cut.after(learning.index(), run)))
+        .map(choice -> " at " + VirtualTime.formatPrecise(run.time(choice)))
+        .orElse("");
+  }
+
+  private String names(List<Integer> starts) {
+    return StepCaptions.listNames(starts.stream().map(run::lane).toList(), run);
   }
 }

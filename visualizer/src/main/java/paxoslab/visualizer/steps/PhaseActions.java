@@ -261,6 +261,8 @@ final class PhaseActions {
     for (Arrow message : exchange.messages()) {
       if (message.kind() == Arrow.Kind.REPLY && message.phase().isVoting()) {
         news.addAll(List.of(message.start(), Math.max(message.start(), message.end())));
+      } else if (message.phase().isVoting() && isDroppedInFlight(message)) {
+        news.add(message.end());
       } else if (message.isHeard() && ForgettingTracker.of(run).bringsNewDone(message)) {
         news.add(message.end());
       }
@@ -299,6 +301,10 @@ final class PhaseActions {
                     && selected.test(index)
                     && votes.choices().containsKey(index))
         .orElse(-1);
+  }
+
+  private boolean isDroppedInFlight(Arrow request) {
+    return !request.copy() && !request.isHeard() && request.end() > run.lastOfStep(request.start());
   }
 
   private void divide(Exchange exchange, NavigableSet<Integer> news, int outcome) {
@@ -376,6 +382,7 @@ final class PhaseActions {
     // A higher ballot ends only a slow phase, so that each ballot of a quick duel is one step.
     return !isPrompt(first, later)
         && (!isFirstBurst
+            || run.event(later) instanceof TraceEvent.Send
             || exchange.votes().stream()
                 .anyMatch(vote ->
                     votes.castAt(vote) < later
@@ -427,6 +434,12 @@ final class PhaseActions {
     if (vote != null) {
       return isStraggler(exchange, event, bursts.getLast().last)
           || (!vote.isCopy() && (vote.granted() ? isOpen : votes.trailsItsAccept(vote)));
+    } else if (run.event(event) instanceof TraceEvent.Send) {
+      // A peer that asks the others one by one would seem idle while its requests are lost.
+      return isOpen && run.arrows().leaving(event).noneMatch(Arrow::isHeard);
+    } else if (run.event(event) instanceof TraceEvent.Drop
+        && run.event(run.sent(event)) instanceof TraceEvent.Send) {
+      return isOpen && exchange.phase() == Phase.ACCEPT;
     } else if (!Messages.isYes(run.carries(run.sent(event)))) {
       return run.event(event) instanceof TraceEvent.Timeout;
     } else if (run.event(event) instanceof TraceEvent.Drop drop) {

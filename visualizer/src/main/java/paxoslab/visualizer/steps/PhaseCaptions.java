@@ -7,10 +7,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
@@ -57,7 +59,78 @@ final class PhaseCaptions {
         text.add(clause(claim, /* isFirst= */ text.length() == 0));
       }
     }
-    return text.toString();
+    return (continuesTally() ? "further votes: " : "")
+        + text
+        + lateRequestSuffix()
+        + (isPrepare && !has(Claim.Kind.PROPOSED) ? phaseTwoSuffix() : lateReportSuffix());
+  }
+
+  /** True if several votes would seem to be all, although an earlier step has told others. */
+  private boolean continuesTally() {
+    List<Vote> named = action.layer().votes();
+    int first = named.stream().mapToInt(votes::castAt).min().orElse(-1);
+    return (has(Claim.Kind.GRANTED) || has(Claim.Kind.REJECTED))
+        && named.size() > 1
+        && action.claims().getFirst().kind() != Claim.Kind.COUNTED
+        && votes.forRequest(send).stream()
+            .anyMatch(vote -> !named.contains(vote) && votes.castAt(vote) < first);
+  }
+
+  private boolean awaitsVotes() {
+    return votes.forRequest(send).stream()
+        .filter(vote -> vote.granted() && !vote.inferred() && vote.place() <= action.index())
+        .anyMatch(vote ->
+            run.arrows()
+                .leaving(vote.index())
+                .anyMatch(reply -> reply.end() < 0 || reply.end() > action.index()));
+  }
+
+  private boolean hasTimedOut(int request) {
+    int trigger = Origins.trigger(run, request);
+    return trigger >= 0 && Origins.isTimerOrTimeout(run.event(trigger));
+  }
+
+  private String time(int index) {
+    return VirtualTime.formatPrecise(run.time(index));
+  }
+
+  private boolean has(Claim.Kind kind) {
+    return action.claims().stream().anyMatch(claim -> claim.kind() == kind);
+  }
+
+  private String phaseTwoSuffix() {
+    int accept = proposers.firstAccept(send);
+    return has(Claim.Kind.GRANTED) && accept >= 0 && accept < action.index()
+        ? "; " + sender + " has already begun phase 2"
+        : "";
+  }
+
+  /** Beside a promise that reports another value, the proposer would seem to break the rule. */
+  private String lateReportSuffix() {
+    int accept = ballot < 0 ? -1 : proposers.firstAccept(send);
+    if (accept < 0 || !(isPrepare || send == accept || action.layer().events().get(accept))) {
+      return "";
+    }
+    List<Integer> voters =
+        proposers.missedReports(accept).stream()
+            .filter(promise -> votes.castAt(promise) <= action.index())
+            .map(Vote::acceptor)
+            .toList();
+    return voters.isEmpty()
+        ? ""
+        : "; %s picked its value without the promise of %s".formatted(sender, names(voters));
+  }
+
+  /** A peer that asks the others one by one would seem to reuse an old ballot. */
+  private String lateRequestSuffix() {
+    int first = proposers.firstRequest(send);
+    return ballot >= 0 && run.time(send) - run.time(first) >= MessageActions.LATE_MICROS
+        ? "; %s asked %s, in a phase that began at %s"
+            .formatted(
+                sender,
+                hasTimedOut(send) ? "after a timeout" : "only at " + time(send),
+                time(first))
+        : "";
   }
 
   private String clause(Claim claim, boolean isFirst) {
@@ -69,21 +142,23 @@ final class PhaseCaptions {
       case MISSED ->
           (isFirst ? "%s's %s doesn't reach %s" : "the network also loses %s's %s to %s")
               .formatted(sender, name, names(arrows(claim).stream().map(Arrow::to).toList()));
-      case GRANTED ->
-          grant(claim, voters)
-              + delay(claim)
-              + (!isPrepare && hidesOwnVote() && !voters.contains(action.lane())
-                  ? "; no message shows " + sender + "'s own vote"
-                  : "");
+      case GRANTED -> grant(claim, voters) + delay(claim);
       case REJECTED ->
           subject(voters, "reject")
-              + (isFirst ? " " + owner(voters) + name + reason(claim) : " it");
+              + (isFirst
+                  ? " " + owner(voters) + ReplyCaptions.quotedLabel(request(), run) + reason(claim)
+                  : (voters.equals(List.of(action.lane())) ? " it itself" : " it"));
       case REPEATED ->
           subject(voters, "get") + " " + owner(voters) + name + " again" + delay(claim);
       case COUNTED ->
           isFirst
               ? promiseCount(voters.size())
-              : sender + " has " + count(voters.size()) + verdict(voters.size());
+              : (awaitsVotes() ? "so far " : "")
+                  + sender
+                  + " has received "
+                  + count(voters.size())
+                  + (voters.isEmpty() ? "" : " (" + names(voters) + ")")
+                  + verdict(voters.size());
       case PROPOSED, ADOPTED -> proposal(claim.events().get(0), voters.size());
       case MAJORITY -> majority(claim.events().get(0), voters);
       case MINORITY -> grant(claim, voters) + ", which is no majority";
@@ -94,12 +169,38 @@ final class PhaseCaptions {
       case ABANDONED -> "%s stops waiting for %s".formatted(sender, replies(voters, isFirst));
       case STRANDED -> sender + " has crashed";
       case OVERTAKEN -> overtaking(claim, voters);
-      case LEARNED -> subject(lanes, "learn") + " " + label(run.matter().value(send));
+      case LEARNED ->
+          subject(lanes, "learn")
+              + " "
+              + label(run.matter().value(send))
+              + (lanes.size() == 1 ? sourceOfDecision(claim.events().getFirst(), run) : "");
       case INFORMED ->
           "%s that %s is done up to instance %d"
               .formatted(subject(lanes, "hear"), sender, run.matter().instance(send));
       case FORGOT -> new StepCaptions(run).describeRisesOfMin(claim.events());
     };
+  }
+
+  /**
+   * The replies from which a proposer learns have no arrows, because they belong to its phase 2.
+   */
+  static String sourceOfDecision(int index, Timeline run) {
+    Proposers proposers = Proposers.of(run);
+    return IntStream.rangeClosed(run.firstOfStep(index), index)
+        .mapToObj(event -> proposers.votesByAction().getOrDefault(event, List.of()))
+        .filter(replies ->
+            !replies.isEmpty() && replies.getFirst().phase() == Phase.ACCEPT && run.hasBallots())
+        .map(replies -> run.matter().requestIndex(replies.getFirst().start()))
+        .filter(accept ->
+            proposers.received(accept, index).stream().map(Arrow::from).distinct().count()
+                >= proposers.needed(accept))
+        .findFirst()
+        .map(accept -> " from the replies to its accept " + run.matter().ballot(accept))
+        .orElse("");
+  }
+
+  private Arrow request() {
+    return run.arrows().leaving(send).findFirst().orElseThrow();
   }
 
   private String requestName() {
@@ -113,7 +214,10 @@ final class PhaseCaptions {
   }
 
   private String reason(Claim rejections) {
-    return rejections.votes().stream().allMatch(votes::trailsItsAccept)
+    return rejections.votes().stream()
+            .allMatch(vote ->
+                votes.trailsItsAccept(vote)
+                    && votes.overtaking(vote, vote.acceptor(), vote.index()).isEmpty())
         ? ", which accept %d has overtaken".formatted(ballot)
         : delay(rejections);
   }
@@ -140,10 +244,8 @@ final class PhaseCaptions {
   }
 
   private String grant(Claim claim, List<Integer> voters) {
-    boolean isOvertaken =
-        action.claims().stream().anyMatch(other -> other.kind() == Claim.Kind.OVERTAKEN);
     String grant =
-        isOvertaken
+        has(Claim.Kind.OVERTAKEN)
             ? names(voters) + (isPrepare ? " promised" : " accepted")
             : subject(voters, isPrepare ? "promise" : "accept");
     return grant
@@ -192,23 +294,28 @@ final class PhaseCaptions {
       return "%s proposes %s, although a promise reports %s from ballot %d"
           .formatted(sender, label(value), label(ignored.va()), ignored.na());
     } else if (ownValues.isEmpty() || ownValues.contains(value)) {
-      int trigger = Origins.trigger(run, accept);
-      boolean hasWaited = trigger >= 0 && Origins.isTimerOrTimeout(run.event(trigger));
-      return (hasWaited ? sender + " stops waiting for further replies; " : "")
+      return (hasTimedOut(accept)
+              ? "at %s, %s begins phase 2; ".formatted(time(accept), sender)
+              : "")
           + promiseCount(promises);
     }
     String change =
         "%s instead of %s for ballot %d"
             .formatted(
                 label(value),
-                ownValues.size() > 1 ? "its own values" : label(ownValues.get(0)),
+                ownValues.size() > 1 || run.hasClients()
+                    ? "its own value"
+                    : label(ownValues.get(0)),
                 ballot);
     return proposers
         .source(accept)
         .map(promise ->
             "%s adopts %s, because %s accepted it in ballot %d"
                 .formatted(
-                    sender, change, run.laneName(promise.from()), proposers.report(promise).na()))
+                    sender,
+                    change,
+                    names(proposers.reporters(accept)),
+                    proposers.report(promise).na()))
         .orElseGet(() -> sender + " proposes " + change + ownAcceptanceSuffix(accept));
   }
 
@@ -271,10 +378,10 @@ final class PhaseCaptions {
 
   private String overtaking(Claim claim, List<Integer> voters) {
     Set<Integer> ballots = claim.votes().stream().map(Vote::ballot).collect(Collectors.toSet());
-    return "by now %s %s reached %s"
+    return "by now %s %s at %s"
         .formatted(
             names(voters),
-            voters.size() == 1 ? "has" : "have",
+            voters.size() == 1 ? "is" : "are",
             ballots.size() == 1 ? "ballot " + ballots.iterator().next() : "higher ballots");
   }
 

@@ -78,14 +78,23 @@ final class PhaseClaims {
     } else if (exchange.phase() == Phase.FORGET) {
       add(Kind.INFORMED, List.of(), ends(requests().filter(Arrow::isHeard)));
     }
-    if (claims.isEmpty() && since < 0) {
+    if (claims.isEmpty() && (since < 0 || exchange.phase().isVoting())) {
+      List<Arrow> sent =
+          requests()
+              .filter(request ->
+                  isTold(request.start()) || (!request.isHeard() && isTold(request.end())))
+              .toList();
       boolean areDropped =
-          requests().noneMatch(request -> request.isHeard() || request.isUnderWay(end));
+          sent.stream().noneMatch(request -> request.isHeard() || request.isUnderWay(end));
       add(
           Kind.MISSED,
           List.of(),
-          areDropped ? ends(requests().filter(request -> !request.copy())) : List.of());
-      add(Kind.SENT, List.of(), claims.isEmpty() ? List.of(exchange.start()) : List.of());
+          areDropped ? ends(sent.stream().filter(request -> !request.copy())) : List.of());
+      List<Integer> first =
+          since < 0
+              ? List.of(exchange.start())
+              : sent.stream().map(Arrow::start).filter(this::isTold).limit(1).toList();
+      add(Kind.SENT, List.of(), claims.isEmpty() ? first : List.of());
     }
     List<Vote> named = new ArrayList<>();
     claims.forEach(claim -> named.addAll(claim.votes()));
@@ -149,8 +158,11 @@ final class PhaseClaims {
       add(
           Kind.ADOPTED,
           votes.inPhase(instance, proposers.report(source).na(), Phase.ACCEPT).stream()
-              .filter(vote -> vote.acceptor() == source.from() && vote.granted())
-              .limit(1)
+              .filter(vote ->
+                  vote.granted()
+                      && !vote.isCopy()
+                      && votes.castAt(vote) <= end
+                      && proposers.reporters(outcome).contains(vote.acceptor()))
               .toList(),
           List.of());
     }
@@ -208,7 +220,13 @@ final class PhaseClaims {
               exchange.messages().stream()
                   .filter(reply -> reply.kind() == Arrow.Kind.REPLY && reply.isHeard())));
     }
-    if (counts && !beginsWithCount && exchange.phase() == Phase.PREPARE) {
+    // A majority's promises would otherwise seem to end the phase.
+    boolean seemsWon =
+        !hasCrashed
+            && !granted.isEmpty()
+            && grants.size() >= votes.quorum()
+            && count.votes().size() < proposers.needed(exchange.start());
+    if ((counts || seemsWon) && !beginsWithCount && exchange.phase() == Phase.PREPARE) {
       claims.add(count);
     }
   }
@@ -252,7 +270,7 @@ final class PhaseClaims {
   /** A partition loses a message like any other loss. */
   static TraceEvent.Why whyDropped(int drop, Timeline run) {
     TraceEvent.Why why = ((TraceEvent.Drop) run.event(drop)).why();
-    return run.arrows().ending(drop).anyMatch(Arrow::isLost) ? TraceEvent.Why.LOSS : why;
+    return why == TraceEvent.Why.PARTITION ? TraceEvent.Why.LOSS : why;
   }
 
   /** True if no further vote of this exchange can reach the proposer. */
@@ -295,14 +313,22 @@ final class PhaseClaims {
   private boolean isNews(Arrow message, List<Vote> named) {
     boolean isTold = isTold(message.start()) || isTold(message.end());
     if (!exchange.phase().isVoting()
-        || claims.stream().anyMatch(claim -> claim.events().contains(message.end()))) {
+        || claims.stream()
+            .anyMatch(claim ->
+                claim
+                    .events()
+                    .contains(claim.kind() == Kind.SENT ? message.start() : message.end()))) {
       return isTold;
     }
-    return named.stream()
-        .anyMatch(vote ->
-            vote.arrival() == message.end()
-                ? isTold || isTold(votes.castAt(vote))
-                : isTold && vote.index() == message.start());
+    // No box will ever show a request that is lost.
+    boolean isLostRequest =
+        message.kind() == Arrow.Kind.REQUEST && !message.copy() && !message.isHeard();
+    return (isLostRequest && isTold)
+        || named.stream()
+            .anyMatch(vote ->
+                vote.arrival() == message.end()
+                    ? isTold || isTold(votes.castAt(vote))
+                    : isTold && vote.index() == message.start());
   }
 
   /** A step for stragglers has only their messages. */
@@ -315,6 +341,17 @@ final class PhaseClaims {
     }
     List<Arrow> own = new ArrayList<>(sent);
     own.removeIf(message -> !isNews(message, named));
+    // A peer that asks the others one by one sends a request when the previous reply arrives.
+    Set<Integer> causes = new HashSet<>();
+    own.stream()
+        .filter(message -> message.kind() == Arrow.Kind.REQUEST)
+        .forEach(request -> causes.add(run.firstOfStep(request.start())));
+    sent.stream()
+        .filter(reply ->
+            reply.kind() == Arrow.Kind.REPLY
+                && causes.contains(reply.end())
+                && !own.contains(reply))
+        .forEach(own::add);
     return own.isEmpty() ? sent : own;
   }
 }

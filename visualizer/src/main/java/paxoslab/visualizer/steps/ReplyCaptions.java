@@ -96,7 +96,7 @@ record ReplyCaptions(Timeline run) {
             (!operation.isPending() && operation.result() < now
                     ? "earlier, completed " + operation.text(Wording.LABEL_VALUE)
                     : operation.op())
-                + " (request %d)".formatted(requestNumber(request, operation)));
+                + " (attempt %d)".formatted(requestNumber(request, operation)));
   }
 
   /** Counts a client's requests for an operation, up to this one. A broadcast counts once. */
@@ -118,7 +118,7 @@ record ReplyCaptions(Timeline run) {
           Operations.of(run)
               .at(arrow.start())
               .filter(operation -> operation.client() == arrow.from())
-              .map(operation -> " (request %d)".formatted(requestNumber(arrow, operation)))
+              .map(operation -> " (attempt %d)".formatted(requestNumber(arrow, operation)))
               .orElse("");
       return arrow.isLost()
           ? new Clause(request + " to ", " " + describeLoss(arrow, run))
@@ -169,7 +169,10 @@ record ReplyCaptions(Timeline run) {
     String loss = reply.isLost() && reply.end() <= action.index() ? ", but the reply is lost" : "";
     MessageLabel asked = MessageLabel.of(request(reply), run);
     String request =
-        reply.phase() == Phase.ACCEPT ? asked.name() : quotedLabel(request(reply), run);
+        numbered(request(reply), action.index())
+            .filter(_ -> run.isPaxos())
+            .orElse(
+                reply.phase() == Phase.ACCEPT ? asked.name() : quotedLabel(request(reply), run));
     return "responds to %s %s with %s%s"
         .formatted(
             requester,

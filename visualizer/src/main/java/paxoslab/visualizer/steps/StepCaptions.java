@@ -306,7 +306,7 @@ record StepCaptions(Timeline run) {
         int trigger = Origins.trigger(run, first.start());
         boolean timesOut = trigger >= 0 && run.event(trigger) instanceof TraceEvent.Timeout;
         return (timesOut ? "times out and " : "")
-            + "retries %s at %s (%srequest %d)"
+            + "retries %s at %s (%sattempt %d)"
                 .formatted(text, receivers, id.map(op -> op + ", ").orElse(""), number);
       }
       boolean stepBeginsWithCall = operation.call() == step.actions().get(0).index();
@@ -394,8 +394,12 @@ record StepCaptions(Timeline run) {
       String verb = Acceptors.of(run).learns(index) ? "learn" : "report";
       return new Clause(
           subject,
-          "%s%s that %s is chosen"
-              .formatted(verb, verbEnding, formatValue(run.matter().value(index))));
+          "%s%s that %s is chosen%s"
+              .formatted(
+                  verb,
+                  verbEnding,
+                  formatValue(run.matter().value(index)),
+                  singular ? PhaseCaptions.sourceOfDecision(index, run) : ""));
     } else if (event instanceof TraceEvent.Result) {
       // The only other result that gets a step is a rise of min().
       return Clause.whole(describeRisesOfMin(action.layer().points()));
@@ -456,7 +460,7 @@ record StepCaptions(Timeline run) {
         starts.stream().map(start -> formatValue(run.matter().value(start))).distinct().toList();
     return switch (kind) {
       case FIRST ->
-          (run.isPaxosAlone()
+          (!run.hasClients()
                   ? (singular ? "is" : "are") + " asked to propose "
                   : singular ? "proposes " : "propose ")
               + (values.size() <= MAX_LISTED_VALUES
@@ -465,7 +469,10 @@ record StepCaptions(Timeline run) {
               + (instance < ForgettingTracker.of(run).min(first, run.lane(first))
                   ? " in a forgotten instance"
                   : "");
-      case REPEATED -> (singular ? "is" : "are") + " asked again, before learning a value";
+      case REPEATED ->
+          singular
+              ? "is asked to propose " + values.getFirst() + ", but already has a value"
+              : "are asked again, but already have values to propose";
       case ALREADY_LEARNED ->
           singular
               ? "is asked to propose, but has already learned the value"

@@ -84,8 +84,8 @@ final class SlideHeader extends HBox {
   }
 
   /**
-   * Shows the title of the current scenario, or else of the run. Highlights it on the first slide
-   * of a lecture that follows another.
+   * Shows the titles of the run and of its current scenario. Highlights it on the first slide of a
+   * lecture that follows another.
    */
   void showTitle(Timeline run, int eventIndex) {
     boolean startsNewRun =
@@ -93,9 +93,8 @@ final class SlideHeader extends HBox {
             && player.cursor().number() == 0
             && lecture.adjacent(BACKWARDS).isPresent();
     String text =
-        run.scenarioAt(eventIndex)
-            .map("Scenario: "::concat)
-            .orElseGet(() -> RunTitles.withoutId(run.trace().header()));
+        RunTitles.withoutId(run.trace().header())
+            + run.scenarioAt(eventIndex).map(" › "::concat).orElse("");
     title.setText((startsNewRun ? "A new run: " : "") + text);
     Styles.setStyleClass(title, "announced", startsNewRun);
   }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -39,6 +40,7 @@ import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.steps.Claim;
 import paxoslab.visualizer.steps.Step;
@@ -138,7 +140,7 @@ class CorrectPeersReplayTest {
   @Test
   void aCrowdedCrossStandsAtTheTimeOfItsLoss(@TempDir Path sources) throws IOException {
     Timeline run = new Timeline(Runs.of("N12", store("askall", sources), 93746));
-    Step step = Steps.all(run, RunSources.NONE).get(21);
+    Step step = stepAt(290, run);
     DiagramLayout layout =
         new Diagram(run, ImagePainter.measure())
             .layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
@@ -188,9 +190,82 @@ class CorrectPeersReplayTest {
   void aServerThatProposedTheChosenOperationInAnotherWrapperHasNotLost(@TempDir Path sources)
       throws IOException {
     Timeline run = new Timeline(Runs.of("N12", store("askall", sources), 58393));
-    Step step = Steps.all(run, RunSources.NONE).get(43);
+    Step step = stepAt(1781, run);
 
-    assertThat(step.text().sentence()).contains("s1", "s3").doesNotContain("not");
+    assertThat(step.text().sentence()).contains("s1", "s3").doesNotContain("other", "vain");
+  }
+
+  @Test
+  void anOwnVoteThatNothingShowsIsMarkedAsUnknown() {
+    Timeline run = new Timeline(Runs.of("S04", solution("durable/direct"), 18339));
+    Step step = Steps.all(run, RunSources.NONE).get(3);
+    DiagramLayout layout =
+        new Diagram(run, ImagePainter.measure())
+            .layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
+
+    assertThat(layout.drawing().marks(Mark.Words.class))
+        .map(Mark.Words::text)
+        .contains("5?", "8?")
+        .doesNotContain("6?", "7?", "9?");
+  }
+
+  @Test
+  void aRequestThatACrashInterruptsLeavesAnUnknownVote() {
+    Timeline run = new Timeline(Runs.of("S04", solution("durable/direct"), 49540));
+
+    assertThat(IntStream.range(0, run.size()).boxed().flatMap(Votes.of(run)::boxesOf))
+        .anyMatch(vote -> vote.isUnknown() && vote.acceptor() == 1 && vote.ballot() == 20);
+  }
+
+  @Test
+  void aPeerThatOnlyAsksItselfByMessageHasNoUnknownOwnVote() {
+    Timeline run = new Timeline(Runs.of("S04", solution("durable"), 28285));
+
+    assertThat(IntStream.range(0, run.size()).boxed().flatMap(Votes.of(run)::boxesOf))
+        .isNotEmpty()
+        .noneMatch(vote -> vote.isUnknown() && vote.arrival() < 0);
+  }
+
+  @Test
+  void eachLostRequestOfAPeerThatAsksOneByOneIsDrawn() {
+    Timeline run = new Timeline(Runs.of("S04", solution("durable/onerecord"), 73960));
+    Steps steps = Steps.all(run, RunSources.NONE);
+    List<Arrow> drawn =
+        IntStream.range(1, 26)
+            .mapToObj(number -> ((Content.Replay) steps.get(number).diagram()).current())
+            .flatMap(layer -> layer.arrows().stream())
+            .toList();
+
+    assertThat(run.arrows().stream().filter(arrow -> arrow.start() < steps.index(20)))
+        .filteredOn(arrow -> arrow.phase() == Phase.PREPARE && arrow.isLost())
+        .filteredOn(arrow -> run.matter().instance(arrow.start()) == 0)
+        .hasSizeGreaterThan(4)
+        .isSubsetOf(drawn);
+  }
+
+  @Test
+  void aStoresCaptionNamesAProposerWhoseStartIsOnAnEarlierPage(@TempDir Path sources)
+      throws IOException {
+    Timeline run = new Timeline(Runs.of("M08", store("abovemax", sources), 92874));
+    int learning =
+        IntStream.range(0, run.size())
+            .filter(index -> Acceptors.of(run).learns(index) && run.matter().instance(index) == 2)
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(stepAt(learning, run).text().sentence()).contains("s0", "s1", "s2");
+    assertThat(Acceptors.of(run).pendingValues(learning, 2, 1)).hasSize(1);
+  }
+
+  @Test
+  void twoBatchesThatBeginAlikeHaveDifferentNames(@TempDir Path sources) throws IOException {
+    Timeline run = new Timeline(Runs.of("M08", store("askall", sources), 33129));
+
+    assertThat(run.trace().events())
+        .filteredOn(event ->
+            event instanceof TraceEvent.Call call && call.op().equals("start") && call.seq() == 0)
+        .map(start -> Operations.of(run).clientsOf(((TraceEvent.Call) start).value()))
+        .contains("c1", "c1+c2", "c0+c2");
   }
 
   @Test
@@ -216,12 +291,24 @@ class CorrectPeersReplayTest {
   void acceptancesOfAnOperationInDifferentBallotsLookDifferent(@TempDir Path sources)
       throws IOException {
     Timeline run = new Timeline(Runs.of("N12", store("askall", sources), 38892));
-    int now = Steps.all(run, RunSources.NONE).index(49);
+    int now = 898;
     Protocol protocol = Protocol.of(run);
 
     assertThat(protocol.logCell(now, 4, 0).text()).isEqualTo(protocol.logCell(now, 0, 0).text());
     assertThat(protocol.logCell(now, 4, 0)).isNotEqualTo(protocol.logCell(now, 0, 0));
     assertThat(protocol.logCell(now, 2, 0)).isEqualTo(protocol.logCell(now, 0, 0));
+  }
+
+  private static long cutsOnPage(Step step, Timeline run) {
+    int first = ((Content.Replay) step.diagram()).firstEvent();
+    return run.cuts().stream()
+        .filter(cut -> cut.end() > first && cut.start() <= step.shown())
+        .count();
+  }
+
+  private static Step stepAt(int event, Timeline run) {
+    Steps steps = Steps.all(run, RunSources.NONE);
+    return steps.get(steps.firstStepFrom(event));
   }
 
   private static Solution store(String style, Path sources) throws IOException {
@@ -283,18 +370,22 @@ class CorrectPeersReplayTest {
   void eachPartitionDuringAPauseHasItsOwnBand() {
     Timeline run = new Timeline(Runs.of("D11", solution("reference"), 58846));
     Steps steps = Steps.all(run, RunSources.NONE);
-    Step step = steps.get(14);
+    Step step =
+        IntStream.range(1, 30)
+            .mapToObj(steps::get)
+            .max(Comparator.comparing(any -> cutsOnPage(any, run)))
+            .orElseThrow();
     DiagramLayout layout =
         new Diagram(run, ImagePainter.measure())
             .layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
-    int first = ((Content.Replay) step.diagram()).firstEvent();
-    long cutsOnPage =
-        run.cuts().stream().filter(cut -> cut.end() > first && cut.start() <= step.shown()).count();
+    long cutsOnPage = cutsOnPage(step, run);
 
     assertThat(cutsOnPage).isGreaterThan(4);
     assertThat(
             layout.drawing().marks(Mark.Box.class).stream()
-                .filter(band -> band.height() == layout.view().laneHeight() + 1)
+                .filter(band ->
+                    band.height() > 0.9 * layout.view().laneHeight()
+                        && band.ink() != Theme.DARK.ground())
                 .map(Mark.Box::x)
                 .distinct())
         .hasSize((int) cutsOnPage);

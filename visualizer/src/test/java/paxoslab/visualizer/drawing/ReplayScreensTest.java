@@ -297,7 +297,7 @@ class ReplayScreensTest {
     open("D03");
     Set<Long> rightEnds = new HashSet<>();
     Set<String> names = new HashSet<>();
-    run.cuts().forEach(cut -> names.add(cut.words(run, lane -> true)));
+    run.cuts().forEach(cut -> names.add(cut.status(run)));
     for (Step step : steps) {
       List<Mark.Words> named =
           pictures.check(step).drawing().marks(Mark.Words.class).stream()
@@ -305,10 +305,7 @@ class ReplayScreensTest {
               .toList();
       assertThat(named)
           .map(Mark.Words::text)
-          .isEqualTo(
-              Cut.after(step.shown(), run).stream()
-                  .map(cut -> cut.words(run, lane -> true))
-                  .toList());
+          .isEqualTo(Cut.after(step.shown(), run).stream().map(cut -> cut.status(run)).toList());
       for (Mark.Words words : named) {
         rightEnds.add(
             Math.round(

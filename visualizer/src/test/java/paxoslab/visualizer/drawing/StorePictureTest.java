@@ -174,7 +174,7 @@ class StorePictureTest {
               .filter(box -> Math.abs(box.width() - 12) < 0.1 && box.ink() == THEME.text())
               .map(box -> new Box(box.x(), box.y(), 12, 12).grown(-EDGE))
               .toList();
-      assertThat(starts).hasSize(3);
+      assertThat(starts).as("three starts and their legend entry").hasSize(4);
       assertThat(drawing.marks(Mark.Path.class))
           .as("%d pixels wide", width)
           .noneMatch(path -> starts.stream().anyMatch(start -> isCut(start, path.points())));

@@ -54,7 +54,7 @@ class StruckLabelsTest {
 
   @Test
   void noTextOfAnOperationInterruptsAnArrow() throws IOException {
-    Timeline run = RecordedRuns.open("T10");
+    Timeline run = RecordedRuns.openFile("visualizer/src/test/resources/logs/M08-20903.jsonl.gz");
     Diagram diagram = new Diagram(run, ImagePainter.measure());
     Steps steps = Steps.all(run, RunSources.NONE);
     DrawingOptions frame = new DrawingOptions(1280, 450, Theme.DARK, 1.3);
@@ -62,7 +62,7 @@ class StruckLabelsTest {
     assertThat(IntStream.range(1, Math.min(30, steps.size())).mapToObj(steps::get))
         .flatMap(step -> struckTexts(diagram.drawLanes(frame, step.shown(), step.diagram())))
         .isNotEmpty()
-        .allMatch(text -> text.matches("(write|read|\"|\\d+ requests).*"));
+        .allMatch(text -> text.matches("(get|put|append|\").*"));
   }
 
   @Test

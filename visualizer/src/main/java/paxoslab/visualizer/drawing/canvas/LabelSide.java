@@ -53,7 +53,7 @@ public enum LabelSide {
       case BEFORE -> List.of(W, NW, SW, N, S, NE, SE);
       case ABOVE -> List.of(N, S, E, W, NE, NW, SE, SW);
       case BELOW -> List.of(S, SE, SW, N, E, W, NE, NW);
-      case AFTER -> List.of(E, W, SE, NE, NW, SW, N, S);
+      case AFTER -> List.of(E, SE, NE, N, S);
       case BESIDE -> List.of(E, NE, SE, N, S, NW, SW);
       case RIGHT -> List.of(NE, SE, N, S);
     };

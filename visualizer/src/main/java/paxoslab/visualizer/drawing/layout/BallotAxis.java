@@ -89,6 +89,9 @@ public final class BallotAxis {
   /** The right edge of all symbols so far. */
   private double edge;
 
+  /** A proposer's own vote lies after its request's beginning, and later events lie after that. */
+  private double lastOwnVote;
+
   private enum Density {
     /** Arrows can pass between the symbols of a lane. */
     OPEN(/* gap= */ 15, /* flight= */ 40, /* tick= */ 11),
@@ -248,6 +251,10 @@ public final class BallotAxis {
                     .anyMatch(Origins::isCrashOrRestart);
         position += isApart ? FAULT_WIDTH : density.tick;
       }
+      if (previous >= 0
+          && (run.time(index) > run.time(previous) || Origins.isCrashOrRestart(run.event(index)))) {
+        position = Math.max(position, lastOwnVote);
+      }
       place(index);
       previous = index;
     }
@@ -258,7 +265,7 @@ public final class BallotAxis {
   }
 
   private void collectVotes(int index, int firstEvent) {
-    for (Vote vote : Votes.of(run).touching(index)) {
+    for (Vote vote : Votes.of(run).boxesOf(index).toList()) {
       // A proposer that has voted by a method call may still send itself the request.
       if (vote.place() >= firstEvent && !(vote.isCopy() && vote.acceptor() == vote.proposer())) {
         events.set(vote.place());
@@ -400,6 +407,9 @@ public final class BallotAxis {
     for (int i = 0; i < votes.size(); i++) {
       VoteBox box = row.get(i).beginningAt(row.get(i).offset() - row.get(i).lead() - origin);
       boxes.put(votes.get(i), box);
+      if (density == Density.OPEN && votes.get(i).arrival() < 0) {
+        lastOwnVote = Math.max(lastOwnVote, position + box.offset() + density.tick);
+      }
       if (votes.size() == 1 && mayOmitValue(votes.get(i))) {
         double valueWidth = box.width() - box.withoutValue().width();
         boxes.put(votes.get(i), box.withoutValue());

@@ -65,6 +65,8 @@ public final class PageAxis {
             || run.lane(previous) < 0
             || (lane < 0 && (elapsed > 0 || run.event(previous) instanceof TraceEvent.Drop))) {
           position += WIDE_GAP;
+        } else if (elapsed == 0 && lane != run.lane(previous) && run.isClient(lane)) {
+          position += 2 * STEP_GAP; // The clients' messages would lie on top of each other.
         } else if (elapsed > 0 || lane < 0) {
           position += STEP_GAP;
         }

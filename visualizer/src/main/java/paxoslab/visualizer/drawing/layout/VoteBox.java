@@ -15,8 +15,8 @@ import paxoslab.visualizer.playback.state.ValueLabel;
 
 /**
  * The symbol of a vote. A prepare is a hexagon with its ballot, and an accept is a rectangle, which
- * also has the value if that was accepted. A rejection is struck out, and a copy has a small mark.
- * Lengths are pixels at scale 1.
+ * also has the value if that was accepted. A rejection is struck out, and a copy has a small mark
+ * before its ballot. Lengths are pixels at scale 1.
  *
  * @param value the accepted value; empty for any other vote
  * @param offset how far the middle of the ballot lies after the vote's place, or after the left
@@ -35,9 +35,10 @@ public record VoteBox(
   public static VoteBox of(Vote vote, boolean namesInstance, Timeline run) {
     String ballot =
         (namesInstance ? "#" + vote.instance() + ": " : "")
-            + (run.hasBallots() ? vote.ballot() : "");
+            + (run.hasBallots() ? vote.ballot() : "")
+            + (vote.isUnknown() ? "?" : "");
     String value =
-        vote.isAcceptance() && !vote.isCopy()
+        vote.isAcceptance() && !vote.isCopy() && !vote.isUnknown()
             ? ValueLabel.format(vote.value(), Wording.LABEL_VALUE, run)
             : "";
     return new VoteBox(vote.phase(), vote.granted(), vote.kind(), ballot, value, /* offset= */ 0);
@@ -77,7 +78,10 @@ public record VoteBox(
   }
 
   public double width() {
-    return ballotWidth() + (value.isEmpty() ? 0 : textWidth(value) + 7);
+    return ballotWidth()
+        + (kind == Vote.Kind.COPY
+            ? textWidth(ballot) + 3
+            : value.isEmpty() ? 0 : textWidth(value) + 7);
   }
 
   /** How far the box begins before the middle of its ballot. */
@@ -98,14 +102,27 @@ public record VoteBox(
     Theme theme = page.theme();
     double unit = place.height() / HEIGHT;
     if (kind == Vote.Kind.COPY) {
-      drawCopy(page, place.centre(), unit);
+      Point sheets = new Point(place.x() + lead() * unit, place.centre().y());
+      double left = sheets.x() + lead() * unit;
+      page.box(
+          new Box(left, sheets.y() - 2 * unit, Math.max(0, place.right() - left), 4 * unit),
+          /* arc= */ 0,
+          theme.ground());
+      drawCopy(page, sheets, unit);
+      if (FONT_SIZE * unit >= MIN_FONT_PIXELS) {
+        page.centred(
+            new Point((left + place.right()) / 2, sheets.y()),
+            ballot,
+            new Font(FONT_SIZE * unit, /* bold= */ false),
+            theme.muted());
+      }
       return;
     }
     int ink = theme.faint(ink(theme), opacity);
     int fill = theme.faint(ink, filled ? 0.36 : 0);
     List<Point> outline = outline(place, phase == Phase.PREPARE ? 5.5 * unit : 0);
     page.add(new Mark.Area(outline, fill));
-    double dash = kind == Vote.Kind.INFERRED ? 3 * unit : 0;
+    double dash = kind == Vote.Kind.REPLIED ? 0 : 3 * unit;
     page.add(new Mark.Path(outline, (filled ? 2.2 : 1.4) * unit, dash, ink));
     double divider = Math.min(place.right(), place.x() + ballotWidth() * unit);
     if (!granted) {

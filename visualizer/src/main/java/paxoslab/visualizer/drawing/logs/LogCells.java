@@ -1,6 +1,8 @@
 package paxoslab.visualizer.drawing.logs;
 
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -43,7 +45,8 @@ public final class LogCells {
     TENTATIVE,
     DECIDED,
     FORGOTTEN,
-    BARE_EPOCH
+    BARE_EPOCH,
+    UNDECIDED_GAP
   }
 
   final Timeline run;
@@ -135,6 +138,27 @@ public final class LogCells {
       sketch.box(box.grown(-sketch.px(2)), /* arc= */ 2, theme.ground());
       drawText(cell, place, down ? theme.muted() : theme.text());
     }
+  }
+
+  /** Draws the ellipsis for hidden cells, which says whether the server has learned them all. */
+  void drawGap(List<Cell> hidden, boolean isLast, Box place, boolean down) {
+    Theme theme = sketch.theme();
+    Cell telling = hidden.stream().min(Comparator.comparing(Cell::status)).orElseThrow();
+    Box box = withoutMargin(place);
+    int colour = theme.faint(new RunPalette(run, theme).cellInk(telling), down ? 0.4 : 1);
+    int ink = theme.second();
+    // Filled, the last one would seem to include the positions that are only proposed.
+    if (telling.status() == Cell.Status.DECIDED && !isLast) {
+      sketch.box(box, /* arc= */ 4, colour);
+      ink = down ? theme.text() : RunPalette.contrastingInk(colour);
+    } else if (!telling.decided()) {
+      drawn.add(Symbol.UNDECIDED_GAP);
+      sketch.frame(box, /* width= */ 1.2, sketch.px(3), theme.second());
+    } else if (telling.status() == Cell.Status.FORGOTTEN) {
+      drawn.add(Symbol.FORGOTTEN);
+      sketch.box(box, /* arc= */ 4, theme.panel());
+    }
+    sketch.centred(place.centre(), "…", font(/* bold= */ false), ink);
   }
 
   /** Draws a cell in the given colours, whatever its status. */

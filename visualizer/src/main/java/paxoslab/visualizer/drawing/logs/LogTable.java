@@ -28,7 +28,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  */
 public final class LogTable {
   /** The room for an ellipsis, in pixels at scale 1. */
-  public static final double GAP_WIDTH = 14;
+  public static final double GAP_WIDTH = 18;
 
   /** Columns shrink to this fraction of their width before a named position is hidden. */
   private static final double MIN_SHRINK = 0.6;
@@ -223,11 +223,16 @@ public final class LogTable {
     snapshot.ifPresent(place -> cells.draw(cells.snapshot(inSnapshot, place.width()), place, down));
     double snapshotEnd = snapshot.map(Box::right).orElse(left);
     for (Gap gap : gaps) {
-      if (gap.x > snapshotEnd
-          && IntStream.range(gap.from, Math.min(gap.to, length))
-              .anyMatch(position -> !protocol.logCell(index, lane, position).isEmpty())) {
-        sketch.centred(
-            new Point(gap.x, y), "…", cells.font(/* bold= */ false), sketch.theme().second());
+      List<Cell> hidden =
+          IntStream.range(Math.max(gap.from, inSnapshot), Math.min(gap.to, length))
+              .mapToObj(position -> protocol.logCell(index, lane, position))
+              .toList();
+      if (gap.x > snapshotEnd && !hidden.isEmpty()) {
+        cells.drawGap(
+            hidden,
+            /* isLast= */ gap.from > columns.lastKey(),
+            Box.around(new Point(gap.x, y), sketch.px(GAP_WIDTH), rowHeight),
+            down);
       }
     }
   }

@@ -9,6 +9,8 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.PrepareReply;
@@ -85,6 +87,39 @@ final class AcceptorHistory {
     postpone(/* granted= */ true);
     postpone(/* granted= */ false);
     return votes;
+  }
+
+  /** After {@link #resolve}, the possible grants that the votes neither imply nor rule out. */
+  List<Vote> unknownVotes() {
+    return possible.values().stream()
+        .flatMap(grants ->
+            grants.stream()
+                .collect(
+                    Collectors.toMap(
+                        Vote::phase,
+                        grant -> grant,
+                        BinaryOperator.minBy(Vote.BY_PLACE),
+                        TreeMap::new))
+                .values()
+                .stream())
+        .map(grant -> advanceOwnVote(grant.with(grant.place(), grant.place(), Vote.Kind.UNKNOWN)))
+        .filter(grant -> votes.stream().noneMatch(vote -> settles(vote, grant)))
+        .toList();
+  }
+
+  private boolean settles(Vote vote, Vote grant) {
+    if (vote.ballot() == grant.ballot() && vote.phase() == grant.phase()) {
+      return true;
+    } else if (!vote.granted() || vote.isCopy()) {
+      return false;
+    } else if (Vote.BY_PLACE.compare(vote, grant) < 0) {
+      return grant.isPreemptedBy(vote.ballot());
+    }
+    return vote.ballot() < grant.ballot()
+        || (grant.isAcceptance()
+            && !vote.inferred()
+            && run.carries(vote.index()) instanceof PrepareReply promise
+            && promise.na() < grant.ballot());
   }
 
   /** A proposer may sync its own vote before it asks the others, and grant more meanwhile. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import paxoslab.api.AcceptArgs;
 import paxoslab.check.ballots.Handling;
 import paxoslab.check.ballots.MajorityTracker;
@@ -54,7 +55,27 @@ final class Ballots {
     List<Vote> all = new ArrayList<>();
     histories.values().forEach(history -> all.addAll(history.resolve()));
     all.sort(Vote.BY_PLACE);
-    this.votes = new Votes(run, all, majorities);
+    // A proposer that has voted by a method call may also send itself the request.
+    boolean callsItself = all.stream().anyMatch(vote -> vote.arrival() < 0);
+    List<Vote> unknown =
+        histories.values().stream()
+            .flatMap(history -> history.unknownVotes().stream())
+            .filter(_ -> run.hasBallots())
+            .filter(vote ->
+                vote.arrival() < 0
+                    ? callsItself || !proposers.asksItself(vote.proposer())
+                    : endsInCrash(vote))
+            .toList();
+    this.votes = new Votes(run, all, unknown, majorities);
+  }
+
+  /** Any other request without a reply is ignored, or still waits when the trace ends. */
+  private boolean endsInCrash(Vote unanswered) {
+    return run.hasCrashes()
+        && IntStream.range(unanswered.place(), run.size())
+            .anyMatch(index ->
+                run.event(index) instanceof TraceEvent.Kill crash
+                    && crash.peer() == unanswered.acceptor());
   }
 
   private List<MajorityTracker.Reached> read(List<Integer> group) {

@@ -33,7 +33,7 @@ public final class Proposers {
   private final Map<Proposer, NavigableMap<Integer, TraceEvent.Call>> starts = new HashMap<>();
   private final Map<Proposer, NavigableSet<Integer>> prepares = new HashMap<>();
   private final Map<Proposer, Integer> lastRequests = new HashMap<>();
-  private final Set<Ballot> prepared = new HashSet<>();
+  private final Map<Ballot, Integer> firstPrepares = new HashMap<>();
   private final Map<Integer, Set<Integer>> ballotsByInstance = new HashMap<>();
   private final Map<Integer, Integer> lastPrepareByLane = new HashMap<>();
 
@@ -107,7 +107,7 @@ public final class Proposers {
     if (send.msg() instanceof AcceptArgs) {
       firstAccepts.putIfAbsent(ballot, index);
       votesByAction.put(index, promises(index, index));
-    } else if (prepared.add(ballot)) {
+    } else if (firstPrepares.putIfAbsent(ballot, index) == null) {
       prepares.computeIfAbsent(ballot.proposer, any -> new TreeSet<>()).add(index);
       lastPrepareByLane.put(send.from(), index);
     }
@@ -137,7 +137,7 @@ public final class Proposers {
   }
 
   /** False if a peer never sends itself a prepare or accept, so that its own votes are unknown. */
-  public boolean asksItself(int lane) {
+  boolean asksItself(int lane) {
     return selfCallers.contains(lane);
   }
 
@@ -209,6 +209,38 @@ public final class Proposers {
         .filter(highest -> !Objects.equals(run.matter().value(accept), highest.va()));
   }
 
+  /** The first send of the same ballot and phase. */
+  public int firstRequest(int send) {
+    return (run.phase(send) == Phase.ACCEPT ? firstAccepts : firstPrepares)
+        .getOrDefault(ballotAt(send), send);
+  }
+
+  /** The promises that would have changed the value of an accept, had they arrived before it. */
+  public List<Vote> missedReports(int accept) {
+    int highest =
+        reports(accept).stream().mapToInt(promise -> report(promise).na()).max().orElse(-1);
+    return Votes.of(run)
+        .inPhase(run.matter().instance(accept), run.matter().ballot(accept), Phase.PREPARE)
+        .stream()
+        .filter(vote -> vote.granted() && vote.kind() == Vote.Kind.REPLIED)
+        .filter(vote ->
+            run.carries(vote.index()) instanceof PrepareReply promise
+                && promise.va() != null
+                && promise.na() > highest
+                && !promise.va().equals(run.matter().value(accept)))
+        .toList();
+  }
+
+  /** Each peer's first call of start in an instance, up to an event. */
+  public List<Integer> firstStarts(int instance, int last) {
+    return run.peerLanes().stream()
+        .flatMap(lane -> Stream.ofNullable(starts.get(new Proposer(instance, lane))))
+        .map(NavigableMap::firstKey)
+        .filter(
+            start -> start <= last && run.group(run.lane(start)).equals(run.group(run.lane(last))))
+        .toList();
+  }
+
   /** The event at which the ballot of a send begins phase 2; -1 if it never does. */
   public int firstAccept(int send) {
     return firstAccepts.getOrDefault(ballotAt(send), -1);
@@ -237,9 +269,14 @@ public final class Proposers {
    * order.
    */
   public List<Object> ownValues(int send) {
+    return ownValues(run.matter().instance(send), run.lane(send), send - 1);
+  }
+
+  /** The same for a peer after any event. */
+  public List<Object> ownValues(int instance, int lane, int last) {
     return starts
-        .getOrDefault(proposerAt(send), Collections.emptyNavigableMap())
-        .subMap(run.lifeAt(send), send)
+        .getOrDefault(new Proposer(instance, lane), Collections.emptyNavigableMap())
+        .subMap(last < 0 ? last : run.lifeAt(last, lane), last + 1)
         .values()
         .stream()
         .<Object>flatMap(start -> Stream.ofNullable(start.value()))
@@ -262,6 +299,16 @@ public final class Proposers {
     return reports(accept).stream()
         .filter(promise -> Objects.equals(value, run.matter().value(promise.start())))
         .max(Comparator.comparingInt(promise -> report(promise).na()));
+  }
+
+  /** The acceptors whose promises report the same proposal as the {@link #source}. */
+  public List<Integer> reporters(int accept) {
+    PrepareReply highest = report(source(accept).orElseThrow());
+    return reports(accept).stream()
+        .filter(promise -> report(promise).na() == highest.na())
+        .map(Arrow::from)
+        .distinct()
+        .toList();
   }
 
   /** The content of a promise. */

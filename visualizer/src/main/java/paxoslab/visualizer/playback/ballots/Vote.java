@@ -40,11 +40,17 @@ public record Vote(
     /** The reply to a request that the acceptor has handled before, so nothing changes. */
     COPY,
     /** A vote without a reply: a proposer's own by a method call, or one cut short by a crash. */
-    INFERRED
+    INFERRED,
+    /** The same, if nothing shows whether it happened. */
+    UNKNOWN
   }
 
   public boolean inferred() {
     return kind == Kind.INFERRED;
+  }
+
+  public boolean isUnknown() {
+    return kind == Kind.UNKNOWN;
   }
 
   public boolean isCopy() {

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -13,6 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.check.ballots.MajorityTracker;
@@ -40,18 +43,32 @@ public final class Votes {
 
   private final Map<Integer, MajorityTracker.Reached> choicesByEvent = new LinkedHashMap<>();
 
+  /** Only the methods for boxes return these votes. */
+  private final Map<Integer, Set<Vote>> unknownByEvent = new HashMap<>();
+
+  private final Map<List<Integer>, List<Vote>> unknownByAcceptor;
+
   private record Poll(int instance, int ballot, Phase phase) {}
 
   public static Votes of(Timeline run) {
     return Ballots.of(run).votes;
   }
 
-  Votes(Timeline run, List<Vote> all, List<MajorityTracker.Reached> majorities) {
+  Votes(
+      Timeline run, List<Vote> all, List<Vote> unknown, List<MajorityTracker.Reached> majorities) {
     this.run = run;
     this.all = all;
     this.majorities = majorities;
     this.byEvent = new ArrayList<>(Collections.nCopies(run.size() + 1, List.of()));
     all.forEach(this::add);
+    for (Vote vote : unknown) {
+      for (int event : List.of(vote.place(), vote.index())) {
+        unknownByEvent.computeIfAbsent(event, _ -> new LinkedHashSet<>()).add(vote);
+      }
+    }
+    this.unknownByAcceptor =
+        unknown.stream()
+            .collect(Collectors.groupingBy(vote -> List.of(vote.instance(), vote.acceptor())));
     for (MajorityTracker.Reached majority : majorities) {
       if (majority.value() != null) {
         int index = run.indexOf(majority.event());
@@ -75,12 +92,16 @@ public final class Votes {
     if (vote.granted() && !vote.isCopy()) {
       List<Vote> state =
           new ArrayList<>(grantsInForce(vote.instance(), vote.acceptor(), vote.place()));
-      state.removeIf(earlier -> vote.isAcceptance() || !earlier.isAcceptance());
-      state.add(vote);
+      supersede(state, vote);
       states
           .computeIfAbsent(List.of(vote.instance(), vote.acceptor()), any -> new TreeMap<>())
           .put(vote.place(), state);
     }
+  }
+
+  private static void supersede(List<Vote> state, Vote grant) {
+    state.removeIf(earlier -> grant.isAcceptance() || !earlier.isAcceptance());
+    state.add(grant);
   }
 
   private void addAt(int event, Vote vote) {
@@ -115,6 +136,23 @@ public final class Votes {
   /** The votes that an event requests, reveals or is the place of. */
   public List<Vote> touching(int index) {
     return index < 0 ? List.of() : byEvent.get(index);
+  }
+
+  /** The votes that have a box if an event is drawn. */
+  public Stream<Vote> boxesOf(int index) {
+    return Stream.concat(
+        touching(index).stream(), unknownByEvent.getOrDefault(index, Set.of()).stream());
+  }
+
+  /** The {@link #grantsInForce}, and the unknown votes that may have replaced them. */
+  public List<Vote> boxesInForce(int instance, int lane, int last) {
+    List<Vote> known = grantsInForce(instance, lane, last);
+    Stream<Vote> unknown =
+        unknownByAcceptor.getOrDefault(List.of(instance, lane), List.of()).stream()
+            .filter(vote -> vote.place() <= last);
+    List<Vote> state = new ArrayList<>();
+    Stream.concat(known.stream(), unknown).sorted(Vote.BY_PLACE).forEach(v -> supersede(state, v));
+    return Stream.concat(known.stream(), state.stream()).distinct().toList();
   }
 
   public List<Vote> inInstance(int instance) {
@@ -219,7 +257,8 @@ public final class Votes {
 
   /** True if a vote accepts the proposal that has first chosen its value, up to an event. */
   public boolean hasChosen(Vote vote, int last) {
-    return choices(vote.instance()).headMap(last, true).values().stream().anyMatch(vote::accepts);
+    return !vote.isUnknown()
+        && choices(vote.instance()).headMap(last, true).values().stream().anyMatch(vote::accepts);
   }
 
   /** The events of the votes that some events lack, in their instances and before the last. */

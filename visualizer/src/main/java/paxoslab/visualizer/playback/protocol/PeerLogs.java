@@ -1,6 +1,7 @@
 package paxoslab.visualizer.playback.protocol;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -109,9 +110,12 @@ final class PeerLogs {
           ? cellOf(decision.value, Cell.NO_EPOCH, Cell.Status.FORGOTTEN)
           : Cell.FORGOTTEN;
     } else if (state.chosen() != null) {
-      int ballot = state.chosen().equals(state.va()) ? state.na() : Cell.NO_EPOCH;
+      // A ballot would seem to be the one that chose the value.
       return markRepeat(
-          cellOf(state.chosen(), ballot, Cell.Status.DECIDED), state.chosen(), index, instance);
+          cellOf(state.chosen(), Cell.NO_EPOCH, Cell.Status.DECIDED),
+          state.chosen(),
+          index,
+          instance);
     } else if (state.va() != null) {
       return withRivalBallot(
           cellOf(state.va(), state.na(), Cell.Status.TENTATIVE), state, index, lane, instance);
@@ -134,8 +138,8 @@ final class PeerLogs {
     if (!hasRival) {
       return cell;
     }
-    String client = run.laneName(operations.getFirst().operation().client());
-    return new Cell(cell.text(), cell.epoch(), cell.status(), client + ", ballot " + state.na());
+    String clients = Operations.of(run).clientsOf(state.va());
+    return new Cell(cell.text(), cell.epoch(), cell.status(), clients + ", ballot " + state.na());
   }
 
   /** A correct store may choose an operation twice, which would look like two executions. */
@@ -146,7 +150,7 @@ final class PeerLogs {
     }
     return decisionsByOperation.getOrDefault(operations.get(0).operation(), List.of()).stream()
         .filter(earlier -> earlier.index <= index && earlier.instance < instance)
-        .findFirst()
+        .min(Comparator.comparingInt(Decision::instance))
         .map(earlier ->
             new Cell(cell.text(), cell.epoch(), cell.status(), "repeats #" + earlier.instance))
         .orElse(cell);
@@ -154,11 +158,12 @@ final class PeerLogs {
 
   /** An operation's number takes the place of the ballot, so that the two aren't confused. */
   private Cell cellOf(Object value, int ballot, Cell.Status status) {
+    List<RequestedOperation> batch = Operations.of(run).encodedIn(value);
+    // Two batches may begin with the same operation.
     String request =
-        Operations.of(run).encodedIn(value).stream()
-            .findFirst()
-            .map(requested -> Cell.requestOf(requested, run))
-            .orElse("");
+        batch.size() == 1
+            ? Cell.requestOf(batch.getFirst(), run)
+            : Operations.of(run).clientsOf(value);
     int epoch = request.isEmpty() && run.hasBallots() ? ballot : Cell.NO_EPOCH;
     return new Cell(Cell.textOf(value, run), epoch, status, request);
   }

@@ -1,13 +1,10 @@
 package paxoslab.visualizer.playback.state;
 
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.api.AcceptArgs;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.Fate;
 import paxoslab.api.PrepareReply;
@@ -15,7 +12,6 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.LearnedDecision;
 import paxoslab.visualizer.playback.ballots.Proposers;
@@ -33,9 +29,6 @@ public final class Acceptors {
 
   /** Those events, without the results that say "pending". */
   private final BitSet active = new BitSet();
-
-  /** The acceptors that have an accept request to which they never reply. */
-  private final Set<Acceptor> interrupted = new HashSet<>();
 
   private final BitSet learnings = new BitSet();
   private final boolean manyInstances;
@@ -60,15 +53,9 @@ public final class Acceptors {
       int instance = instance(i);
       ofInstances.set(i, instance >= 0);
       active.set(i, ofInstances.get(i) && !isPending(event));
-      for (Vote vote : votes.touching(i)) {
+      for (Vote vote : votes.boxesOf(i).sorted(Vote.BY_PLACE).toList()) {
         Acceptor acceptor = new Acceptor(vote.instance(), vote.acceptor());
         states.set(i, acceptor, after(states.at(i, acceptor), vote, i));
-      }
-      if (timeline.hasCrashes()
-          && event instanceof TraceEvent.Deliver
-          && timeline.phase(i) == Phase.ACCEPT
-          && timeline.answer(i).isEmpty()) {
-        interrupted.add(new Acceptor(instance, event.peer()));
       }
       LearnedDecision decision = LearnedDecision.at(timeline, i).orElse(null);
       if (decision != null) {
@@ -80,10 +67,6 @@ public final class Acceptors {
         if (!(isPending(result) && before.chosen() != null && messagesShowLearning)) {
           states.set(i, acceptor, before.answered(result.fate(), result.value()));
         }
-      } else if (disks.areUsed() && mayAcceptUnseen(i)) {
-        // The table would otherwise contradict the disk below it.
-        Acceptor acceptor = new Acceptor(instance, timeline.lane(i));
-        states.set(i, acceptor, states.at(i, acceptor).accepted(AcceptorState.UNSTATED, null));
       } else if (disks.erasesMemory(i)) {
         forget(i);
       }
@@ -124,6 +107,15 @@ public final class Acceptors {
     return learnings.get(index);
   }
 
+  /** The values that a peer has been asked to propose, while it is up and the instance is open. */
+  public List<Object> pendingValues(int index, int instance, int lane) {
+    boolean isOver =
+        at(index, instance, lane).chosen() != null
+            || timeline.faultsAfter(index).isDown(lane)
+            || ForgettingTracker.of(timeline).isBelowMin(index, lane, instance);
+    return isOver ? List.of() : Proposers.of(timeline).ownValues(instance, lane, index);
+  }
+
   /** The peers that know an instance's value after an event. */
   public List<Integer> learners(int index, int instance) {
     return timeline.peerLanes().stream()
@@ -131,17 +123,6 @@ public final class Acceptors {
             at(index, instance, lane).chosen() != null
                 && !ForgettingTracker.of(timeline).isBelowMin(index, lane, instance))
         .toList();
-  }
-
-  /** True where a proposer begins phase 2, and nothing ever shows how it has voted itself. */
-  private boolean mayAcceptUnseen(int index) {
-    int lane = timeline.lane(index);
-    return timeline.carries(index) instanceof AcceptArgs accept
-        && Proposers.of(timeline).firstAccept(index) == index
-        && !Proposers.of(timeline).asksItself(lane)
-        && at(index, accept.seq(), lane).np() <= accept.n()
-        && Votes.of(timeline).inPhase(accept.seq(), accept.n(), Phase.ACCEPT).stream()
-            .noneMatch(vote -> vote.acceptor() == lane);
   }
 
   /** What a peer has told in a life that has ended says nothing of what it knows in the next. */
@@ -152,8 +133,7 @@ public final class Acceptors {
         AcceptorState before = states.at(crash, acceptor);
         AcceptorState next = saved ? AcceptorState.ON_DISK : AcceptorState.UNKNOWN;
         // Without a violation, the disk has each acceptance that a reply has shown.
-        boolean isKept =
-            saved && timeline.trace().findings().isEmpty() && !interrupted.remove(acceptor);
+        boolean isKept = saved && timeline.trace().findings().isEmpty();
         states.set(crash, acceptor, isKept ? next.accepted(before.na(), before.va()) : next);
       }
     }
@@ -217,6 +197,11 @@ public final class Acceptors {
 
   /** The state after an event of a vote. */
   private AcceptorState after(AcceptorState before, Vote vote, int index) {
+    if (vote.isUnknown()) {
+      return vote.isAcceptance() && vote.place() == index
+          ? before.accepted(AcceptorState.UNSTATED, null)
+          : before;
+    }
     AcceptorState state = before;
     if (vote.granted() && !vote.isCopy() && Votes.of(timeline).castAt(vote) == index) {
       state =

@@ -210,17 +210,6 @@ public final class ForgettingTracker {
     return "min " + min(index, lane) + (waitText.isEmpty() ? "" : ", " + waitText);
   }
 
-  /** A peer's progress towards forgetting one instance. Other instances never change it. */
-  public String describeInstance(int index, int lane, int instance) {
-    List<String> missing =
-        awaitedPeers(index, lane, instance).stream().map(timeline::laneName).toList();
-    boolean isWaiting =
-        !missing.isEmpty()
-            && missing.size() < timeline.peerLanes().size()
-            && min(index, lane) <= instance;
-    return isWaiting ? "no done from " + String.join(", ", missing) : "";
-  }
-
   /** True for a result of min() above 0, which means that the peer has forgotten instances. */
   public static boolean isMinAboveZero(TraceEvent.Result result) {
     return result.op().equals("min") && result.number() > 0;

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.StoreText;
 import paxoslab.history.ClientLog;
@@ -337,5 +338,12 @@ public final class Operations {
   /** True if the event is about an instance rather than about a client's request. */
   public boolean concernsInstance(int index) {
     return timeline.matter().instance(index) >= 0;
+  }
+
+  /** The clients of the operations in a value, such as {@code c0+c2}; empty if it has none. */
+  public String clientsOf(@Nullable Object value) {
+    return encodedIn(value).stream()
+        .map(requested -> timeline.laneName(requested.operation().client()))
+        .collect(Collectors.joining("+"));
   }
 }

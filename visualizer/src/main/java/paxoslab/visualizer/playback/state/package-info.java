@@ -3,7 +3,8 @@
  * logs, client operations, stored values and shard owners.
  *
  * <p>Imports {@code diagnose}, {@code history}, {@code lab}, {@code rules}, {@code solution},
- * {@code trace}, {@code visualizer.playback}, {@code visualizer.playback.ballots}, {@code wire}.
+ * {@code topology}, {@code trace}, {@code visualizer.playback}, {@code
+ * visualizer.playback.ballots}, {@code wire}.
  *
  * <pre>{@code
  * AcceptorState state = Acceptors.of(run).at(index, instance, peer);
