@@ -201,7 +201,7 @@ final class ArrowLabels extends DiagramPainter {
    */
   String senderPrefix(Arrow arrow) {
     boolean isProposerRequest = arrow.kind() == Kind.REQUEST && arrow.phase().isVoting();
-    return isProposerRequest && isVerticalDiagram() ? timeline.laneName(arrow.from()) + ": " : "";
+    return isProposerRequest && sketch.isDown() ? timeline.laneName(arrow.from()) + ": " : "";
   }
 
   /** Shorter labels for a message whose text has no room, the longest first. */
@@ -222,7 +222,7 @@ final class ArrowLabels extends DiagramPainter {
             .filter(arrow -> arrow.start() >= first.start() && arrow.from() == first.from())
             .filter(arrow -> arrow.equals(first) || !arrow.copy())
             .filter(arrow -> Operations.of(timeline).at(arrow.start()).equals(operation))
-            .takeWhile(next -> next.equals(first) || (next.isLost() && !isInDiagram(next.start())))
+            .takeWhile(next -> next.equals(first) || (next.isLost() && !plan.isKept(next.start())))
             .count();
     boolean hasBandsForRetries = content instanceof Content.Excerpt && shownViolation().isPresent();
     return count > 1 && !hasBandsForRetries
@@ -284,7 +284,7 @@ final class ArrowLabels extends DiagramPainter {
     // bar.
     boolean important =
         plan.isWordedProof() ? !arrow.isLost() || plan.isOfBar(arrow) : explainsRun(arrow);
-    return !important && provingFields(arrow).isEmpty() && hasEventLabel(arrow.start());
+    return !important && provingFields(arrow).isEmpty() && !plan.inShort(arrow.start()).isEmpty();
   }
 
   /**
@@ -300,7 +300,7 @@ final class ArrowLabels extends DiagramPainter {
     // A decision's symbol shows the value, unless another label takes its place.
     return hasRoom
         && IntStream.rangeClosed(timeline.firstOfStep(start), timeline.lastOfStep(start))
-            .filter(i -> isInDiagram(i) && !hasEventLabel(i))
+            .filter(i -> plan.isKept(i) && plan.inShort(i).isEmpty())
             .mapToObj(timeline::event)
             .anyMatch(event ->
                 event instanceof TraceEvent.Result result

@@ -60,14 +60,14 @@ final class BallotArrows extends DiagramPainter {
   /** The selected messages in sight, whether or not they have an arrow now. */
   List<Arrow> candidates() {
     return view.arrows().stream()
-        .filter(message -> isInDiagram(message.start()) && plan.isVisible(message.start()))
+        .filter(message -> plan.isKept(message.start()) && plan.isVisible(message.start()))
         .filter(message -> !view.isFolded(message.from()) && !view.isFolded(message.to()))
         .filter(message -> plan.isDrawn(message) || message.end() > now || isLostWhenSent(message))
         .toList();
   }
 
   private boolean isLostWhenSent(Arrow message) {
-    return message.isLost() && areInSameStep(message.end(), message.start());
+    return message.isLost() && plan.isWith(message.end(), message.start());
   }
 
   /** The messages that the step, the note, the violation or the what-if is about. */
@@ -227,7 +227,7 @@ final class BallotArrows extends DiagramPainter {
   }
 
   boolean isInFlight(Arrow message) {
-    boolean showsFuture = content instanceof Content.Run && isInDiagram(Math.max(0, message.end()));
+    boolean showsFuture = content instanceof Content.Run && plan.isKept(Math.max(0, message.end()));
     return message.end() < 0
         || (message.end() > now
             && !showsFuture
@@ -252,7 +252,7 @@ final class BallotArrows extends DiagramPainter {
               : new Point(view.area().x(), start.y() + down * view.laneHeight() / 4);
     } else if (cast != null
         && !cast.isCopy()
-        && areInSameStep(cast.place(), message.start())
+        && plan.isWith(cast.place(), message.start())
         && (plan.isReplay() || message.kind() == Arrow.Kind.REQUEST)) {
       // What a peer sends as it votes would begin under that vote's box.
       double half = boxes.bounds(cast).height() / 2;
@@ -299,7 +299,7 @@ final class BallotArrows extends DiagramPainter {
   /** Keeps labels off the ends of messages, including those of other steps, so that none moves. */
   private void reserveEnds() {
     for (Arrow message : view.arrows()) {
-      if (isInDiagram(message.start()) && message.end() >= 0 && !message.loopback()) {
+      if (plan.isKept(message.start()) && message.end() >= 0 && !message.loopback()) {
         Route route = route(message, /* inFlight= */ false);
         if (!message.isHeard()) {
           labels.reserve(
@@ -346,7 +346,7 @@ final class BallotArrows extends DiagramPainter {
         request.phase() == Phase.FORGET
             && timeline.event(timeline.firstOfStep(request.start())) instanceof TraceEvent.Call call
             && call.seq() == timeline.matter().instance(request.start())
-            && isInDiagram(timeline.firstOfStep(request.start()));
+            && plan.isKept(timeline.firstOfStep(request.start()));
     boolean isNamedByWhatIf =
         plan.chosenMessage() >= 0
             && Objects.equals(
@@ -358,7 +358,7 @@ final class BallotArrows extends DiagramPainter {
         request.phase() == Phase.ACCEPT
             && Proposers.of(timeline).adopts(request.start())
             && view.shows(request.start())
-            && areInSameStep(Proposers.of(timeline).firstAccept(request.start()), request.start());
+            && plan.isWith(Proposers.of(timeline).firstAccept(request.start()), request.start());
     int ink = theme.words(palette.arrowInk(request));
     if (request.copy()) {
       labels.at(

@@ -1,7 +1,6 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -210,18 +209,17 @@ final class CutMarks extends DiagramPainter {
     for (int side = 0; side < sides.size(); side++) {
       double shade = CUT_OFF_SHADE * (plan.hasWalls() ? 1 + side % MAX_TINTS : 1);
       int ink = theme.faint(theme.text(), shade);
-      List<Integer> lanes = sides.get(side).stream().filter(lane -> !view.isFolded(lane)).toList();
+      List<Integer> lanes = view.lanes().stream().filter(sides.get(side)::contains).toList();
       for (int lane : lanes) {
         Box band =
             new Box(
                 left, view.y(lane) - view.laneHeight() / 2, right - left, view.laneHeight() + 1);
-        boolean continuesSide =
-            lanes.stream()
-                .anyMatch(other -> view.lanes().indexOf(other) == view.lanes().indexOf(lane) - 1);
+        int row = view.lanes().indexOf(lane);
+        boolean continuesSide = row > 0 && lanes.contains(view.lanes().get(row - 1));
         double seam = plan.hasWalls() || continuesSide ? 0 : sketch.px(SEAM);
         sketch.behind(new Box(left, band.y() + seam, band.width(), band.height() - seam), ink);
         labels.background(band, ink);
-        if (!plan.hasWalls() && (sides.size() > 1 || !areAdjacent(lanes))) {
+        if (!plan.hasWalls() && (sides.size() > 1 || lanes.size() > 1)) {
           nameSide(band, lanes.stream().filter(other -> other != lane).map(view::name).toList());
         }
       }
@@ -230,12 +228,6 @@ final class CutMarks extends DiagramPainter {
         legend.shade("cut off", ink);
       }
     }
-  }
-
-  private boolean areAdjacent(List<Integer> lanes) {
-    return Collections.indexOfSubList(
-            view.lanes(), view.lanes().stream().filter(lanes::contains).toList())
-        >= 0;
   }
 
   /** The lanes of a side are often not adjacent, so each says whom it reaches. */

@@ -69,32 +69,8 @@ abstract class DiagramPainter {
     return sketch.font(size, /* bold= */ true);
   }
 
-  /** True in the diagram for phones, in which time runs down the page. */
-  final boolean isVerticalDiagram() {
-    return sketch.isDown();
-  }
-
-  /** True if an event was selected for this diagram. It may still be scrolled away or hidden. */
-  final boolean isInDiagram(int index) {
-    return plan.isKept(index);
-  }
-
-  /** True if an event's symbol has a label, such as "voted for s1". */
-  final boolean hasEventLabel(int index) {
-    return !plan.inShort(index).isEmpty();
-  }
-
-  /** True if two events belong to one node's reaction to one stimulus; false if the first is -1. */
-  final boolean areInSameStep(int index, int other) {
-    return plan.isWith(index, other);
-  }
-
   /** The violation that the diagram explains, if any. */
   final Optional<Finding> shownViolation() {
     return plan.focus();
-  }
-
-  final void addToLegend(String note) {
-    legend.note(note);
   }
 }

@@ -119,7 +119,7 @@ final class EventMarks extends DiagramPainter {
     boolean completes = e instanceof TraceEvent.Result r && r.isStores();
     boolean barred = Operations.isCallOrResult(e) && plan.hasBars(); // Its bar begins or ends here.
     if (!barred && (e instanceof TraceEvent.Call || completes)) {
-      boolean isIdle = isPageOfBallots() && isIdleStart(i);
+      boolean isIdle = plan.isReplay() && isIdleStart(i);
       drawSquare(sketch, at, text, completes || isIdle);
       if (e instanceof TraceEvent.Call call && !call.isStores() && !plan.hasDisc(i)) {
         legend.sign(
@@ -165,7 +165,7 @@ final class EventMarks extends DiagramPainter {
     // A lecture's stop at a call or a timeout may have no arrow to mark it.
     boolean isSymbolAtStop =
         content instanceof Content.Lecture
-            && areInSameStep(playhead, i)
+            && plan.isWith(playhead, i)
             && beginsStep(i)
             && timeline.arrows().at(i).isEmpty();
     boolean atPlayhead = (hasPlayhead() ? i == playhead : isSymbolAtStop) && curtain.isOpen();
@@ -209,7 +209,7 @@ final class EventMarks extends DiagramPainter {
 
   private boolean hasDot(int index, TraceEvent event) {
     if (event instanceof TraceEvent.Disk) {
-      return hasEventLabel(index);
+      return !plan.inShort(index).isEmpty();
     } else if (protocol.drawsVoteBoxes()) {
       return event instanceof TraceEvent.Result result && ForgettingTracker.isMinAboveZero(result);
     } else if (event instanceof TraceEvent.Reply reply && reply.from() != reply.to()) {
@@ -251,7 +251,7 @@ final class EventMarks extends DiagramPainter {
                     || (current >= 0 && timeline.column(index) == timeline.column(current)))
             .toArray();
     int[] ticks =
-        IntStream.of(revealed).filter(i -> leavesMark(i) || areInSameStep(current, i)).toArray();
+        IntStream.of(revealed).filter(i -> leavesMark(i) || plan.isWith(current, i)).toArray();
     Box area = view.area();
     double top = area.bottom() + (plan.hasObject() ? sketch.px(DiagramSizes.VALUE_ROW_HEIGHT) : 0);
     labels.band(new Box(area.x(), top, area.width(), sketch.px(DiagramSizes.RULER_HEIGHT)));
@@ -370,7 +370,7 @@ final class EventMarks extends DiagramPainter {
   }
 
   private String text(int i, TraceEvent e, boolean fully) {
-    if (Operations.isCallOrResult(e) && plan.hasBars()) {
+    if ((Operations.isCallOrResult(e) && plan.hasBars()) || (plan.isReplay() && isIdleStart(i))) {
       return "";
     } else if (e instanceof TraceEvent.Call call && call.isStores()) {
       return Operations.of(timeline).at(i).map(o -> o.text(Wording.LABEL_VALUE)).orElse("");
@@ -379,9 +379,7 @@ final class EventMarks extends DiagramPainter {
           ? "complete"
           : (r.op().equals("get") ? "read " : "") + Wording.value(r.value(), Wording.LABEL_VALUE);
     } else if (e instanceof TraceEvent.Call call && protocol.drawsVoteBoxes()) {
-      return plan.isReplay() && isIdleStart(i)
-          ? ""
-          : BallotAxis.callLabel(call, plan.manyInstances(), timeline);
+      return BallotAxis.callLabel(call, plan.manyInstances(), timeline);
     } else if (hasOnlyInstance(i)) {
       String clients =
           Operations.of(timeline)

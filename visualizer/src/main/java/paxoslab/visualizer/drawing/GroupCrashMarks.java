@@ -87,7 +87,7 @@ final class GroupCrashMarks extends DiagramPainter {
 
   void draw() {
     if (!omittedServers().isEmpty()) {
-      addToLegend("crashes not shown: " + Legend.listed(omittedServers()));
+      legend.note("crashes not shown: " + Legend.listed(omittedServers()));
     }
     // Omitted events take no room, so several crashes may share a position, and then a label.
     Map<Point, Set<String>> servers = new LinkedHashMap<>();

@@ -139,7 +139,7 @@ final class LaneHeaders extends DiagramPainter {
     if (view.lanes().stream().anyMatch(this::showsState)) {
       drawHeadings(view.y(view.lanes().get(0)) - sketch.px(HeadingRoom.BASELINE));
       if (moment.legendNote() != null) {
-        addToLegend(moment.legendNote());
+        legend.note(moment.legendNote());
       }
     }
     for (int lane : view.lanes()) {
@@ -175,7 +175,7 @@ final class LaneHeaders extends DiagramPainter {
   private void drawHeadings(double baseline) {
     if (!view.headingRoom().fitsHeadings()) {
       if (protocol.drawsVoteBoxes() && Acceptors.of(timeline).manyInstances()) {
-        addToLegend("table of instance " + plan.lastInstance());
+        legend.note("table of instance " + plan.lastInstance());
       }
       return;
     }

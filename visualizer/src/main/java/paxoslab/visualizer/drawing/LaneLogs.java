@@ -132,7 +132,7 @@ final class LaneLogs extends DiagramPainter {
               : symbol == LogCells.Symbol.BARE_EPOCH
                   && StateColumns.isInstanceReplay(timeline, content);
       if (!isOnLanes) {
-        addToLegend(
+        legend.note(
             switch (symbol) {
               case TENTATIVE -> "outlined cell: " + terms.tentativeLabel();
               case DECIDED -> "filled cell: " + terms.finalLabel();
@@ -150,7 +150,7 @@ final class LaneLogs extends DiagramPainter {
       Box cell = table.place(instance, y).orElseThrow();
       double size = sketch.px(PROPOSAL_SIZE);
       sketch.box(new Box(cell.x() + size, cell.bottom() - 2 * size, size, size), 1, theme.text());
-      addToLegend("square in a cell: proposing");
+      legend.note("square in a cell: proposing");
     }
   }
 
@@ -161,7 +161,7 @@ final class LaneLogs extends DiagramPainter {
 
   private void drawViolationFrame(Box place) {
     sketch.frame(place.grown(sketch.px(1)), /* width= */ 2.5, SOLID, theme.violation());
-    addToLegend("thick frame: the violation's entry");
+    legend.note("thick frame: the violation's entry");
   }
 
   /** The instance whose cell in a store's log lies at a point. */

@@ -59,9 +59,9 @@ final class OperationMarks extends DiagramPainter {
             && Gap.inProof(proof.events(), timeline).stream()
                 .anyMatch(gap -> gap.counts().containsKey(Gap.Unit.OPERATION));
     if (!plan.isReplay() && !plan.isWhatIf() && !areCounted && omitsAny()) {
-      addToLegend("some operations omitted");
+      legend.note("some operations omitted");
     } else if (plan.isReplay() && !drawn.isEmpty()) {
-      addToLegend("bar: operation, dashed while pending");
+      legend.note("bar: operation, dashed while pending");
     }
   }
 
@@ -88,7 +88,7 @@ final class OperationMarks extends DiagramPainter {
   /** Draws a line from an operation that was executed more than once to each execution. */
   private void drawRepeatedExecutions(TimelineOperation operation) {
     for (int index : ServerStores.of(timeline).repeatedDecisions(operation)) {
-      if (!plan.isHidden(index) && isInDiagram(index) && view.shows(index)) {
+      if (!plan.isHidden(index) && plan.isKept(index) && view.shows(index)) {
         Point execution = view.at(index, timeline.lane(index));
         Box box = bounds(operation);
         Point bar =
@@ -134,9 +134,9 @@ final class OperationMarks extends DiagramPainter {
     // Without its bar, a client would seem idle at an event of its operation.
     boolean isInProgress = operation.call() < plan.present() && !isCompleted(operation);
     return (plan.isReplay() && isInProgress)
-        || isInDiagram(operation.call())
+        || plan.isKept(operation.call())
         || IntStream.rangeClosed(operation.call(), endIndex(operation))
-            .anyMatch(i -> isInDiagram(i) && timeline.lane(i) == operation.client());
+            .anyMatch(i -> plan.isKept(i) && timeline.lane(i) == operation.client());
   }
 
   private boolean isCompleted(TimelineOperation operation) {

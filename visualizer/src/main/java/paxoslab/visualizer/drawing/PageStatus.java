@@ -28,9 +28,9 @@ final class PageStatus extends DiagramPainter {
         Cut.after(plan.present(), timeline).stream()
             .map(cut -> cut.status(timeline))
             .collect(Collectors.joining("; "));
-    addToLegend("time not to scale");
+    legend.note("time not to scale");
     if (protocol.drawsVoteBoxes() && !page.current().arrows().isEmpty()) {
-      addToLegend("only this step's arrows");
+      legend.note("only this step's arrows");
     }
     double axisStart = new VoteMarks(plan).axisStart();
     if (axisStart > area.x()) {

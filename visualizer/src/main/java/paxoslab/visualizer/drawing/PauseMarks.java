@@ -84,10 +84,10 @@ final class PauseMarks extends DiagramPainter {
       return;
     }
     String text = (barHasCount() ? "other messages" : Phrases.count(count, "message")) + " omitted";
-    if (isVerticalDiagram() || LaneHeaders.isNarrow(sketch)) {
+    if (sketch.isDown() || LaneHeaders.isNarrow(sketch)) {
       labelInCorner(text); // These have no legend.
     } else {
-      addToLegend(text);
+      legend.note(text);
     }
   }
 
@@ -178,7 +178,7 @@ final class PauseMarks extends DiagramPainter {
     String text = describe(gap);
     // The counts stay on their band, even if each of them gets a row.
     double shift =
-        isVerticalDiagram()
+        sketch.isDown()
             ? sketch.px(GAP_WIDTH)
             : 0.35 * sketch.width(text, plainFont(FONT_SIZE)) / Math.max(1, gap.counts().size());
     requireLabel(
@@ -190,7 +190,7 @@ final class PauseMarks extends DiagramPainter {
   }
 
   private double margin(String text, Font font) {
-    return isVerticalDiagram() ? 0 : sketch.width(text, font) / 2 + font.size();
+    return sketch.isDown() ? 0 : sketch.width(text, font) / 2 + font.size();
   }
 
   private List<Point> placesAcrossLanes(double middle, String text) {

@@ -66,7 +66,7 @@ final class ShardMarks extends DiagramPainter {
    * Draws the groups' boxes, the strands and their labels. The clients' bars are drawn over these.
    */
   void drawGroups() {
-    addToLegend("value with ?: a guess");
+    legend.note("value with ?: a guess");
     for (int group = 0; group < shards.groups().size(); group++) {
       if (rows.isShown(group)) {
         sketch.frame(rows.box(group), /* width= */ 1, SOLID, theme.border());
@@ -106,7 +106,7 @@ final class ShardMarks extends DiagramPainter {
     for (List<Point> line : centreLines(shard, group -> rows.y(shard, group))) {
       sketch.add(new Mark.Path(line, rows.strandWidth(), SOLID, ink));
       // Labels avoid the strand, except in the vertical diagram, which has no other room for them.
-      if (!isVerticalDiagram()) {
+      if (!sketch.isDown()) {
         labels.line(line);
       }
     }
@@ -240,7 +240,7 @@ final class ShardMarks extends DiagramPainter {
     int normalInk = period.value().isEmpty() ? theme.second() : theme.text();
     boolean isRed = period.wrong() && curtain.isOpen();
     int ink = fadeIfFuture(period.from(), isRed ? theme.words(theme.violation()) : normalInk);
-    if (isVerticalDiagram()) {
+    if (sketch.isDown()) {
       writeAcrossBand(label, period, y, ink);
     } else {
       writeAlongBand(label, period, y, font, ink);
@@ -434,7 +434,7 @@ final class ShardMarks extends DiagramPainter {
     int ink = fadeIfFuture(move.leaves(), loss.isPresent() ? theme.text() : theme.second());
     double left = view.clamp(view.x(move.leaves()));
     double senderY = rows.box(move.from()).bottom() - font.size();
-    if (isVerticalDiagram()) {
+    if (sketch.isDown()) {
       ShardProofMarks.labelBelow(plan, new Point(left, senderY), text, font, ink);
       return;
     }
@@ -463,7 +463,7 @@ final class ShardMarks extends DiagramPainter {
   private Optional<String> describeLostOperations(Move move) {
     boolean isAlreadyExplained =
         wrongValue.filter(wrong -> wrong.index() == move.leaves()).isPresent()
-            || hasEventLabel(move.leaves());
+            || !plan.inShort(move.leaves()).isEmpty();
     if (!movesObject(move) || isAlreadyExplained) {
       return Optional.empty();
     }

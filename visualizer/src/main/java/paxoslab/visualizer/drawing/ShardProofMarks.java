@@ -213,7 +213,7 @@ final class ShardProofMarks extends DiagramPainter {
   private void drawRedCaption(
       String text, double at, Alignment alignment, String object, int group) {
     Font font = boldFont(15);
-    if (isVerticalDiagram()) {
+    if (sketch.isDown()) {
       labelBelow(plan, new Point(at, rows.y(object, group)), text, font, theme.violation());
       return;
     }

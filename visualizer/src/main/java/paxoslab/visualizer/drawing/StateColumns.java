@@ -121,7 +121,7 @@ final class StateColumns extends DiagramPainter {
       showsUnknown |= logs.showsUnknown(lane);
     }
     if (showsUnknown) {
-      addToLegend(StateTable.UNKNOWN + ": unknown");
+      legend.note(StateTable.UNKNOWN + ": unknown");
     }
   }
 

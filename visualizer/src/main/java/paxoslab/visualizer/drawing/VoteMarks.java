@@ -97,7 +97,7 @@ final class VoteMarks extends DiagramPainter {
     Point at = anchor(vote);
     double unit = view.boxScale();
     double height = VoteBox.HEIGHT * unit;
-    if (isVerticalDiagram()) {
+    if (sketch.isDown()) {
       return Box.around(at, height, Math.min(box.width() * unit, view.laneHeight() - sketch.px(8)));
     }
     return new Box(at.x() - box.lead() * unit, at.y() - height / 2, box.width() * unit, height);
@@ -145,7 +145,7 @@ final class VoteMarks extends DiagramPainter {
                 && view.shows(accept)
                 && Proposers.of(timeline).adopts(accept)
                 && (!plan.isReplay()
-                    || areInSameStep(accept, plan.present())
+                    || plan.isWith(accept, plan.present())
                     || currentMessages.stream().anyMatch(sent -> sent.start() == accept)))
         .forEach(accept -> curtain.drawIf(plan.isVisible(accept), () -> labelAdoption(accept)));
   }
@@ -162,7 +162,7 @@ final class VoteMarks extends DiagramPainter {
           .map(Acceptors.of(timeline)::instance)
           .filter(instance -> instance >= 0)
           .findFirst()
-          .ifPresent(instance -> addToLegend("in instance " + instance));
+          .ifPresent(instance -> legend.note("in instance " + instance));
     }
   }
 
@@ -376,7 +376,7 @@ final class VoteMarks extends DiagramPainter {
     labels
         .at(
             anchor(first),
-            (isVerticalDiagram() ? place.height() : place.width()) / 2,
+            (sketch.isDown() ? place.height() : place.width()) / 2,
             LabelSide.BESIDE,
             has + report,
             plainFont(14),

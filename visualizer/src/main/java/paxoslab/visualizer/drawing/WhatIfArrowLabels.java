@@ -85,7 +85,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
     boolean promiseAtSender =
         manual && message.kind() == MessageLabel.Kind.PROMISE && !message.value().isEmpty();
     boolean requestAtSender =
-        label.canLabelAtSender() && !isVerticalDiagram() && (manual || plan.isOutcome());
+        label.canLabelAtSender() && !sketch.isDown() && (manual || plan.isOutcome());
     if (promiseAtSender || requestAtSender) {
       LabelSide side = lowest.end().y() < start.y() ? LabelSide.BELOW : LabelSide.ABOVE;
       if (requestAtSender && manual && start.y() > view.y(0) && start.y() < lowest.end().y()) {
@@ -172,7 +172,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
     boolean isInFlight = arrow.end() < 0;
     boolean isEarlierRequest = send < chosenSend && arrow.kind() == Kind.REQUEST;
     boolean isNearby =
-        areInSameStep(chosenSend, send)
+        plan.isWith(chosenSend, send)
             || (chosenSend >= 0 && (manual ? isInFlight : isEarlierRequest));
     return isNearby
         && !arrow.copy()
@@ -219,7 +219,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
 
   /** True for another message with the same sender, receiver and step as the chosen one. */
   private boolean accompaniesChosenMessage(Arrow arrow) {
-    return areInSameStep(layout.chosenSend(), arrow.start())
+    return plan.isWith(layout.chosenSend(), arrow.start())
         && timeline
             .arrows()
             .leaving(layout.chosenSend())

@@ -149,7 +149,7 @@ final class WhatIfArrows extends DiagramPainter {
   }
 
   private boolean isDrawn(int index) {
-    return index >= 0 && isInDiagram(index) && !plan.isHidden(index);
+    return index >= 0 && plan.isKept(index) && !plan.isHidden(index);
   }
 
   /** True for the chosen message and its duplicate. Always false in a manual run. */
@@ -312,7 +312,7 @@ final class WhatIfArrows extends DiagramPainter {
       arrowLabels.labelFate(at, LabelSide.AFTER, fate);
     } else if (plan.isOutcome()
         && arrow.isLost()
-        && areInSameStep(layout.chosenSend(), arrow.start())) {
+        && plan.isWith(layout.chosenSend(), arrow.start())) {
       // It was sent together with the chosen message, so name its receiver to tell the two apart.
       String text = "lost, to " + timeline.laneName(arrow.to());
       labels.at(at, size, LabelSide.AFTER, text, arrowLabels.font, theme.second(), IMPORTANT_RANK);

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import paxoslab.topology.FaultNote;
 import paxoslab.topology.InjectedFault;
 import paxoslab.trace.TraceEvent;
@@ -57,44 +56,31 @@ record FaultCaptions(Timeline run) {
     }
     List<Cut> before = Cut.after(index - 1, run);
     Cut cut = run.cuts().stream().filter(any -> any.start() == index).findFirst().orElse(null);
-    List<Integer> wereCutOff = before.size() == 1 ? outsideMajority(before.get(0)) : List.of();
     if (cut == null && run.faultsAfter(index).hasNetworkFault()) {
       boolean endsCuts = !before.isEmpty() && Cut.after(index, run).isEmpty();
       return endsCuts ? "The partition ends" : "The network stays as it is";
-    } else if (cut == null && before.isEmpty()) {
-      return "All links work";
     } else if (cut == null) {
-      return "The network heals"
-          + (wereCutOff.isEmpty() ? "" : "; " + clause(wereCutOff, "rejoins", "rejoin"));
+      return before.isEmpty() ? "All links work" : "The network heals";
     } else if (before.isEmpty() || cut.isOneWay()) {
       return describe(cut);
     }
-    List<Integer> areCutOff = outsideMajority(cut);
-    // Of several nodes, "cut off" wouldn't say whether they reach each other.
-    if (wereCutOff.isEmpty() || areCutOff.size() != 1 || wereCutOff.equals(areCutOff)) {
-      String oldSides = before.stream().map(this::sides).collect(Collectors.joining(" and "));
-      return "The partition changes from %s to %s".formatted(oldSides, sides(cut));
-    }
-    return "%s; %s is %s cut off"
-        .formatted(
-            clause(without(wereCutOff, areCutOff), "rejoins", "rejoin"),
-            run.laneName(areCutOff.getFirst()),
-            wereCutOff.containsAll(areCutOff) ? "still" : "now");
+    String oldSides = before.stream().map(this::sides).collect(Collectors.joining(" and "));
+    return "The partition changes from %s to %s".formatted(oldSides, sides(cut));
   }
 
   /** Says what an action's crashes erase. A file's name doesn't tell its instance. */
   String crashSuffix(Action action, int instance) {
     Acceptors acceptors = Acceptors.of(run);
-    List<Integer> erased =
-        without(
-            acceptors.learners(action.firstEvent() - 1, instance),
-            acceptors.learners(action.index(), instance));
+    List<Integer> erased = new ArrayList<>(acceptors.learners(action.firstEvent() - 1, instance));
+    erased.removeAll(acceptors.learners(action.index(), instance));
     String writes =
         action.layer().points().stream()
             .filter(index -> instance < 0 || !acceptors.manyInstances())
             .map(this::undoneWritesSuffix)
             .collect(Collectors.joining());
-    String loss = "; " + clause(erased, "loses", "lose") + " the learned value from memory";
+    String loss =
+        "; %s %s the learned value from memory"
+            .formatted(StepCaptions.listNames(erased, run), erased.size() == 1 ? "loses" : "lose");
     return writes + (erased.isEmpty() ? "" : loss);
   }
 
@@ -124,32 +110,6 @@ record FaultCaptions(Timeline run) {
     String writes = run.laneName(crash.peer()) + "'s " + Phrases.count(unsynced, "unsynced write");
     return "; the crash undoes %s%s (%s)"
         .formatted(undone < unsynced ? undone + " of " : "", writes, names);
-  }
-
-  /** The nodes that are cut off from the side with a majority; none if no side has one. */
-  private List<Integer> outsideMajority(Cut cut) {
-    for (List<Integer> side : cut.groups()) {
-      if (2 * side.stream().filter(run.peerLanes()::contains).count() > run.peerLanes().size()) {
-        return IntStream.range(0, run.laneNames().size())
-            .filter(lane -> !side.contains(lane) && !cut.reachesAll(lane))
-            .boxed()
-            .toList();
-      }
-    }
-    return List.of();
-  }
-
-  private static List<Integer> without(List<Integer> lanes, List<Integer> others) {
-    return lanes.stream().filter(lane -> !others.contains(lane)).toList();
-  }
-
-  private String clause(List<Integer> lanes, String singular, String plural) {
-    if (lanes.isEmpty()) {
-      return "";
-    }
-    return Phrases.joinWithAnd(lanes.stream().map(run::laneName).toList())
-        + " "
-        + (lanes.size() == 1 ? singular : plural);
   }
 
   private String sides(Cut cut) {

@@ -52,7 +52,9 @@ final class LogActions {
         continue; // Forgetting has no step.
       } else if (run.event(index) instanceof TraceEvent.Call) {
         if (NodeActions.start(index, run) != NodeActions.Start.FIRST) {
-          continue;
+          if (!Proposers.of(run).ownValues(index).contains(run.matter().value(index))) {
+            silentPoints.add(index);
+          }
         } else if (!firstLearned.containsKey(instance)) {
           proposals.computeIfAbsent(instance, any -> new ArrayList<>()).add(action);
         } else {
@@ -133,12 +135,19 @@ final class LogActions {
               .formatted(server, first, last);
     }
     Object chosen = content(action.index());
+    int choice =
+        Objects.requireNonNullElse(
+            Votes.of(run).choices(action.instance(run)).floorKey(action.index()), action.index());
+    boolean isStale =
+        isSlow(choice, action.index())
+            || !Cut.after(choice, run).equals(Cut.after(action.index(), run));
     Map<Boolean, List<Integer>> byOutcome =
         Stream.concat(
                 starts.stream(),
                 Proposers.of(run).firstStarts(action.instance(run), action.index()).stream()
                     .filter(
                         first -> starts.stream().noneMatch(s -> run.lane(s) == run.lane(first))))
+            .filter(start -> start < choice)
             .collect(Collectors.partitioningBy(start -> Objects.equals(content(start), chosen)));
     List<Integer> winners = byOutcome.getOrDefault(true, List.of());
     List<Integer> losers = byOutcome.getOrDefault(false, List.of());
@@ -152,7 +161,7 @@ final class LogActions {
                     server,
                     value,
                     winners.isEmpty() ? "" : ", proposed by " + names(winners) + ",",
-                    timeOfChoice(action));
+                    isStale ? " at " + VirtualTime.formatPrecise(run.time(choice)) : "");
     if (losers.isEmpty()) {
       return text;
     }
@@ -163,17 +172,6 @@ final class LogActions {
                 text,
                 names(losers),
                 new StepCaptions(run).formatValue(run.matter().value(losers.getFirst())));
-  }
-
-  /** Says when the value was chosen, if the network may have changed since. */
-  private String timeOfChoice(Action learning) {
-    return Votes.of(run).choices(learning.instance(run)).keySet().stream()
-        .findFirst()
-        .filter(choice ->
-            isSlow(choice, learning.index())
-                || !Cut.after(choice, run).equals(Cut.after(learning.index(), run)))
-        .map(choice -> " at " + VirtualTime.formatPrecise(run.time(choice)))
-        .orElse("");
   }
 
   private String names(List<Integer> starts) {

@@ -76,15 +76,6 @@ final class PhaseCaptions {
             .anyMatch(vote -> !named.contains(vote) && votes.castAt(vote) < first);
   }
 
-  private boolean awaitsVotes() {
-    return votes.forRequest(send).stream()
-        .filter(vote -> vote.granted() && !vote.inferred() && vote.place() <= action.index())
-        .anyMatch(vote ->
-            run.arrows()
-                .leaving(vote.index())
-                .anyMatch(reply -> reply.end() < 0 || reply.end() > action.index()));
-  }
-
   private boolean hasTimedOut(int request) {
     int trigger = Origins.trigger(run, request);
     return trigger >= 0 && Origins.isTimerOrTimeout(run.event(trigger));
@@ -143,22 +134,10 @@ final class PhaseCaptions {
           (isFirst ? "%s's %s doesn't reach %s" : "the network also loses %s's %s to %s")
               .formatted(sender, name, names(arrows(claim).stream().map(Arrow::to).toList()));
       case GRANTED -> grant(claim, voters) + delay(claim);
-      case REJECTED ->
-          subject(voters, "reject")
-              + (isFirst
-                  ? " " + owner(voters) + ReplyCaptions.quotedLabel(request(), run) + reason(claim)
-                  : (voters.equals(List.of(action.lane())) ? " it itself" : " it"));
+      case REJECTED -> rejection(claim, voters, isFirst);
       case REPEATED ->
           subject(voters, "get") + " " + owner(voters) + name + " again" + delay(claim);
-      case COUNTED ->
-          isFirst
-              ? promiseCount(voters.size())
-              : (awaitsVotes() ? "so far " : "")
-                  + sender
-                  + " has received "
-                  + count(voters.size())
-                  + (voters.isEmpty() ? "" : " (" + names(voters) + ")")
-                  + verdict(voters.size());
+      case COUNTED -> isFirst ? promiseCount(voters.size()) : receivedPromises(voters);
       case PROPOSED, ADOPTED -> proposal(claim.events().get(0), voters.size());
       case MAJORITY -> majority(claim.events().get(0), voters);
       case MINORITY -> grant(claim, voters) + ", which is no majority";
@@ -199,8 +178,13 @@ final class PhaseCaptions {
         .orElse("");
   }
 
-  private Arrow request() {
-    return run.arrows().leaving(send).findFirst().orElseThrow();
+  private String rejection(Claim claim, List<Integer> voters, boolean isFirst) {
+    String rejects = subject(voters, "reject") + " ";
+    if (!isFirst) {
+      return rejects + (voters.equals(List.of(action.lane())) ? "it itself" : "it");
+    }
+    Arrow request = run.arrows().leaving(send).findFirst().orElseThrow();
+    return rejects + owner(voters) + ReplyCaptions.quotedLabel(request, run) + reason(claim);
   }
 
   private String requestName() {
@@ -275,6 +259,11 @@ final class PhaseCaptions {
     }
     return (promises >= votes.quorum() ? ", a majority" : ", enough with its own")
         + (proposers.firstAccept(send) < 0 ? ", but sends no accept" : "");
+  }
+
+  private String receivedPromises(List<Integer> voters) {
+    String from = voters.isEmpty() ? "" : " (" + names(voters) + ")";
+    return sender + " has received " + count(voters.size()) + from + verdict(voters.size());
   }
 
   private String promiseCount(int promises) {

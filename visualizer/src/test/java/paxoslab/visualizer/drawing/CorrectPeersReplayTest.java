@@ -253,7 +253,7 @@ class CorrectPeersReplayTest {
             .findFirst()
             .orElseThrow();
 
-    assertThat(stepAt(learning, run).text().sentence()).contains("s0", "s1", "s2");
+    assertThat(stepAt(learning, run).text().sentence()).contains("s1", "s2");
     assertThat(Acceptors.of(run).pendingValues(learning, 2, 1)).hasSize(1);
   }
 

@@ -38,7 +38,7 @@ class ReplayStepsTest {
           docs:02-adoption | 45 | p2,"second" | forgotten
           docs:02-adoption | 56 | p2,adopts,"first","second",p1,ballot 3 | violation
           docs:02-adoption | 69 | no violation | lost
-          docs:07-partition | 62 | heal,p0 rejoins | cut
+          docs:07-partition | 62 | heal | cut
           docs:09-forgetting | 73 | p2,forget,1,heard | propose
           docs:14-another-server | 1 | c0,append,s0 | retries
           docs:14-another-server | 37 | Instance 0,s0,"a",chosen | later
@@ -46,7 +46,7 @@ class ReplayStepsTest {
           docs:14-another-server | 94 | append,completes | returns
           docs:14-another-server | 144 | get(k),returns "a" | completes
           docs:18-early-reply | 57 | p1,restart | resume
-          docs:18-early-reply | 61 | p2 rejoins,p0,cut off | p1
+          docs:18-early-reply | 61 | partition changes,p0,p2 | heal
           labs/raft:03-next-leader | 69 | s1,times out,term 2 | lost
           labs/raft:03-next-leader | 84 | s1 leads term 2 | times out
           labs/raft:figure-8b-early-commit | 197 | 891 ms,s0 leads,s1 leads | down

@@ -112,8 +112,6 @@ public sealed interface Content {
 
   /** A step of a run without notes. It adds a layer to those of the earlier steps. */
   sealed interface Stepwise extends Content {
-    Layer earlier();
-
     Layer current();
 
     /** The places up to this step at which messages are left out. */
