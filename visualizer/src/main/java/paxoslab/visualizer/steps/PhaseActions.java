@@ -156,7 +156,7 @@ final class PhaseActions {
     }
     actions.removeIf(action -> action.claims().isEmpty());
     actions.addAll(nodeActions.values());
-    actions.sort(Comparator.comparingInt(Action::index));
+    actions.sort(Comparator.comparingInt(Action::index).thenComparingInt(Action::firstEvent));
     return actions;
   }
 
@@ -261,7 +261,10 @@ final class PhaseActions {
     for (Arrow message : exchange.messages()) {
       if (message.kind() == Arrow.Kind.REPLY && message.phase().isVoting()) {
         news.addAll(List.of(message.start(), Math.max(message.start(), message.end())));
-      } else if (message.phase().isVoting() && isDroppedInFlight(message)) {
+      } else if (message.phase().isVoting()
+          && !message.copy()
+          && !message.isHeard()
+          && message.end() > run.lastOfStep(message.start())) {
         news.add(message.end());
       } else if (message.isHeard() && ForgettingTracker.of(run).bringsNewDone(message)) {
         news.add(message.end());
@@ -303,16 +306,14 @@ final class PhaseActions {
         .orElse(-1);
   }
 
-  private boolean isDroppedInFlight(Arrow request) {
-    return !request.copy() && !request.isHeard() && request.end() > run.lastOfStep(request.start());
-  }
-
   private void divide(Exchange exchange, NavigableSet<Integer> news, int outcome) {
     NavigableSet<Integer> events = new TreeSet<>(news);
     if (exchange.phase().isVoting() || news.isEmpty()) {
-      exchange
-          .rounds()
-          .forEach(round -> round.requests().forEach(request -> events.add(request.start())));
+      // A peer that passes a decision on may report it only at the end of that step.
+      exchange.rounds().stream()
+          .flatMap(round -> round.requests().stream().map(Arrow::start))
+          .forEach(
+              send -> events.add(exchange.phase() == Phase.DECIDE ? run.lastOfStep(send) : send));
     }
     if (outcome >= 0) {
       events.add(outcome);

@@ -196,6 +196,23 @@ class CorrectPeersReplayTest {
   }
 
   @Test
+  void aPeerThatPassesADecisionOnHasLearnedIt() {
+    Timeline run = new Timeline(Runs.of("C12", solution("peers/ring"), 6579));
+    Steps steps = Steps.all(run, RunSources.NONE);
+
+    assertThat(IntStream.range(1, 27).mapToObj(steps::get))
+        .filteredOn(step ->
+            step.claims().stream()
+                .anyMatch(claim ->
+                    claim.kind() == Claim.Kind.SENT
+                        && run.phase(claim.events().getFirst()) == Phase.DECIDE))
+        .isNotEmpty()
+        .allSatisfy(step ->
+            assertThat(Acceptors.of(run).learners(step.shown(), 0))
+                .contains(run.lane(step.claims().getFirst().events().getFirst())));
+  }
+
+  @Test
   void anOwnVoteThatNothingShowsIsMarkedAsUnknown() {
     Timeline run = new Timeline(Runs.of("S04", solution("durable/direct"), 18339));
     Step step = Steps.all(run, RunSources.NONE).get(3);
