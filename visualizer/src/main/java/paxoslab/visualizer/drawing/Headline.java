@@ -92,8 +92,11 @@ final class Headline extends DiagramPainter {
   }
 
   private String describeCurrentEvent() {
-    int id = timeline.event(plan.present()).id();
-    String time = VirtualTime.formatPrecise(timeline.time(plan.present()));
+    // The last step may reveal more of the violation's broadcast, and the count must not go back.
+    int index =
+        Math.min(plan.present(), plan.reveal() == null ? timeline.size() : plan.reveal().verdict());
+    int id = timeline.event(index).id();
+    String time = VirtualTime.formatPrecise(timeline.time(index));
     return "event %d of %d, %s".formatted(id, timeline.event(timeline.size() - 1).id(), time);
   }
 

@@ -29,7 +29,7 @@ final class PageStatus extends DiagramPainter {
             .map(cut -> cut.status(timeline))
             .collect(Collectors.joining("; "));
     legend.note("time not to scale");
-    if (protocol.drawsVoteBoxes() && !page.current().arrows().isEmpty()) {
+    if (protocol.drawsVoteBoxes()) {
       legend.note("only this step's arrows");
     }
     double axisStart = new VoteMarks(plan).axisStart();

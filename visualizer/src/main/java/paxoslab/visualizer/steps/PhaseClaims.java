@@ -96,8 +96,7 @@ final class PhaseClaims {
               : sent.stream().map(Arrow::start).filter(this::isTold).limit(1).toList();
       add(Kind.SENT, List.of(), claims.isEmpty() ? first : List.of());
     }
-    List<Vote> named = new ArrayList<>();
-    claims.forEach(claim -> named.addAll(claim.votes()));
+    List<Vote> named = claims.stream().flatMap(claim -> claim.votes().stream()).toList();
     addOvertaking();
     Layer layer = new Layer(messages(isTold(outcome), named), points, named);
     return new Action(Action.Kind.PHASE, end, exchange.sender(), layer, claims);
@@ -123,12 +122,10 @@ final class PhaseClaims {
   }
 
   private List<Vote> grantsIn(List<Arrow> replies) {
-    Set<Integer> lanes = new HashSet<>();
-    replies.forEach(reply -> lanes.add(reply.from()));
-    return grantsOf(lanes);
+    return grantsOf(replies.stream().map(Arrow::from).toList());
   }
 
-  private List<Vote> grantsOf(Set<Integer> lanes) {
+  private List<Vote> grantsOf(Collection<Integer> lanes) {
     List<Vote> granted = new ArrayList<>(grants.values());
     granted.removeIf(vote -> !lanes.contains(vote.acceptor()));
     return granted;

@@ -128,9 +128,9 @@ final class PeerLogs {
 
   /** Acceptances of one operation in different ballots would otherwise look like a majority. */
   private Cell withRivalBallot(Cell cell, AcceptorState state, int index, int lane, int instance) {
-    List<RequestedOperation> operations = Operations.of(run).encodedIn(state.va());
+    String clients = Operations.of(run).clientsOf(state.va());
     boolean hasRival =
-        !operations.isEmpty()
+        !clients.isEmpty()
             && run.peerLanes().stream()
                 .filter(other -> run.group(other).equals(run.group(lane)))
                 .map(other -> Acceptors.of(run).at(index, instance, other))
@@ -138,7 +138,6 @@ final class PeerLogs {
     if (!hasRival) {
       return cell;
     }
-    String clients = Operations.of(run).clientsOf(state.va());
     return new Cell(cell.text(), cell.epoch(), cell.status(), clients + ", ballot " + state.na());
   }
 
