@@ -156,7 +156,7 @@ final class CutMarks extends DiagramPainter {
   }
 
   /**
-   * {@link PageStatus} names the current partition, and earlier ones are faint. The lanes of a side
+   * {@link PageStatus} names the current partition, and earlier ones are bands. The lanes of a side
    * are often not adjacent, so that its own messages would cross walls.
    */
   private void drawOnPage(Cut cut, double left, double right, boolean over) {

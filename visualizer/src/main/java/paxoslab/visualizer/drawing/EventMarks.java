@@ -421,7 +421,7 @@ final class EventMarks extends DiagramPainter {
               && Votes.of(timeline).choices(r.seq()).size() == 1;
       return timeline.matter().isJustLearned(i) && (repeats || isFramed)
           ? ""
-          : prefix + ValueLabel.format(r.value(), Wording.LABEL_VALUE, timeline);
+          : prefix + ValueLabel.of(r.value(), timeline);
     } else if (ServerTable.of(timeline).beginsElection(i)) {
       // A server with a bug may begin an election before its timeout is over.
       boolean due = plan.isSlide() || timeline.trace().failure().isEmpty();
@@ -517,7 +517,7 @@ final class EventMarks extends DiagramPainter {
     boolean many = Acceptors.of(timeline).manyInstances();
     return Protocol.of(timeline).instancePrefix(call.seq(), many)
         + "start "
-        + ValueLabel.format(call.value(), Wording.LABEL_VALUE, timeline);
+        + ValueLabel.of(call.value(), timeline);
   }
 
   private static String aside(TraceEvent e) {

@@ -13,7 +13,6 @@ import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.drawing.layout.HeadingRoom;
 import paxoslab.visualizer.drawing.layout.TableMoment;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
@@ -249,7 +248,7 @@ final class LaneHeaders extends DiagramPainter {
   private String ownValue(int index, int lane) {
     return Acceptors.of(timeline).pendingValues(index, plan.lastInstance(), lane).stream()
         .findFirst()
-        .map(value -> "own: " + ValueLabel.format(value, Wording.LABEL_VALUE, timeline))
+        .map(value -> "own: " + ValueLabel.of(value, timeline))
         .orElse("");
   }
 

@@ -9,7 +9,6 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.ValueLabel;
@@ -51,7 +50,7 @@ final class PageStatus extends DiagramPainter {
       return "";
     }
     AcceptArgs proposal = first.getValue();
-    String value = ValueLabel.format(proposal.v(), Wording.LABEL_VALUE, timeline);
+    String value = ValueLabel.of(proposal.v(), timeline);
     String ballot = timeline.hasBallots() ? " in ballot " + proposal.n() : "";
     if (first.getKey() <= plan.present()) {
       return value + " was chosen" + ballot;

@@ -20,7 +20,6 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
@@ -409,6 +408,6 @@ final class VoteMarks extends DiagramPainter {
   }
 
   private String valueAt(int index) {
-    return ValueLabel.format(timeline.matter().value(index), Wording.LABEL_VALUE, timeline);
+    return ValueLabel.of(timeline.matter().value(index), timeline);
   }
 }

@@ -63,7 +63,6 @@ final class BallotPages implements Pages {
       symbols.addAll(step.layer().points());
       step.claims().forEach(claim -> claim.votes().forEach(this::addSymbols));
     }
-
     for (Arrow message : chapter.drawn().arrows()) {
       Stream.of(message.start(), message.end())
           .flatMap(Votes.of(run)::boxesOf)

@@ -151,7 +151,6 @@ final class LogActions {
             .collect(Collectors.partitioningBy(start -> Objects.equals(content(start), chosen)));
     List<Integer> winners = byOutcome.getOrDefault(true, List.of());
     List<Integer> losers = byOutcome.getOrDefault(false, List.of());
-
     // The value may have been chosen long before anybody learns that.
     String text =
         names(winners).equals(server) && starts.containsAll(winners)

@@ -77,8 +77,7 @@ final class PhaseCaptions {
   }
 
   private boolean hasTimedOut(int request) {
-    int trigger = Origins.trigger(run, request);
-    return trigger >= 0 && Origins.isTimerOrTimeout(run.event(trigger));
+    return Origins.timerTrigger(run, request) >= 0;
   }
 
   private String time(int index) {

@@ -20,7 +20,6 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -193,7 +192,7 @@ public final class BallotAxis {
     boolean hasLearned = Acceptors.of(run).at(end, call.seq(), call.peer()).chosen() != null;
     return (namesInstance ? "#" + call.seq() + " " : "")
         + (call.value() instanceof Value.Text && !hasLearned ? "" : "start ")
-        + ValueLabel.format(call.value(), Wording.LABEL_VALUE, run);
+        + ValueLabel.of(call.value(), run);
   }
 
   /** The width of a proof's lanes on a slide. The contents of disks need a table beside them. */

@@ -9,7 +9,6 @@ import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
@@ -39,7 +38,7 @@ public record VoteBox(
             + (vote.isUnknown() ? "?" : "");
     String value =
         vote.isAcceptance() && !vote.isCopy() && !vote.isUnknown()
-            ? ValueLabel.format(vote.value(), Wording.LABEL_VALUE, run)
+            ? ValueLabel.of(vote.value(), run)
             : "";
     return new VoteBox(vote.phase(), vote.granted(), vote.kind(), ballot, value, /* offset= */ 0);
   }
