@@ -63,7 +63,6 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
    */
   public static WhatIfDiagram upTo(
       Timeline run, int index, int targetSend, WhatIfLayout.Choice choice, boolean showsViolation) {
-
     boolean isManual = choice.manual();
     Set<Integer> proof = Set.copyOf(Evidence.of(run).steps().values());
     // The steps that prove a student's violation stay visible during the question.

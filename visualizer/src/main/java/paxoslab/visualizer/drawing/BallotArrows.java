@@ -220,6 +220,7 @@ final class BallotArrows extends DiagramPainter {
           && !hasOnlyABox
           && !plan.hasWhatIfArrow(message)
           && plan.isLit(message.start())
+          && (plan.isReplay() || view.shows(message.start()))
           && named.add(List.of(message.from(), message.copy(), column, plan.label(message)))) {
         label(message);
       }

@@ -123,7 +123,7 @@ final class EventMarks extends DiagramPainter {
       drawSquare(sketch, at, text, completes || isIdle);
       if (e instanceof TraceEvent.Call call && !call.isStores() && !plan.hasDisc(i)) {
         legend.sign(
-            isIdle ? "repeated or late start" : call.op(),
+            isIdle ? "repeated or late start" : call.op().equals("done") ? "done()" : call.op(),
             (page, centre) -> drawSquare(page, centre, theme.text(), isIdle));
       }
     } else if (hasDiamond(i)) {

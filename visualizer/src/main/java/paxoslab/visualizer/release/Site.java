@@ -59,7 +59,6 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
    */
   record Chapter(
       LabContents lab, @Nullable String handout, List<String> terms, List<Lecture> lectures) {
-
     String preview(Theme theme) {
       return "lectures/" + lab.name() + (theme == Theme.DARK ? "-dark.svg" : "-light.svg");
     }

@@ -84,7 +84,6 @@ final class SlidePointer {
   }
 
   private Optional<Integer> nodeAt(MouseEvent mouse) {
-
     return ring.get().flatMap(slide -> slide.nodeAt(point(mouse), canvas.frame(), measure));
   }
 

@@ -48,6 +48,7 @@ import paxoslab.visualizer.playback.state.ShardHistory;
  */
 final class DiagramAudit {
   private static final Pattern QUOTED = Pattern.compile("\"((?:\\\\.|[^\"\\\\])*)(?:\"|$)");
+  private static final Pattern QUOTED_KEY = Pattern.compile("‘(.*)’");
   private static final Pattern KEY =
       Pattern.compile("^(\\S+) = \"|\\b(?:get|put|append)\\(([^,)\"]+)");
 
@@ -285,10 +286,14 @@ final class DiagramAudit {
   }
 
   private void checkValues(String text, List<String> known) {
-    for (MatchResult value : QUOTED.matcher(text).results().toList()) {
+    // A key may contain a quotation mark.
+    String withoutKeys =
+        QUOTED_KEY.matcher(text).replaceAll(key -> facts.isKey(key.group(1)) ? "" : "$0");
+    for (MatchResult value :
+        QUOTED.matcher(facts.isKey(text) ? "" : withoutKeys).results().toList()) {
       String unescaped = value.group(1).replace("\\n", "\n").replace("\\t", "\t").replace("\\", "");
       boolean reply =
-          value.group(1).equals(MessageLabel.of(new PutReply(KvResult.RETRY), run).text());
+          value.group(1).equals(MessageLabel.of(new PutReply(KvResult.RETRY), run).name());
       require(
           reply
               || TraceFacts.isMadeOf(value.group(1), known)
@@ -503,10 +508,12 @@ final class DiagramAudit {
 
   private boolean isInStep(Mark.Words number, int index) {
     Point centre = number.left().plus(number.font().size() * 0.3, -number.font().size() * 0.36);
-    // The number of a reply stands at its box, however long it has waited.
+    // The number of a request or its reply stands at their box, however long the reply has waited.
     boolean isAtBox =
         layout.boxes().entrySet().stream()
-            .filter(box -> run.column(box.getKey().index()) == run.column(index))
+            .filter(box ->
+                IntStream.of(box.getKey().place(), box.getKey().index())
+                    .anyMatch(end -> run.column(end) == run.column(index)))
             .anyMatch(box -> box.getValue().overlaps(Box.around(centre, 1, VoteBox.HEIGHT)));
     return isAtBox
         || IntStream.rangeClosed(0, index)

@@ -24,6 +24,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.wire.Messages;
 
@@ -189,9 +190,17 @@ final class MarginAudit {
         words.stream()
             .anyMatch(w -> w.text().equals("promised") && w.left().x() == cell.left().x());
     if (promised && cell.text().equals(StateTable.NOTHING)) {
-      int claim = last(lane, this::isClaim);
-      require(claim < 0, "table: %s has a dash, but has promised", run.laneName(lane));
+      int wiped = last(lane, event -> event instanceof TraceEvent.Restart && hasEmptyDisk(event));
+      require(
+          last(lane, this::isClaim) <= wiped,
+          "table: %s has a dash, but has promised",
+          run.laneName(lane));
     }
+  }
+
+  private boolean hasEmptyDisk(TraceEvent event) {
+    ReconstructedDisks disks = ReconstructedDisks.of(run);
+    return disks.areUsed() && disks.at(run.indexOf(event.id()), event.peer()).isEmpty();
   }
 
   /** An ellipsis in a log stands for entries that are known. */

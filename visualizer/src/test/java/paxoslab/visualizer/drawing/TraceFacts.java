@@ -135,7 +135,8 @@ final class TraceFacts {
   boolean isKey(String drawn) {
     return IntStream.range(0, events.size())
         .filter(i -> events.get(i) instanceof TraceEvent.Call call && call.isStores())
-        .anyMatch(i -> isMadeOf(drawn, texts(i)));
+        .anyMatch(i ->
+            isMadeOf(drawn, texts(i).stream().map(text -> text.replaceAll("\\s", " ")).toList()));
   }
 
   /** Why the copies of the message that leaves at an event were dropped, up to another event. */

@@ -213,7 +213,6 @@ public final class WhatIfColumns {
       position += 2 * STEP_GAP; // Keep its arrow clear of the other arrows of the broadcast.
     }
     if (hasLabel) {
-
       for (double earlierLabel : lastLabelPositions.values()) {
         position = Math.max(position, earlierLabel + NUMBERED_WIDTH);
       }

@@ -227,7 +227,10 @@ public final class LogTable {
           IntStream.range(Math.max(gap.from, inSnapshot), Math.min(gap.to, length))
               .mapToObj(position -> protocol.logCell(index, lane, position))
               .toList();
-      if (gap.x > snapshotEnd && !hidden.isEmpty()) {
+      if (gap.x > snapshotEnd
+          && !hidden.isEmpty()
+          && IntStream.range(0, length)
+              .anyMatch(at -> !protocol.logCell(index, lane, at).isEmpty())) {
         cells.drawGap(
             hidden,
             /* isLast= */ gap.from > columns.lastKey(),

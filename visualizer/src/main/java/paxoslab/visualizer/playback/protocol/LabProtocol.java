@@ -203,7 +203,6 @@ final class LabProtocol extends Protocol {
    * strings, which this replaces by labels such as {@code put(k, "a")}.
    */
   private String readableEntry(String entry) {
-
     // A batch has one command on each line.
     return entry
         .lines()

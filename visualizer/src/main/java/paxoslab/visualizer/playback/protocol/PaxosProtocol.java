@@ -71,7 +71,6 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
 
   @Override
   final NodeState serverState(int index, int lane, int shownInstance, boolean down) {
-
     int shown = hasSingleInstance ? 0 : shownInstance;
     AcceptorState current =
         run.hasBallots() && !ForgettingTracker.of(run).isBelowMin(index, lane, shown)

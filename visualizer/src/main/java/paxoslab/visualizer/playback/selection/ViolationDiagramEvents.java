@@ -61,7 +61,6 @@ final class ViolationDiagramEvents {
 
   /** Completes the candidates in order, and returns the first that fits, or else the last. */
   BitSet select(List<BitSet> candidates) {
-
     BitSet events = new BitSet();
     for (BitSet candidate : candidates) {
       events = complete(candidate);
@@ -98,6 +97,7 @@ final class ViolationDiagramEvents {
     if (isAboutForgetting()) {
       addLastDone(events);
     }
+    addCitedDone(events);
     addDoneMessages(events);
     ProofEvents.withRequests(events, run);
     new ProofRetries(run).removeMiddles(events, evidence);
@@ -263,6 +263,13 @@ final class ViolationDiagramEvents {
             .forEach(message -> message.addTo(events));
       }
     }
+  }
+
+  /** A store's cards may name a call of done() that has no number. */
+  private void addCitedDone(BitSet events) {
+    run.where(event -> event instanceof TraceEvent.Call call && call.op().equals("done")).stream()
+        .filter(index -> run.hasClients() && violation.evidence().contains(run.event(index).id()))
+        .forEach(events::set);
   }
 
   /** Adds each peer's last call of done(), and the last rise of min() at the violating peer. */

@@ -203,7 +203,6 @@ final class CommandBar extends StackPane {
    * Labels the buttons for the selected server, and disables those whose command is impossible now.
    */
   void update() {
-
     int server = commands.selectedServer();
     String name = commands.selectedServerName();
     boolean canRestart = commands.isDown(server) && session().cluster().mayRestart(server);

@@ -172,7 +172,6 @@ final class CompareView extends BorderPane {
    * @param choice says whether that fate is still being asked, and whether the run is manual
    */
   void draw(int sendIndex, WhatIfLayout.Choice choice) {
-
     WhatIfDiagram diagram =
         WhatIfDiagram.upTo(run.timeline(), run.index(), sendIndex, choice, showsViolation);
     lowerDiagram.showUpTo(run, diagram.last(), diagram.content());
