@@ -234,14 +234,10 @@ final class CutMarks extends DiagramPainter {
   private void nameSide(Box band, List<String> others) {
     String text = others.isEmpty() ? "alone" : "with " + Legend.listed(others);
     Font font = plainFont(14);
-    double width = sketch.width(text, font);
-    Box place =
-        new Box(
-            band.right() - width - sketch.px(6), band.y() + sketch.px(SEAM), width, font.size());
-    if (place.x() > Math.max(band.x(), view.x(plan.present()) + view.columnWidth())
-        && place.centre().y() < band.centre().y()) {
-      sketch.words(place.x(), place.bottom() - sketch.px(2), text, font, theme.second());
-      labels.reserve(place);
+    double x = band.right() - sketch.width(text, font) / 2 - sketch.px(6);
+    Point place = new Point(x, band.centre().y() - 0.6 * font.size() - sketch.px(3));
+    if (x - sketch.width(text, font) / 2 > band.x() && place.y() > band.y()) {
+      labels.near(List.of(place), text, font, theme.second(), /* rank= */ 0);
     }
   }
 

@@ -269,10 +269,8 @@ record Plan(
     var pause = view.axis().pauses().stream().filter(p -> p.before() < index && index < p.after());
     var sign = pause.mapToDouble(view::x).findFirst();
     boolean unseen = sign.isPresent() && content instanceof Content.Excerpt && !isInKeptStep(index);
-    return begun
-        ? view.clamp(
-            Math.max(unseen ? sign.getAsDouble() : Double.NEGATIVE_INFINITY, view.x(index)))
-        : view.area().x();
+    double x = unseen ? Math.max(sign.getAsDouble(), view.x(index)) : view.x(index);
+    return begun ? view.clamp(x) : view.area().x();
   }
 
   /** The right end of what lasts: a class doesn't see that it goes on after the present event. */

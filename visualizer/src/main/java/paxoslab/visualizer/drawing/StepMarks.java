@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,11 @@ final class StepMarks extends DiagramPainter {
 
   void draw() {
     List<Route> routes =
-        step.earlier().and(step.current()).arrows().stream().map(this::route).toList();
+        step.earlier().and(step.current()).arrows().stream()
+            // The clock of a late reply would hide the heads of the arrows that end near it.
+            .sorted(Comparator.comparing(arrow -> !Route.isTooLate(arrow, timeline)))
+            .map(this::route)
+            .toList();
     Map<SharedLabel, List<Polyline>> linesByLabel = new LinkedHashMap<>();
     for (Route route : Route.apart(routes, sketch.px(CLOCK_WIDTH), plan)) {
       Arrow arrow = route.arrow();

@@ -118,15 +118,10 @@ public final class Timeline {
     // A passing run is told by instance, and an instance's stragglers outlast its scenario.
     int instance = isPaxosAlone() && failure == null ? matter().paxosInstance(index) : -1;
     int first =
-        instance < 0
-            ? index
-            : cached(
-                List.of(Trace.class, instance),
-                () ->
-                    IntStream.range(0, size())
-                        .filter(i -> matter().paxosInstance(i) == instance)
-                        .findFirst()
-                        .orElseThrow());
+        IntStream.range(0, instance < 0 ? 0 : index)
+            .filter(earlier -> matter().paxosInstance(earlier) == instance)
+            .findFirst()
+            .orElse(index);
     return trace.scenarioAt(event(first).id());
   }
 

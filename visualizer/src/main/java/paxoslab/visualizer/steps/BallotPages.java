@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import paxoslab.trace.TraceEvent;
 import paxoslab.util.BinarySearch;
 import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.layout.Axis;
@@ -98,7 +99,7 @@ final class BallotPages implements Pages {
             grant -> !vote.granted() || (grant.isAcceptance() && vote.phase() == Phase.PREPARE));
   }
 
-  /** The acceptors' last votes on earlier pages, and those that a caption is about. */
+  /** The acceptors' last votes on earlier pages, and those that this one names or answers. */
   private List<Vote> carried(Page page) {
     int before = page.firstEvent - 1;
     List<Vote> votes = new ArrayList<>();
@@ -108,7 +109,12 @@ final class BallotPages implements Pages {
           .forEach(
               lane -> votes.addAll(Votes.of(run).boxesInForce(chapter.instance(), lane, before)));
     }
-    claimedVotes(page)
+    Stream<Vote> replying =
+        symbols
+            .subSet(before, false, Math.max(before, chapter.indexBefore(page.endStep)), true)
+            .stream()
+            .flatMap(index -> Stream.ofNullable(Votes.of(run).at(index)));
+    Stream.concat(claimedVotes(page), replying)
         .filter(vote -> vote.place() <= before)
         .flatMap(vote -> Stream.concat(reasons(vote), Stream.of(vote)))
         .forEach(votes::add);
@@ -195,7 +201,10 @@ final class BallotPages implements Pages {
   /** The events that any step of a page draws. */
   private BitSet events(Page page) {
     BitSet events = new BitSet();
-    symbols.subSet(page.firstEvent, chapter.indexBefore(page.endStep) + 1).forEach(events::set);
+    // The step of a start also shows the own promise that follows it.
+    int last = chapter.indexBefore(page.endStep);
+    last = last >= 0 && run.event(last) instanceof TraceEvent.Call ? run.lastOfStep(last) : last;
+    symbols.subSet(page.firstEvent, last + 1).forEach(events::set);
     for (ActionGroup step : steps.subList(page.firstStep, page.endStep)) {
       events.or(step.layer().events().get(0, step.index() + 1));
     }

@@ -129,10 +129,8 @@ final class LogActions {
     if (spansInstances(action, run)) {
       int first = run.matter().instance(points.get(0));
       int last = action.instance(run);
-      return last == first + 1
-          ? "%s learns instances %d and %d".formatted(server, first, last)
-          : "%s learns instances %d to %d; those in between aren't drawn"
-              .formatted(server, first, last);
+      return "%s learns instances %d to %d".formatted(server, first, last)
+          + (last > first + 1 ? "; those in between aren't drawn" : "");
     }
     Object chosen = content(action.index());
     int choice =

@@ -309,11 +309,7 @@ final class PhaseActions {
   private void divide(Exchange exchange, NavigableSet<Integer> news, int outcome) {
     NavigableSet<Integer> events = new TreeSet<>(news);
     if (exchange.phase().isVoting() || news.isEmpty()) {
-      // A peer that passes a decision on may report it only at the end of that step.
-      exchange.rounds().stream()
-          .flatMap(round -> round.requests().stream().map(Arrow::start))
-          .forEach(
-              send -> events.add(exchange.phase() == Phase.DECIDE ? run.lastOfStep(send) : send));
+      exchange.rounds().forEach(round -> round.requests().forEach(sent -> events.add(told(sent))));
     }
     if (outcome >= 0) {
       events.add(outcome);
@@ -344,6 +340,14 @@ final class PhaseActions {
     if (!burst.isEmpty()) {
       addBurst(exchange, burst, outcome);
     }
+  }
+
+  /** A peer that passes a decision on may report it only later in that step. */
+  private int told(Arrow request) {
+    return IntStream.rangeClosed(request.start(), run.lastOfStep(request.start()))
+        .filter(index -> request.phase() == Phase.DECIDE && Acceptors.of(run).learns(index))
+        .filter(index -> run.matter().instance(index) == run.matter().instance(request.start()))
+        .reduce(request.start(), Math::max);
   }
 
   private void addBurst(Exchange exchange, List<Integer> events, int outcome) {

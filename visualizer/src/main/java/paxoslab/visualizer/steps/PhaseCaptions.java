@@ -59,21 +59,9 @@ final class PhaseCaptions {
         text.add(clause(claim, /* isFirst= */ text.length() == 0));
       }
     }
-    return (continuesTally() ? "further votes: " : "")
-        + text
+    return text
         + lateRequestSuffix()
         + (isPrepare && !has(Claim.Kind.PROPOSED) ? phaseTwoSuffix() : lateReportSuffix());
-  }
-
-  /** True if several votes would seem to be all, although an earlier step has told others. */
-  private boolean continuesTally() {
-    List<Vote> named = action.layer().votes();
-    int first = named.stream().mapToInt(votes::castAt).min().orElse(-1);
-    return (has(Claim.Kind.GRANTED) || has(Claim.Kind.REJECTED))
-        && named.size() > 1
-        && action.claims().getFirst().kind() != Claim.Kind.COUNTED
-        && votes.forRequest(send).stream()
-            .anyMatch(vote -> !named.contains(vote) && votes.castAt(vote) < first);
   }
 
   private boolean hasTimedOut(int request) {

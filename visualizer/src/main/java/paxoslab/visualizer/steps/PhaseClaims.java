@@ -2,7 +2,6 @@ package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -204,10 +203,7 @@ final class PhaseClaims {
       add(Kind.STRANDED, granted, List.of());
     }
     if (claims.isEmpty()) {
-      add(
-          Kind.REPEATED,
-          cast(vote -> vote.isCopy() && vote.acceptor() != vote.proposer()),
-          List.of());
+      add(Kind.REPEATED, cast(vote -> vote.isCopy() && !votes.repeatsMethodCall(vote)), List.of());
     }
     if (claims.isEmpty()) {
       add(
@@ -339,15 +335,10 @@ final class PhaseClaims {
     List<Arrow> own = new ArrayList<>(sent);
     own.removeIf(message -> !isNews(message, named));
     // A peer that asks the others one by one sends a request when the previous reply arrives.
-    Set<Integer> causes = new HashSet<>();
-    own.stream()
-        .filter(message -> message.kind() == Arrow.Kind.REQUEST)
-        .forEach(request -> causes.add(run.firstOfStep(request.start())));
+    List<Integer> causes = own.stream().map(message -> run.firstOfStep(message.start())).toList();
     sent.stream()
-        .filter(reply ->
-            reply.kind() == Arrow.Kind.REPLY
-                && causes.contains(reply.end())
-                && !own.contains(reply))
+        .filter(reply -> reply.kind() == Arrow.Kind.REPLY && causes.contains(reply.end()))
+        .filter(reply -> !own.contains(reply))
         .forEach(own::add);
     return own.isEmpty() ? sent : own;
   }

@@ -226,7 +226,11 @@ final class ReplaySteps implements Steps {
           .singleEventStep(index);
     }
     Action event = Action.ofEvent(index, run);
-
+    if (story != null && run.isPaxosAlone() && !story.shows(event)) {
+      // A page of only the violation's votes would disagree with the log beside it.
+      return run.cached(ReplaySteps.class, () -> new ReplaySteps(run, RunSources.NONE))
+          .singleEventStep(index);
+    }
     Content.Stepwise diagram =
         story != null && story.shows(event)
             ? story.diagram(index, event.layer())

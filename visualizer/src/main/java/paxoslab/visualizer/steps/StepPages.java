@@ -3,6 +3,7 @@ package paxoslab.visualizer.steps;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -130,7 +131,7 @@ final class StepPages implements Pages {
       during(arrowsByEvent, step, step + 1).forEach(arrows::addAll);
       load =
           run.isPaxos()
-              ? (double) (arrows.size() + during(symbols, first, step + 1).size()) / MAX_STORE_MARKS
+              ? storeLoad(arrows, during(symbols, first, step + 1))
               : (double) arrows.size() / MAX_ARROWS;
       gaps += during(chapter.omitted(), step, step + 1).isEmpty() ? 0 : 1;
       if (step > first && (load > 1 || gaps > MAX_GAPS || step - first >= MAX_STEPS)) {
@@ -138,6 +139,14 @@ final class StepPages implements Pages {
       }
     }
     return steps.size();
+  }
+
+  /** The symbols of one lane need twice the room, because their labels lie between them. */
+  private double storeLoad(Set<Arrow> arrows, Collection<Integer> points) {
+    Map<Integer, Integer> byLane = new HashMap<>();
+    points.forEach(point -> byLane.merge(run.lane(point), 2, Integer::sum));
+    return (double) byLane.values().stream().reduce(arrows.size() + points.size(), Math::max)
+        / MAX_STORE_MARKS;
   }
 
   private long costOfTurningAt(int step, Set<Arrow> earlierArrows) {

@@ -98,6 +98,7 @@ final class ClaimAudit {
     if (vote != null && !vote.isCopy() && vote.place() == message.end()) {
       require(layout.boxes().containsKey(vote), "has a request, but no box for its vote", lane);
     } else if (run.carries(message.start()) instanceof ChooseArgs
+        && !run.isScripted(message.end(), lane)
         && lastCrash(lane) < message.end()
         && ForgettingTracker.of(run).done(now, lane) < instance) {
       require(table(lane).chosen() != null, "has the decision, but hasn't learned", lane);

@@ -77,7 +77,7 @@ final class StepPictureAudit {
                                 || !label
                                     .text()
                                     .matches(
-                                        "(#\\d+ )?(prepare|accept|choose|done|(.* )?(has|have)|duplicated)\\b.*"))
+                                        "(#\\d+ )?(prepare|accept|choose|done|(.* )?(has|have)|duplicate)\\b.*"))
                         .filter(label -> !label.text().endsWith("omitted"))
                         .filter(label -> !isReplaced(label, layout))
                         .toList()),

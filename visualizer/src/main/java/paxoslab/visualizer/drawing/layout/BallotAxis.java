@@ -265,8 +265,7 @@ public final class BallotAxis {
 
   private void collectVotes(int index, int firstEvent) {
     for (Vote vote : Votes.of(run).boxesOf(index).toList()) {
-      // A proposer that has voted by a method call may still send itself the request.
-      if (vote.place() >= firstEvent && !(vote.isCopy() && vote.acceptor() == vote.proposer())) {
+      if (vote.place() >= firstEvent && !Votes.of(run).repeatsMethodCall(vote)) {
         events.set(vote.place());
         votesByColumn
             .computeIfAbsent(run.column(vote.place()), any -> new LinkedHashSet<>())

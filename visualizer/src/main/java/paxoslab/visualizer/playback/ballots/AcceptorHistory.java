@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.PrepareReply;
@@ -92,19 +92,16 @@ final class AcceptorHistory {
   /** After {@link #resolve}, the possible grants that the votes neither imply nor rule out. */
   List<Vote> unknownVotes() {
     return possible.values().stream()
-        .flatMap(grants ->
-            grants.stream()
-                .collect(
-                    Collectors.toMap(
-                        Vote::phase,
-                        grant -> grant,
-                        BinaryOperator.minBy(Vote.BY_PLACE),
-                        TreeMap::new))
-                .values()
-                .stream())
+        .flatMap(
+            grants -> Stream.of(Phase.PREPARE, Phase.ACCEPT).map(phase -> first(phase, grants)))
+        .flatMap(Optional::stream)
         .map(grant -> advanceOwnVote(grant.with(grant.place(), grant.place(), Vote.Kind.UNKNOWN)))
         .filter(grant -> votes.stream().noneMatch(vote -> settles(vote, grant)))
         .toList();
+  }
+
+  private static Optional<Vote> first(Phase phase, List<Vote> grants) {
+    return grants.stream().filter(grant -> grant.phase() == phase).min(Vote.BY_PLACE);
   }
 
   private boolean settles(Vote vote, Vote grant) {

@@ -184,6 +184,13 @@ public final class Votes {
     return Optional.empty();
   }
 
+  /** A proposer that has voted by a method call may still send itself the request. */
+  public boolean repeatsMethodCall(Vote vote) {
+    return vote.isCopy()
+        && inPhase(vote.instance(), vote.ballot(), vote.phase()).stream()
+            .anyMatch(own -> own.arrival() < 0 && own.acceptor() == vote.acceptor());
+  }
+
   /** True for a prepare whose acceptor has already accepted in the same ballot. */
   public boolean trailsItsAccept(Vote vote) {
     return vote.phase() == Phase.PREPARE

@@ -111,11 +111,8 @@ final class PeerLogs {
           : Cell.FORGOTTEN;
     } else if (state.chosen() != null) {
       // A ballot would seem to be the one that chose the value.
-      return markRepeat(
-          cellOf(state.chosen(), Cell.NO_EPOCH, Cell.Status.DECIDED),
-          state.chosen(),
-          index,
-          instance);
+      Cell learned = cellOf(state.chosen(), Cell.NO_EPOCH, Cell.Status.DECIDED);
+      return markRepeat(learned, state.chosen(), index, instance);
     } else if (state.va() != null) {
       return withRivalBallot(
           cellOf(state.va(), state.na(), Cell.Status.TENTATIVE), state, index, lane, instance);
