@@ -269,8 +269,9 @@ record Plan(
     var pause = view.axis().pauses().stream().filter(p -> p.before() < index && index < p.after());
     var sign = pause.mapToDouble(view::x).findFirst();
     boolean unseen = sign.isPresent() && content instanceof Content.Excerpt && !isInKeptStep(index);
-    double x = unseen ? Math.max(sign.getAsDouble(), view.x(index)) : view.x(index);
-    return begun ? view.clamp(x) : view.area().x();
+    return begun
+        ? view.clamp(unseen ? Math.max(sign.getAsDouble(), view.x(index)) : view.x(index))
+        : view.area().x();
   }
 
   /** The right end of what lasts: a class doesn't see that it goes on after the present event. */
