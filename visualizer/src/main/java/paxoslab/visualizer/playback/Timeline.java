@@ -115,14 +115,11 @@ public final class Timeline {
     if (index < 0 || index >= size()) {
       return Optional.empty();
     }
-    // A passing run is told by instance, and an instance's stragglers outlast its scenario.
-    int instance = isPaxosAlone() && failure == null ? matter().paxosInstance(index) : -1;
-    int first =
-        IntStream.range(0, instance < 0 ? 0 : index)
-            .filter(earlier -> matter().paxosInstance(earlier) == instance)
-            .findFirst()
-            .orElse(index);
-    return trace.scenarioAt(event(first).id());
+    // A straggler from another scenario belongs to neither.
+    int request = isPaxosAlone() ? matter().requestIndex(index) : -1;
+    Optional<String> scenario = trace.scenarioAt(event(index).id());
+    return scenario.filter(
+        _ -> request < 0 || scenario.equals(trace.scenarioAt(event(request).id())));
   }
 
   public @Nullable Notes notes() {

@@ -117,7 +117,7 @@ class RouteTest {
             .filter(box ->
                 box.width() == box.height() && box.ink() == Theme.LIGHT.text() && box.arc() > 0)
             .toList();
-    assertThat(squares).as("four calls and a legend entry").hasSize(5);
+    assertThat(squares).as("four calls and two legend entries").hasSize(6);
     for (Mark.Box square : squares) {
       Box sign = new Box(square.x(), square.y(), square.width(), square.height());
       assertThat(drawing.marks(Mark.Path.class))

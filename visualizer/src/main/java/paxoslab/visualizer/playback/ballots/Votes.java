@@ -46,7 +46,7 @@ public final class Votes {
   /** Only the methods for boxes return these votes. */
   private final Map<Integer, Set<Vote>> unknownByEvent = new HashMap<>();
 
-  private final Map<List<Integer>, List<Vote>> unknownByAcceptor;
+  private final Map<Integer, List<Vote>> unknownByInstance;
 
   private record Poll(int instance, int ballot, Phase phase) {}
 
@@ -66,9 +66,7 @@ public final class Votes {
         unknownByEvent.computeIfAbsent(event, _ -> new LinkedHashSet<>()).add(vote);
       }
     }
-    this.unknownByAcceptor =
-        unknown.stream()
-            .collect(Collectors.groupingBy(vote -> List.of(vote.instance(), vote.acceptor())));
+    this.unknownByInstance = unknown.stream().collect(Collectors.groupingBy(Vote::instance));
     for (MajorityTracker.Reached majority : majorities) {
       if (majority.value() != null) {
         int index = run.indexOf(majority.event());
@@ -148,8 +146,8 @@ public final class Votes {
   public List<Vote> boxesInForce(int instance, int lane, int last) {
     List<Vote> known = grantsInForce(instance, lane, last);
     Stream<Vote> unknown =
-        unknownByAcceptor.getOrDefault(List.of(instance, lane), List.of()).stream()
-            .filter(vote -> vote.place() <= last);
+        unknownByInstance.getOrDefault(instance, List.of()).stream()
+            .filter(vote -> vote.acceptor() == lane && vote.place() <= last);
     List<Vote> state = new ArrayList<>();
     Stream.concat(known.stream(), unknown).sorted(Vote.BY_PLACE).forEach(v -> supersede(state, v));
     return Stream.concat(known.stream(), state.stream()).distinct().toList();

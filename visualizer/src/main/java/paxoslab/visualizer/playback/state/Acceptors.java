@@ -132,11 +132,19 @@ public final class Acceptors {
       if (acceptor.peer() == timeline.lane(crash)) {
         AcceptorState before = states.at(crash, acceptor);
         AcceptorState next = saved ? AcceptorState.ON_DISK : AcceptorState.UNKNOWN;
-        // Without a violation, the disk has each acceptance that a reply has shown.
-        boolean isKept = saved && timeline.trace().findings().isEmpty();
+        // Without a violation, the disk has each acceptance whose write no crash undoes.
+        boolean isKept = saved && timeline.trace().findings().isEmpty() && !loses(acceptor, crash);
         states.set(crash, acceptor, isKept ? next.accepted(before.na(), before.va()) : next);
       }
     }
+  }
+
+  private boolean loses(Acceptor acceptor, int crash) {
+    return Votes.of(timeline).grantsInForce(acceptor.instance(), acceptor.peer(), crash).stream()
+        .filter(Vote::isAcceptance)
+        .flatMapToInt(vote -> IntStream.range(vote.place(), vote.inferred() ? 0 : vote.index()))
+        .filter(index -> timeline.lane(index) == acceptor.peer())
+        .anyMatch(index -> ReconstructedDisks.of(timeline).isUndone(timeline.event(index)));
   }
 
   /** The indexes of the events that changed the state of a peer's acceptor. */

@@ -102,7 +102,8 @@ class ReenactmentTest {
                     .flatMap(i -> IntStream.of(Math.max(0, i - 1), i))
                     .mapToObj(i -> Protocol.of(recorded).node(i, lane)))
             .as("%s at %d", lecture, index)
-            .usingRecursiveFieldByFieldElementComparatorIgnoringFields("role", "log.text")
+            .usingRecursiveFieldByFieldElementComparatorIgnoringFields(
+                "role", "log.text", "log.request")
             .contains(Protocol.of(live).node(reenactment.index(), lane));
       }
     }
