@@ -63,7 +63,8 @@
          cache, and cause a full collection each time the metaspace or the young generation grows.
          An object that outlives two collections is usually cached, and not worth copying again. -->
     <lab.jvmTuning>-XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=15 -Xms768m -Xmn256m -XX:MaxTenuringThreshold=2 "-Dlab.compileCache=${lab.root}/target/compile-cache"</lab.jvmTuning>
-    <!-- Further arguments for one operating system, and for one module. -->
+    <!-- Further arguments for the slow tests of a profile, one operating system, and one module. -->
+    <lab.optimizingCompiler></lab.optimizingCompiler>
     <lab.osJvmArguments></lab.osJvmArguments>
     <lab.moduleJvmArguments></lab.moduleJvmArguments>
   </properties>
@@ -219,7 +220,7 @@
               <include>**/*IT.java</include>
             </includes>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-            <argLine>${lab.jvmArguments} ${lab.jvmTuning} ${lab.osJvmArguments} ${lab.moduleJvmArguments}</argLine>
+            <argLine>${lab.jvmArguments} ${lab.jvmTuning} ${lab.optimizingCompiler} ${lab.osJvmArguments} ${lab.moduleJvmArguments}</argLine>
             <forkedProcessTimeoutInSeconds>${lab.testSeconds}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
@@ -364,6 +365,10 @@
         <lab.parallelModules>false</lab.parallelModules>
         <lab.random.runs>1000</lab.random.runs>
         <lab.testSeconds>0</lab.testSeconds>
+        <!-- The longest classes come early in this order, so both JVMs are busy until the end. -->
+        <failsafe.runOrder>alphabetical</failsafe.runOrder>
+        <!-- These JVMs run long enough for the optimizing compiler, but an exception must keep its line. -->
+        <lab.optimizingCompiler>-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=50 -XX:-OmitStackTraceInFastThrow</lab.optimizingCompiler>
       </properties>
     </profile>
     <profile>

@@ -6,7 +6,6 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,7 +13,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,27 +20,29 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.Lab;
-import paxoslab.cli.run.FaultsCommand;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.faults.FaultFile;
-import paxoslab.faults.FaultTrial;
-import paxoslab.lab.Labs;
 import paxoslab.store.Assignment;
 import paxoslab.util.files.OutputFolder;
 
-/** The grader gives a buggy solution the points and the safety verdict of {@code ./lab test}. */
+/**
+ * The grader gives a buggy solution the points and the safety verdict of {@code ./lab test}.
+ *
+ * <p>These are the longest tests of the nightly build. Each subclass has a share of the {@code
+ * seededBugs}, so that they run in two JVMs.
+ */
 @Tag("ci")
 @Isolated("sets the output folder")
-class GraderAgreementTest {
-  private static final Path PROJECT = ProjectRoot.ofProcess();
+abstract class GraderAgreement {
+  static final Path PROJECT = ProjectRoot.ofProcess();
 
-  @TempDir private Path output;
+  @TempDir Path output;
   private final Lab lab = new Lab(PROJECT);
 
-  private record Verdict(Map<String, Integer> points, boolean isUnsafe) {}
+  record Verdict(Map<String, Integer> points, boolean isUnsafe) {}
 
   @BeforeEach
   void redirectOutput() {
@@ -54,42 +54,13 @@ class GraderAgreementTest {
     System.clearProperty(OutputFolder.PROPERTY);
   }
 
-  @Test
-  void bugThatDependsOnAStringsContentLosesItsPointsInBoth() throws IOException {
-    Map<String, String> sources =
-        new TreeMap<>(
-            FaultTrial.student(Assignment.of("A", PROJECT).sources("reference", PROJECT).files()));
-    sources.compute(
-        "Learner.java",
-        (file, text) ->
-            text.replace("chosen = v;", "chosen = v instanceof String s ? s.stripTrailing() : v;"));
-    Path peer = FaultsCommand.write(output.resolve("ada"), sources);
-    List<String> selection = List.of("--only", "A09");
-
-    Verdict tested = tested(selection, "--solution", peer.toString());
-
-    assertThat(tested).isEqualTo(new Verdict(Map.of("A09", 0), true));
-    assertThat(graded("A", selection, peer)).isEqualTo(tested);
-  }
-
-  /** Each bug runs the test that its file names, or else all tests of its lab. */
-  static Stream<Arguments> seededBugs() {
-    List<Arguments> cases = new ArrayList<>();
-    for (FaultFile bug : FaultsCommand.known(null, PROJECT)) {
-      cases.add(Arguments.of(bug.part(), bug.name(), selection(bug.part(), bug)));
-    }
-    for (String name : Labs.names(PROJECT)) {
-      for (FaultFile bug : FaultsCommand.known(Labs.find(name, PROJECT), PROJECT)) {
-        cases.add(Arguments.of(name, bug.name(), selection(name, bug)));
-      }
-    }
-    return cases.stream();
-  }
-
-  private static List<String> selection(String labName, FaultFile bug) {
-    return bug.lesson() == null
-        ? List.of("--lab", labName)
-        : List.of("--lab", labName, "--only", bug.lesson());
+  /** A bug runs the test that its file names, or else all tests of its lab. */
+  static Arguments caseOf(String labName, FaultFile bug) {
+    List<String> selection =
+        bug.lesson() == null
+            ? List.of("--lab", labName)
+            : List.of("--lab", labName, "--only", bug.lesson());
+    return Arguments.of(labName, bug.name(), selection);
   }
 
   @Tag("nightly")
@@ -102,7 +73,7 @@ class GraderAgreementTest {
     assertThat(graded(labName, selection, output.resolve("faults").resolve(bug))).isEqualTo(tested);
   }
 
-  private Verdict tested(List<String> selection, String option, String solution) {
+  Verdict tested(List<String> selection, String option, String solution) {
     run(selection, "test", "--json", option, solution);
     assertThat(lab.out()).as(lab.err()).startsWith("{");
     JsonObject results = JsonParser.parseString(lab.out()).getAsJsonObject();
@@ -114,8 +85,7 @@ class GraderAgreementTest {
     return new Verdict(points, results.has("unsafe"));
   }
 
-  private Verdict graded(String labName, List<String> selection, Path submission)
-      throws IOException {
+  Verdict graded(String labName, List<String> selection, Path submission) throws IOException {
     Path file = output.resolve("graded/result.json");
     int status = run(selection, "grade-one", submission.toString(), "--out", file.toString());
     assertThat(status).as(lab.err()).isZero();
