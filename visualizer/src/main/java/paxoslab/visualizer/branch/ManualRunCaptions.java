@@ -99,12 +99,7 @@ public record ManualRunCaptions(String heading, String detail) {
         .map(sentence -> sentence + ".");
   }
 
-  /** True if a value is chosen in the last step. */
-  public static boolean lastStepChoosesValue(Branch run) {
-    return decisionInLastStep(run).isPresent();
-  }
-
-  private static Optional<Milestone> decisionInLastStep(Branch run) {
+  public static Optional<Milestone> decisionInLastStep(Branch run) {
     return Milestone.decisions(run.timeline(), /* defaultInstance= */ 0).stream()
         .filter(decision -> decision.index() >= firstNewEvent(run))
         .findFirst();

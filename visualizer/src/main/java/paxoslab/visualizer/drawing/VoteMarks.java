@@ -19,6 +19,7 @@ import paxoslab.visualizer.drawing.layout.BallotAxis;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
@@ -52,7 +53,9 @@ final class VoteMarks extends DiagramPainter {
   /** The votes in sight, including those that a later step reveals. */
   List<Vote> inSight() {
     Stream<Vote> candidates =
-        plan.isReplay() ? boxes.keySet().stream() : plan.inSight().boxed().flatMap(votes::boxesOf);
+        plan.isReplay()
+            ? boxes.keySet().stream()
+            : plan.inSight().mapToObj(votes::boxesOf).flatMap(List::stream);
     return candidates
         .filter(vote -> boxes.containsKey(vote) && !view.isFolded(vote.acceptor()))
         .distinct()
@@ -62,8 +65,7 @@ final class VoteMarks extends DiagramPainter {
   /** The vote whose request arrives at an event or whose reply leaves there, if it has a box. */
   @Nullable Vote shownBy(int index) {
     Vote vote =
-        votes
-            .boxesOf(index)
+        votes.boxesOf(index).stream()
             .filter(box -> box.isUnknown() && box.arrival() == index)
             .findFirst()
             .orElse(votes.shownBy(index));
@@ -387,10 +389,19 @@ final class VoteMarks extends DiagramPainter {
 
   /** The side of a box on which its own request and reply don't lie. */
   LabelSide freeSide(Vote vote) {
-    if (vote.acceptor() == vote.proposer()) {
-      return view.outerSide(vote.acceptor());
+    int lane = vote.acceptor();
+    if (lane != vote.proposer()) {
+      return view.y(lane) > view.y(vote.proposer()) ? LabelSide.BELOW : LabelSide.ABOVE;
     }
-    return view.y(vote.acceptor()) > view.y(vote.proposer()) ? LabelSide.BELOW : LabelSide.ABOVE;
+    // An own vote has no arrows, so it can avoid a partition's wall.
+    boolean isOuterBelow = view.outerSide(lane) == LabelSide.BELOW;
+    int row = view.lanes().indexOf(lane) + (isOuterBelow ? 1 : -1);
+    boolean hasWall =
+        row >= 0
+            && row < view.lanes().size()
+            && Cut.after(vote.place(), timeline).stream()
+                .anyMatch(cut -> cut.parts(lane, view.lanes().get(row)));
+    return isOuterBelow != hasWall ? LabelSide.BELOW : LabelSide.ABOVE;
   }
 
   private void labelAdoption(int accept) {

@@ -66,7 +66,7 @@ final class BallotPages implements Pages {
     }
     for (Arrow message : chapter.drawn().arrows()) {
       Stream.of(message.start(), message.end())
-          .flatMap(Votes.of(run)::boxesOf)
+          .flatMap(index -> Votes.of(run).boxesOf(index).stream())
           .filter(box -> box.isUnknown() || (box.inferred() && box.place() == message.start()))
           .forEach(this::addSymbols);
       Vote vote =

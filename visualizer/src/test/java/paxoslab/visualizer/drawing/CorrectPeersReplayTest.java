@@ -230,7 +230,8 @@ class CorrectPeersReplayTest {
   void aRequestThatACrashInterruptsLeavesAnUnknownVote() {
     Timeline run = new Timeline(Runs.of("S04", solution("durable/direct"), 49540));
 
-    assertThat(IntStream.range(0, run.size()).boxed().flatMap(Votes.of(run)::boxesOf))
+    assertThat(
+            IntStream.range(0, run.size()).mapToObj(Votes.of(run)::boxesOf).flatMap(List::stream))
         .anyMatch(vote -> vote.isUnknown() && vote.acceptor() == 1 && vote.ballot() == 20);
   }
 
@@ -238,7 +239,8 @@ class CorrectPeersReplayTest {
   void aPeerThatOnlyAsksItselfByMessageHasNoUnknownOwnVote() {
     Timeline run = new Timeline(Runs.of("S04", solution("durable"), 28285));
 
-    assertThat(IntStream.range(0, run.size()).boxed().flatMap(Votes.of(run)::boxesOf))
+    assertThat(
+            IntStream.range(0, run.size()).mapToObj(Votes.of(run)::boxesOf).flatMap(List::stream))
         .isNotEmpty()
         .noneMatch(vote -> vote.isUnknown() && vote.arrival() < 0);
   }

@@ -264,7 +264,7 @@ public final class BallotAxis {
   }
 
   private void collectVotes(int index, int firstEvent) {
-    for (Vote vote : Votes.of(run).boxesOf(index).toList()) {
+    for (Vote vote : Votes.of(run).boxesOf(index)) {
       if (vote.place() >= firstEvent && !Votes.of(run).repeatsMethodCall(vote)) {
         events.set(vote.place());
         votesByColumn

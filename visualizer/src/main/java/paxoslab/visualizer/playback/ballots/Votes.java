@@ -137,9 +137,11 @@ public final class Votes {
   }
 
   /** The votes that have a box if an event is drawn. */
-  public Stream<Vote> boxesOf(int index) {
-    return Stream.concat(
-        touching(index).stream(), unknownByEvent.getOrDefault(index, Set.of()).stream());
+  public List<Vote> boxesOf(int index) {
+    Set<Vote> unknown = unknownByEvent.get(index);
+    return unknown == null
+        ? touching(index)
+        : Stream.concat(touching(index).stream(), unknown.stream()).sorted(Vote.BY_PLACE).toList();
   }
 
   /** The {@link #grantsInForce}, and the unknown votes that may have replaced them. */

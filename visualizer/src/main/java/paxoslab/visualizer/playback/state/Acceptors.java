@@ -20,9 +20,7 @@ import paxoslab.visualizer.playback.ballots.Votes;
 
 /** The acceptors' state at every event, as their {@link Votes} and results show it. */
 public final class Acceptors {
-
   private final Timeline timeline;
-
   private final ChangingValues<Acceptor, AcceptorState> states =
       new ChangingValues<>(AcceptorState.UNKNOWN);
   private final BitSet ofInstances = new BitSet();
@@ -53,7 +51,7 @@ public final class Acceptors {
       int instance = instance(i);
       ofInstances.set(i, instance >= 0);
       active.set(i, ofInstances.get(i) && !isPending(event));
-      for (Vote vote : votes.boxesOf(i).sorted(Vote.BY_PLACE).toList()) {
+      for (Vote vote : votes.boxesOf(i)) {
         Acceptor acceptor = new Acceptor(vote.instance(), vote.acceptor());
         states.set(i, acceptor, after(states.at(i, acceptor), vote, i));
       }

@@ -155,7 +155,7 @@ final class QuestionScreen {
     view.headline.leadWithDetail();
     Styles.setStyleClass(
         view.headline,
-        ManualRunCaptions.lastStepChoosesValue(branch) ? "good" : "turn",
+        ManualRunCaptions.decisionInLastStep(branch).isPresent() ? "good" : "turn",
         isTurningPoint);
   }
 
