@@ -49,6 +49,7 @@ public final class Timeline {
   private final Arrows arrows;
   private final List<Cut> cuts;
   private final Map<Object, Object> cache = new ConcurrentHashMap<>();
+  private final EventMessages messages = new EventMessages(this);
   private final boolean unfolded;
   private final boolean hasCrashes;
   private final @Nullable Notes notes;
@@ -212,7 +213,7 @@ public final class Timeline {
 
   /** The messages, instances and values that events are about. */
   public EventMessages matter() {
-    return new EventMessages(this);
+    return messages;
   }
 
   /** What the instructor declares of this run's lab, if it is at hand. */
@@ -236,7 +237,7 @@ public final class Timeline {
   }
 
   public boolean hasClients() {
-    return trace.header().peers() < laneNames.size();
+    return peerLanes.size() < laneNames.size();
   }
 
   /** True for a run of Paxos or its store; false for one of another lab. */

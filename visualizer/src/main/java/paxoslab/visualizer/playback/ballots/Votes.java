@@ -26,7 +26,6 @@ import paxoslab.visualizer.playback.Timeline;
 /** How each acceptor voted, and when there was a majority. Lists of votes are in order of place. */
 public final class Votes {
   private final Timeline run;
-  private final List<Vote> all;
   private final List<MajorityTracker.Reached> majorities;
 
   /** The votes that an event requests, reveals or is the place of. */
@@ -57,7 +56,6 @@ public final class Votes {
   Votes(
       Timeline run, List<Vote> all, List<Vote> unknown, List<MajorityTracker.Reached> majorities) {
     this.run = run;
-    this.all = all;
     this.majorities = majorities;
     this.byEvent = new ArrayList<>(Collections.nCopies(run.size() + 1, List.of()));
     all.forEach(this::add);
