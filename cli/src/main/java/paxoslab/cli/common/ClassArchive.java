@@ -10,46 +10,58 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import org.apache.commons.io.file.PathUtils;
 import paxoslab.os.HeldFiles;
 import paxoslab.util.files.Folders;
 
 /**
- * Manages the class data sharing archive that makes Java start faster. While there is no archive,
- * the launcher script has the JVM write a list of the classes that {@code ./lab test} loads. After
- * that command has ended, a separate process creates the archive from the list.
+ * Manages the class data sharing archives that make Java start faster: one for the window, and one
+ * for all other commands. While there is no archive, the launcher script has the JVM write a list
+ * of the classes that {@code ./lab view} or {@code ./lab test} loads. After that command has ended,
+ * a separate process creates the archive from the list, under the list's base name.
  */
 public final class ClassArchive {
-  private static final String FILE = "classes.jsa";
+  private static final String DEFAULT_NAME = "classes";
+  private static final String EXTENSION = ".jsa";
 
   /** The system property in which the launcher passes the path of this process's class list. */
   private static final String CLASS_LIST_PROPERTY = "lab.classes";
 
   /**
-   * A class list is worth archiving only if it has these, which show that the command compiled a
-   * solution and reached its report.
+   * By an archive's name, the classes without which a list isn't worth archiving. They show that
+   * the command compiled a solution and reached its report, or that the window drew a run.
    */
-  private static final Set<String> REQUIRED_CLASSES =
-      Set.of("com/sun/tools/javac/main/JavaCompiler", "paxoslab/report/Report");
+  private static final Map<String, Set<String>> REQUIRED_CLASSES =
+      Map.of(
+          DEFAULT_NAME,
+          Set.of("com/sun/tools/javac/main/JavaCompiler", "paxoslab/report/Report"),
+          "window",
+          Set.of("com/sun/javafx/sg/prism/NGCanvas"));
 
   private ClassArchive() {}
 
   /**
-   * Deletes the archive if Java could not use it, because another JDK made it or the jars changed.
-   * Java then shares no classes at all, and starts slowly. A later grading makes a new archive.
+   * Deletes the archives if Java could not use one, because another JDK made it or the jars
+   * changed. Java then shares no classes at all, and starts slowly. Later commands make new
+   * archives.
    *
    * @param output the output folder
    * @param vmInfo the value of {@code java.vm.info}
    */
   public static void deleteIfUnusable(Path output, String vmInfo) throws IOException {
     if (!vmInfo.contains("sharing") && Files.isWritable(output)) {
-      HeldFiles.delete(output.resolve(FILE));
+      for (String name : REQUIRED_CLASSES.keySet()) {
+        HeldFiles.delete(output.resolve(name + EXTENSION));
+      }
     }
   }
 
   /** The JVM options with which another process uses the archive, if there is one. */
   static List<String> jvmOptions(Path output) {
-    Path file = output.resolve(FILE);
+    Path file = output.resolve(DEFAULT_NAME + EXTENSION);
     return Files.exists(file)
         ? List.of("-XX:SharedArchiveFile=" + file, "-Xlog:disable")
         : List.of();
@@ -97,16 +109,18 @@ public final class ClassArchive {
   /** Makes the archive beside a list, unless there is one or another process is making it. */
   static void make(Path classList) throws IOException, InterruptedException {
     Path folder = classList.resolveSibling("");
+    String name = PathUtils.getBaseName(classList);
+    Path archive = folder.resolve(name + EXTENSION);
     try (FileChannel file =
             FileChannel.open(
-                folder.resolve("classes.lock"),
+                folder.resolve(name + ".lock"),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE);
         FileLock lock = file.tryLock()) {
-      if (lock != null && Files.notExists(folder.resolve(FILE)) && hasRequiredClasses(classList)) {
-        dump(classList, folder.resolve(FILE));
-        // These are the lists of other gradings, whether killed or still running.
-        for (Path other : Folders.entries(folder, "classes.[0-9]*")) {
+      if (lock != null && Files.notExists(archive) && hasRequiredClasses(classList, name)) {
+        dump(classList, archive);
+        // These are the lists of other commands, whether killed or still running.
+        for (Path other : Folders.entries(folder, name + ".[0-9]*")) {
           HeldFiles.delete(other);
         }
       }
@@ -115,15 +129,15 @@ public final class ClassArchive {
     }
   }
 
-  private static boolean hasRequiredClasses(Path classList) throws IOException {
+  private static boolean hasRequiredClasses(Path classList, String name) throws IOException {
     // A number follows each name.
     return Files.exists(classList)
         && new HashSet<>(List.of(Files.readString(classList).split("\\s+")))
-            .containsAll(REQUIRED_CLASSES);
+            .containsAll(Objects.requireNonNull(REQUIRED_CLASSES.get(name), name));
   }
 
   private static void dump(Path classList, Path archive) throws IOException, InterruptedException {
-    Path unfinished = archive.resolveSibling(FILE + ".new");
+    Path unfinished = archive.resolveSibling(archive.getFileName() + ".new");
     Process java =
         new ProcessBuilder(
                 javaExecutable(),

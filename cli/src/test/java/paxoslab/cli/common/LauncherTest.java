@@ -111,11 +111,25 @@ class LauncherTest {
   @Test
   void archiveThatJavaCouldNotUseIsDeleted() throws IOException {
     tree.source("classes.jsa", "");
+    tree.source("window.jsa", "");
     ClassArchive.deleteIfUnusable(tree.root(), "mixed mode, sharing");
     assertThat(ClassArchive.jvmOptions(tree.root())).isNotEmpty();
 
     ClassArchive.deleteIfUnusable(tree.root(), "mixed mode");
     assertThat(ClassArchive.jvmOptions(tree.root())).isEmpty();
+    assertThat(tree.root().resolve("window.jsa")).doesNotExist();
+  }
+
+  @Test
+  void windowListsItsClassesUntilItHasItsOwnArchive() throws IOException {
+    tree.source("lib/jars.txt", "lab-1\n");
+    tree.source("target/lab/classes.jsa", "");
+    tree.tool("java", "#!/bin/sh\necho \"$@\"\n");
+    assertThat(lab("view")).containsPattern("DumpLoadedClassList=\\S+/window\\.\\d+ ");
+
+    tree.source("target/lab/window.jsa", "");
+    assertThat(lab("view")).contains("window.jsa").doesNotContain("DumpLoadedClassList");
+    assertThat(lab("test")).contains("classes.jsa");
   }
 
   @Test
