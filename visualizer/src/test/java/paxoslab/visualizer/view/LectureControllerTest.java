@@ -253,7 +253,7 @@ class LectureControllerTest {
     inWindow(
         Toolkit.GALLERY.resolve("00a-one-server.jsonl"),
         pane -> {
-          Stage stage = new Stage();
+          Stage stage = Toolkit.newStage();
           stage.setScene(Toolkit.ownScene(pane));
           stage.show();
           Note question = toQuestion(pane);

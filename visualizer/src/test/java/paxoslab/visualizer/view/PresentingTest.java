@@ -63,7 +63,7 @@ class PresentingTest {
         folder,
         pane -> {
           Toolkit.show(pane, Samples.brokenPromise());
-          Stage stage = new Stage();
+          Stage stage = Toolkit.newStage();
           stage.setScene(Toolkit.ownScene(pane));
           for (boolean wasFullScreen : List.of(false, true)) {
             stage.setFullScreen(wasFullScreen);

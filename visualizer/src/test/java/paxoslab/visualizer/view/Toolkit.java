@@ -21,6 +21,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.input.ZoomEvent;
 import javafx.scene.layout.Pane;
+import javafx.stage.Stage;
 import org.testfx.util.WaitForAsyncUtils;
 import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.run.Debuggers;
@@ -129,6 +130,17 @@ public final class Toolkit {
     Scene scene = pane.inScene(1280, 720);
     layout(pane);
     return scene;
+  }
+
+  /**
+   * A stage in the screen's corner. A frame of full-screen mode may arrive after that has ended,
+   * and anywhere else the headless platform would copy it beyond the screen, and throw.
+   */
+  static Stage newStage() {
+    Stage stage = new Stage();
+    stage.setX(0);
+    stage.setY(0);
+    return stage;
   }
 
   /** Does something in a new window that keeps its files in a directory. */

@@ -45,7 +45,7 @@ class WindowSmokeTest {
     Path trace = directory.resolve("run.jsonl");
     TraceWriter.write(trace, Samples.brokenPromise());
     Toolkit.onScreen(() -> {});
-    stage = FxToolkit.registerStage(Stage::new);
+    stage = FxToolkit.registerStage(Toolkit::newStage);
     FxToolkit.setupFixture(() -> {
       WhatIfController.WhatIfFactory opener =
           run -> WhatIf.of(run, null, SandboxPolicy.of(directory));
