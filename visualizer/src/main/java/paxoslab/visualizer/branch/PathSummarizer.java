@@ -46,8 +46,6 @@ final class PathSummarizer {
   /** The verdict of a run without a violation, if the other run has one. */
   private static final String HIDDEN_BUG_VERDICT = "No violation this time";
 
-  private static final String TWO_VALUES_VERDICT = "Two values were chosen";
-
   /** Outside Paxos, a proof with more steps leaves no room for the caption of a retry. */
   private static final int MAX_PROOF_STEPS_WITH_RETRY = 2;
 
@@ -109,7 +107,8 @@ final class PathSummarizer {
       path.retransmission().ifPresent(retry -> addRetry(captions, retry));
     }
     addFateOfTarget(captions);
-    String verdict = twoValuesChosen ? TWO_VALUES_VERDICT : Evidence.briefVerdict(violation, run);
+    String verdict =
+        twoValuesChosen ? Milestone.describeTwoValues(run) : Evidence.briefVerdict(violation, run);
     Ending ending = twoValuesChosen ? Ending.TWO_VALUES : Ending.VIOLATION;
     return RunSummary.of(title, verdict, ending, captions, buggySteps, goalIndex());
   }
@@ -171,7 +170,7 @@ final class PathSummarizer {
     addFateOfTarget(captions);
     String verdict = hidesBug ? noViolation : describeGoal();
     if (twoValuesChosen) {
-      verdict = TWO_VALUES_VERDICT;
+      verdict = Milestone.describeTwoValues(run);
     }
     Ending ending = hidesBug ? Ending.HIDDEN_BUG : Ending.CORRECT;
     return RunSummary.of(title, verdict, ending, captions, Set.of(), goalIndex());

@@ -138,22 +138,11 @@ public final class TwoClusters {
     }
     boolean hasTwoValues = Milestone.choosesTwice(buggy);
     String verdict =
-        hasTwoValues && !allDecisionsHaveMajority(buggy)
-            ? "Two values were learned"
-            : Evidence.of(violation, buggy).verdict();
+        hasTwoValues ? Milestone.describeTwoValues(buggy) : Evidence.of(violation, buggy).verdict();
     Ending ending = hasTwoValues ? Ending.TWO_VALUES : Ending.VIOLATION;
     // Steps that both clusters take are correct.
     Set<Integer> buggySteps = captions.tailMap(divergence).keySet();
     return RunSummary.of(title, verdict, ending, captions, buggySteps, RunSummary.NO_EVENT);
-  }
-
-  /**
-   * False if a peer reports a value that no majority has accepted. The event of any other decision
-   * is the reply that completes its majority.
-   */
-  private static boolean allDecisionsHaveMajority(Timeline run) {
-    return Milestone.decisions(run, /* defaultInstance= */ 0).stream()
-        .allMatch(decision -> run.event(decision.index()) instanceof TraceEvent.Reply);
   }
 
   /** The captions of the steps that violate the rule, by event index. */

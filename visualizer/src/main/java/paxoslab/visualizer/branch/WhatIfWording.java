@@ -89,7 +89,9 @@ final class WhatIfWording {
       detail +=
           faultyLine(parentViolation).map(" The code is wrong: look at %s."::formatted).orElse("");
     }
-    return new Texts(describeSameBug(parentViolation), detail, remark);
+    boolean hasTwoValues = Milestone.choosesTwice(branch);
+    String result = hasTwoValues ? verdict + " all the same" : describeSameBug(parentViolation);
+    return new Texts(result, detail, remark);
   }
 
   private String explainViolation() {
@@ -100,9 +102,6 @@ final class WhatIfWording {
   }
 
   private String describeSameBug(@Nullable Finding parentViolation) {
-    if (Milestone.choosesTwice(branch)) {
-      return "two values are still chosen";
-    }
     Finding violation = branch.trace().failure().orElseThrow();
     boolean blamesServersStep =
         violation.severity() != Severity.BOUND && branch.peerLanes().contains(violation.peer());

@@ -249,13 +249,23 @@ class WhatIfOutcomeTest {
   void twoChosenValuesAreDescribedAlikeWhicheverRuleDetectsThem() throws Exception {
     WhatIfOutcome came =
         of("docs/gallery/03-why-promises", "deliver prepare 3 from p0 to p2 twice");
-    assertThat(came.heading()).endsWith("comes twice, two values are still chosen");
+    assertThat(came.heading()).endsWith("comes twice, two values were chosen all the same");
     assertThat(steps(came.branchSummary())).containsSequence(steps(came.parentSummary()));
     assertThat(steps(came.parentSummary()))
         .containsExactly(
             "p0 promised 4, but accepts 3",
             "\"v0\" is chosen by p0 and p2",
             "\"v1\" is chosen by p0 and p1");
+  }
+
+  /** In this run, each proposer takes two of four peers for a majority. */
+  @Test
+  void aValueThatNoMajorityAcceptedIsNotCalledChosen() throws Exception {
+    WhatIfOutcome came = of("docs/gallery/10-why-a-majority", "drop accept 4 \"v0\" from p0 to p3");
+    assertThat(came.heading()).contains("\"v1\"").doesNotContain("chosen");
+    assertThat(came.parentHeading()).doesNotContain("chosen");
+    assertThat(came.shortVerdict(/* ofParent= */ true)).doesNotContain("chosen");
+    assertThat(steps(came.branchSummary())).isNotEmpty().noneMatch(step -> step.contains("chosen"));
   }
 
   @Test

@@ -95,7 +95,7 @@ class GalleryRunsTest {
     Branch branch = whatIf.branchFrom(original, lost);
     assertThat(branch.trace().failure().orElseThrow().rule()).isEqualTo("one-choice");
     assertThat(WhatIfOutcome.of(branch, original.timeline(), RunSources.NONE).heading())
-        .endsWith("two values are still chosen");
+        .endsWith("two values were chosen all the same");
   }
 
   @Test

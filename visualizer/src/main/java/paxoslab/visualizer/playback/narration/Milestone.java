@@ -237,6 +237,14 @@ public record Milestone(
     return chosen.size() == 2 && chosen.get(0).key.equals(chosen.get(1).key);
   }
 
+  /** The verdict of a run that {@link #choosesTwice}. Without a majority, nothing is chosen. */
+  public static String describeTwoValues(Timeline run) {
+    return decisions(run, /* defaultInstance= */ 0).stream()
+            .anyMatch(decision -> run.event(decision.index) instanceof Result)
+        ? "Two values were learned"
+        : "Two values were chosen";
+  }
+
   /**
    * The decisions of a run, each at the event where a majority first accepts the value or, failing
    * that, a peer reports it.
@@ -251,23 +259,14 @@ public record Milestone(
     for (MajorityTracker.Reached majority : Votes.of(run).choices().values()) {
       int i = run.indexOf(majority.event());
       String voters = Votes.of(run).choosers(i).orElseThrow();
-      String explanation =
-          ": "
-              + voters
-              + " accepted it"
-              + (run.hasBallots() ? " at ballot " + majority.ballot() : "");
-      all.add(
-          decision(
-              majority.instance(),
-              Objects.requireNonNull(majority.value()),
-              explanation,
-              i,
-              run,
-              defaultInstance));
+      String ballot = run.hasBallots() ? " at ballot " + majority.ballot() : "";
+      String explanation = ": " + voters + " accepted it" + ballot;
+      Object value = Objects.requireNonNull(majority.value());
+      all.add(decision(majority.instance(), value, explanation, i, run, defaultInstance));
     }
     for (int i = 0; i < run.size(); i++) {
       if (run.event(i) instanceof Result result && result.isChosen() && result.value() != null) {
-        String explanation = ", says " + run.laneName(result.peer());
+        String explanation = " by " + run.laneName(result.peer());
         all.add(decision(result.seq(), result.value(), explanation, i, run, defaultInstance));
       }
     }
@@ -287,14 +286,15 @@ public record Milestone(
       Timeline run,
       int defaultInstance) {
     String value = ValueLabel.format(chosenValue, MAX_VALUE_LENGTH, run);
-    String chosen = " is chosen" + instanceSuffix(seq, defaultInstance);
+    String suffix = instanceSuffix(seq, defaultInstance);
+    String verb = run.event(index) instanceof Result ? " is learned" : " is chosen";
     return new Milestone(
         new Key(Kind.CHOSEN, ALL_NODES, seq),
         chosenValue,
         value,
-        value + chosen,
-        value + chosen + explanation,
-        "nothing" + chosen,
+        value + verb + suffix,
+        value + verb + suffix + explanation,
+        "nothing is chosen" + suffix,
         index);
   }
 
