@@ -13,7 +13,7 @@ public final class GroupLanes {
 
   /** True for a sharded service, until the user asks for its servers. */
   public static boolean areUsed(Timeline run) {
-    return !run.isUnfolded() && run.hasGroups() && run.lab().flatMap(Lab::parts).isPresent();
+    return run.folded() == run && run.hasGroups() && run.lab().flatMap(Lab::parts).isPresent();
   }
 
   /** The lane that stands for a node's group; its own if it is in none. */

@@ -50,7 +50,7 @@ public final class Timeline {
   private final List<Cut> cuts;
   private final Map<Object, Object> cache = new ConcurrentHashMap<>();
   private final EventMessages messages = new EventMessages(this);
-  private final boolean unfolded;
+  private final Timeline folded;
   private final boolean hasCrashes;
   private final @Nullable Notes notes;
 
@@ -60,11 +60,11 @@ public final class Timeline {
 
   /** A run with notes, if there are any: where they say what breaks a rule, all views do. */
   public Timeline(Trace trace, @Nullable Notes notes) {
-    this(trace, notes, false);
+    this(trace, notes, /* folded= */ null);
   }
 
-  private Timeline(Trace trace, @Nullable Notes notes, boolean unfolded) {
-    this.unfolded = unfolded;
+  private Timeline(Trace trace, @Nullable Notes notes, @Nullable Timeline folded) {
+    this.folded = folded == null ? this : folded;
     this.trace = trace;
     this.notes = notes;
     this.lookUp = new TraceIndex(trace);
@@ -255,7 +255,8 @@ public final class Timeline {
    * #unfolded}, or if Paxos messages prove its violation without any client.
    */
   public boolean isPaxosAlone() {
-    return isPaxos() && (!hasClients() || unfolded || cached("isAboutPaxos", this::isAboutPaxos));
+    return isPaxos()
+        && (!hasClients() || folded != this || cached("isAboutPaxos", this::isAboutPaxos));
   }
 
   private boolean isAboutPaxos() {
@@ -276,11 +277,12 @@ public final class Timeline {
 
   /** The same run with the Paxos below its store, or with a lane for each server of a group. */
   public Timeline unfolded() {
-    return cached(Timeline.class, () -> new Timeline(trace, notes, true));
+    return cached(Timeline.class, () -> new Timeline(trace, notes, folded));
   }
 
-  public boolean isUnfolded() {
-    return unfolded;
+  /** The run that was unfolded, or else this one. */
+  public Timeline folded() {
+    return folded;
   }
 
   /**

@@ -20,7 +20,8 @@ public final class OverviewStep {
     if (run.size() == 0) {
       return new Step(0, 0, List.of(), Slide.of(new Captions(run).at(0)), Content.Run.WHOLE);
     }
-    return new Step(0, 0, List.of(), Slide.of(RunOverview.of(run).summary()), Content.Run.OVERVIEW);
+    Slide summary = Slide.of(RunOverview.of(run.folded()).summary());
+    return new Step(0, 0, List.of(), summary, Content.Run.OVERVIEW);
   }
 
   /** Moves a cursor to a part of the overview. */

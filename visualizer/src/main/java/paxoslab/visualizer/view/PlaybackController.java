@@ -125,7 +125,6 @@ final class PlaybackController implements Playback {
   }
 
   private boolean isUnfolded() {
-    // The pages of ballots have no lanes for the clients' events.
     return detail == Detail.BALLOTS
         || (detail.compareTo(Detail.SERVERS) >= 0 && has(Detail.SERVERS));
   }
@@ -178,6 +177,15 @@ final class PlaybackController implements Playback {
     } else {
       origins.clear();
       move(playhead -> setDetail(level));
+    }
+  }
+
+  /** The pages of ballots have no lanes for the clients, and show only events of an instance. */
+  private void leaveBallots() {
+    if (detail == Detail.BALLOTS) {
+      detail = adjacentDetail(MoveDirection.BACKWARDS).orElseThrow();
+      origins.clear();
+      cursor = null;
     }
   }
 
@@ -367,6 +375,7 @@ final class PlaybackController implements Playback {
 
   /** Replays the part of the run that the user has chosen in the overview. */
   void goToPart(OverviewTarget part) {
+    leaveBallots();
     move(playhead -> OverviewStep.open(part, cursor(), run.timeline()));
   }
 
@@ -389,6 +398,10 @@ final class PlaybackController implements Playback {
   void move(Consumer<Playhead> movement) {
     timer.pause();
     movement.accept(run.playhead());
+    boolean isSingleEvent = detail == Detail.BALLOTS && !advancesByEvents() && !cursor().isOnStep();
+    if (isSingleEvent && Acceptors.of(run.timeline()).instance(index()) < 0) {
+      leaveBallots();
+    }
     onMoved.run();
   }
 

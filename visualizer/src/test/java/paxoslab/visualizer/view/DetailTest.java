@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
+import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.overview.OverviewTarget;
+import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.view.widgets.CanvasView;
 
@@ -89,6 +92,42 @@ class DetailTest {
           Toolkit.press(pane.screen(), KeyCode.E, /* shift= */ true);
           assertThat(pane.player.cursor().steps().instances()).isEmpty();
           assertThat(pane.player.cursor().number()).isEqualTo(21);
+        });
+  }
+
+  @Test
+  void theOverviewHasOneCaptionAtEveryLevel() throws Exception {
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          pane.open(ProjectRoot.ofProcess().resolve(STORE));
+          String caption = pane.player.cursor().current().text().sentence();
+          pane.player.openInstance(1);
+          pane.player.goToStart();
+
+          assertThat(pane.player.cursor().current().text().sentence()).isEqualTo(caption);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aJumpFromTheBallotsToAnOperationShowsItsClient(boolean fromOverview) throws Exception {
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          pane.open(ProjectRoot.ofProcess().resolve(STORE));
+          int call = Operations.of(pane.player.run().timeline()).all().getLast().call();
+          pane.player.openInstance(1);
+          if (fromOverview) {
+            pane.player.goToStart();
+            pane.player.goToPart(
+                new OverviewTarget(new Box(0, 0, 1, 1), OverviewTarget.Kind.ITEM, -1, call, ""));
+          } else {
+            pane.player.goTo(call);
+          }
+
+          assertThat(pane.player.detail()).isEqualTo(Detail.MAIN);
+          assertThat(pane.player.cursor().current().events()).contains(call);
         });
   }
 
