@@ -8,8 +8,11 @@ import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ListView;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
+import javafx.stage.Stage;
+import javafx.stage.Window;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +84,41 @@ class OverviewNavigationTest {
           assertThat(pane.run().timeline().event(call)).isInstanceOf(TraceEvent.Call.class);
           assertThat(pane.player.cursor().current().events()).contains(call);
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void pointingAtAnOperationShowsItsLabelUntilAKeyMovesOn(boolean presenting) throws Exception {
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          if (presenting) {
+            pane.controls.present();
+          }
+          Stage stage = Toolkit.newStage();
+          stage.setScene(Toolkit.ownScene(pane));
+          stage.show();
+          try {
+            Toolkit.show(
+                pane, TraceFile.open(Toolkit.GALLERY.resolve("14-another-server.jsonl")).trace());
+            OverviewTarget bar = pane.screens.overview().layout().targets().getLast();
+            Toolkit.mouse(
+                canvas(pane), MouseEvent.MOUSE_MOVED, bar.box().x() + 2, bar.box().y() + 2);
+            assertThat(shownTooltips()).containsExactly(bar.description());
+
+            Toolkit.press(canvas(pane), KeyCode.RIGHT);
+            assertThat(shownTooltips()).isEmpty();
+          } finally {
+            stage.close();
+          }
+        });
+  }
+
+  private static List<String> shownTooltips() {
+    return Window.getWindows().stream()
+        .filter(Tooltip.class::isInstance)
+        .map(window -> ((Tooltip) window).getText())
+        .toList();
   }
 
   @Test

@@ -12,7 +12,6 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
-import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -32,6 +31,8 @@ import paxoslab.visualizer.view.widgets.MoveDirection;
 public final class OverviewControl {
   /** The ARGB alpha of the glow on the part under the mouse. */
   private static final int HOVER_ALPHA = 0x20000000;
+
+  private static final int TOOLTIP_OFFSET = 16;
 
   private final CanvasView canvas;
   private final BooleanSupplier isShown;
@@ -53,7 +54,7 @@ public final class OverviewControl {
     this.canvas = canvas;
     this.isShown = isShown;
     this.frame = frame;
-    tooltip.setShowDelay(Duration.millis(250));
+    tooltip.setHideOnEscape(false); // It would swallow the key that ends a presentation.
     canvas.addEventFilter(MouseEvent.ANY, this::onMouse);
     canvas.addEventFilter(ScrollEvent.SCROLL, this::onScroll);
   }
@@ -131,6 +132,11 @@ public final class OverviewControl {
     }
     if (type == MouseEvent.MOUSE_MOVED) {
       hover(targetAt(spot).orElse(null));
+      if (hovered != null && hovered.kind() != OverviewTarget.Kind.MOMENT) {
+        // An installed tooltip would never appear, because this filter consumes the event.
+        tooltip.setText(hovered.description());
+        tooltip.show(canvas, mouse.getScreenX(), mouse.getScreenY() + TOOLTIP_OFFSET);
+      }
     } else if (holdsScrollBar && scrollBar != null && mouse.isPrimaryButtonDown()) {
       scrollTo(hiddenRows() * (spot.y() - scrollBar.y()) / scrollBar.height());
     } else if (type == MouseEvent.MOUSE_CLICKED && mouse.isStillSincePress()) {
@@ -153,13 +159,7 @@ public final class OverviewControl {
     }
     hovered = target;
     canvas.setCursor(target == null ? null : Cursor.HAND);
-    if (target == null) {
-      Tooltip.uninstall(canvas, tooltip);
-      tooltip.hide();
-    } else {
-      tooltip.setText(target.description());
-      Tooltip.install(canvas, tooltip);
-    }
+    tooltip.hide();
     canvas.repaint();
   }
 }
