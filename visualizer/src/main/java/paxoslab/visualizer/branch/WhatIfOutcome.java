@@ -43,7 +43,7 @@ public record WhatIfOutcome(
   public String shortVerdict(boolean ofParent) {
     RunSummary summary = summary(ofParent);
     if (summary.hasViolation() && parentSummary.ending() == Ending.TWO_VALUES) {
-      return summary.ending() == Ending.TWO_VALUES ? summary.verdict() : "One value, rule violated";
+      return summary.ending() == Ending.TWO_VALUES ? "Two values" : "One value, rule violated";
     } else if (!ofParent && isSameOutcome) {
       return remark.isEmpty() ? "Same outcome" : "Same, " + remark;
     } else if (summary.hasViolation()) {

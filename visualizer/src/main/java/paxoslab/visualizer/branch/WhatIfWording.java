@@ -75,7 +75,7 @@ final class WhatIfWording {
     if (Milestone.choosesTwice(parent) && !Milestone.choosesTwice(branch)) {
       String chosen =
           Milestone.describeLastDecision(branch).map("only "::concat).orElse("nothing is chosen");
-      String detail = "No second value is chosen, but the code is still wrong.";
+      String detail = "There is no second value, but the code is still wrong.";
       return new Texts(chosen + ", but " + verdict, detail, remark);
     }
 
