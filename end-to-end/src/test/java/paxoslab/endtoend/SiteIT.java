@@ -182,14 +182,14 @@ class SiteIT {
     return story;
   }
 
-  /** In the first lecture, the other proposer then wins. */
+  /** In the first lecture, the other proposer then wins, although no majority votes. */
   private static void loseTheMessage(Browser browser) throws IOException {
     browser.activate("#what-if");
     View question = view(browser);
     browser.assertAccessible();
     browser.press("2");
     View outcome = view(browser);
-    assertThat(outcome.shown.get(0)).contains("\"y\" is chosen");
+    assertThat(outcome.shown.get(0)).contains("\"y\" is learned");
     assertThat(outcome.spoken).contains(outcome.shown);
     assertThat(outcome.alternative).isNotEqualTo(question.alternative);
     browser.assertAccessible();
