@@ -116,6 +116,13 @@ class BallotScreensTest {
   }
 
   @Test
+  void aProposerThatNeedsNoMajorityHasNoInferredVote() throws IOException {
+    Path lecture = ProjectRoot.ofProcess().resolve("docs/gallery/00a-one-server.jsonl");
+    run = new Timeline(TraceFile.open(lecture).trace());
+    assertThat(Votes.of(run).inInstance(0)).extracting(Vote::acceptor).containsOnly(0);
+  }
+
+  @Test
   void aLatePageNamesTheChosenBallot() throws IOException {
     open("S06-357");
     int last = steps.instances().higherKey(1) - 1;

@@ -163,7 +163,8 @@ final class Ballots {
 
   /** The engine finds only a value's first majority, but a proposer relies on a later one too. */
   private void inferOwnAcceptance(int decision, List<Arrow> counted) {
-    if (run.trace().failure().isEmpty()
+    if (run.hasBallots()
+        && run.trace().failure().isEmpty()
         && !counted.isEmpty()
         && counted.getFirst().phase() == Phase.ACCEPT
         && counted.stream().map(Arrow::from).distinct().count() == run.peerLanes().size() / 2) {
