@@ -23,6 +23,7 @@ final class Legend {
   private static final double GAP = 16;
   private static final double FONT_SIZE = 14;
   private static final double ROW_HEIGHT = 17;
+  private static final double BOTTOM_MARGIN = 4;
   private static final double SYMBOL_WIDTH = 20;
   private static final double TEXT_OFFSET = SYMBOL_WIDTH + 5;
   private static final int MAX_ROWS = 2;
@@ -114,7 +115,7 @@ final class Legend {
       rows = wrap(page, entries, room);
     }
     Font font = page.font(FONT_SIZE, /* bold= */ false);
-    double y = place.y() + (place.height() - (rows.size() - 1) * page.px(ROW_HEIGHT)) / 2;
+    double y = place.centre().y() - (rows.size() - 1) * page.px(ROW_HEIGHT / 2 + BOTTOM_MARGIN);
     for (List<Entry> row : rows) {
       double x = place.x() + page.px(INSET);
       for (Entry entry : row) {
