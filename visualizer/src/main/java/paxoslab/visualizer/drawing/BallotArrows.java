@@ -50,8 +50,7 @@ final class BallotArrows extends DiagramPainter {
   private final BallotEvents ballots = new BallotEvents(timeline);
   private final int now = plan.atStep().present();
   private final VoteMarks boxes = new VoteMarks(plan);
-  private final List<Vote> shownVotes =
-      plan.isReplay() ? boxes.inSight().stream().filter(boxes::isVisible).toList() : List.of();
+  private final List<Vote> shownVotes = boxes.inSight().stream().filter(boxes::isVisible).toList();
 
   BallotArrows(Plan plan) {
     super(plan);
@@ -120,7 +119,8 @@ final class BallotArrows extends DiagramPainter {
   void draw(List<Arrow> current, Runnable votes) {
     reserveEnds();
     List<Arrow> messages = new ArrayList<>();
-    if (content instanceof Content.Run || plan.lit() != null) {
+    boolean showsAll = content instanceof Content.Run;
+    if (showsAll || plan.lit() != null) {
       candidates().stream()
           .filter(message -> !current.contains(message) && plan.isLit(message.start()))
           .forEach(messages::add);
@@ -135,11 +135,11 @@ final class BallotArrows extends DiagramPainter {
     List<Route> routes = new ArrayList<>();
     List<Route> onTop = new ArrayList<>();
     for (Route way : straight) {
-      Route route = plan.isReplay() ? bent(way, straight) : way;
+      Route route = showsAll ? way : bent(way, straight);
       routes.add(route);
       // From under another peer's box, a message would seem to be that peer's.
       if ((areLow && isInFlight(way.arrow()))
-          || (plan.isReplay() && boxesOfOthers(way.arrow()).anyMatch(route::cuts))) {
+          || (!showsAll && boxesOfOthers(way.arrow()).anyMatch(route::cuts))) {
         onTop.add(route);
       }
     }
@@ -275,12 +275,10 @@ final class BallotArrows extends DiagramPainter {
         double across = boxes.bounds(vote).height() / 2;
         return new Route(message, List.of(start, end.plus(-0.7 * half, -down * 0.8 * across)));
       }
-      boolean endsAtSymbol =
-          plan.hasDisc(message.end())
-              || (vote != null && vote.isCopy())
-              || Acceptors.of(timeline).learns(message.end());
-      return new Route(message, List.of(start, end))
-          .endingAt(endsAtSymbol ? 0.7 * half : 0, /* round= */ true);
+      boolean endsAtSmallSymbol =
+          (vote != null && vote.isCopy()) || Acceptors.of(timeline).learns(message.end());
+      double edge = plan.hasDisc(message.end()) ? half : endsAtSmallSymbol ? 0.7 * half : 0;
+      return new Route(message, List.of(start, end)).endingAt(edge, /* round= */ true);
     }
     boolean endsAtWall =
         plan.hasWalls() && !inFlight && message.isLost() && Route.isCut(message, timeline);
@@ -327,7 +325,7 @@ final class BallotArrows extends DiagramPainter {
             isPending ? sketch.px(4) : SOLID,
             ink));
     ArrowMarks.begin(plan, route, ink, isPending);
-    if (plan.isReplay()) {
+    if (plan.isReplay() || plan.isWhatIf()) {
       labels.arrow(route.points());
     } else {
       labels.passingArrow(route.points());
@@ -375,7 +373,7 @@ final class BallotArrows extends DiagramPainter {
       labels.at(
           start,
           sketch.px(VoteBox.HEIGHT / 2),
-          LabelSide.LEFT,
+          plan.hasDisc(request.start()) ? view.outerSide(request.from()) : LabelSide.LEFT,
           plan.label(request),
           plainFont(14),
           ink,

@@ -274,13 +274,13 @@ final class VoteMarks extends DiagramPainter {
   double axisStart() {
     double diamond = earlierLearners().isEmpty() ? 0 : BallotAxis.DIAMOND_ROOM;
     return carried()
-        .mapToDouble(this::framedRight)
+        .mapToDouble(vote -> framed(vote).right())
         .map(right -> right + (diamond + BallotAxis.CARRIED_MARGIN) * view.boxScale())
         .reduce(view.area().x(), Math::max);
   }
 
-  private double framedRight(Vote vote) {
-    return bounds(vote).right() + (votes.hasChosen(vote, timeline.size()) ? sketch.px(3) : 0);
+  Box framed(Vote vote) {
+    return bounds(vote).grown(votes.hasChosen(vote, timeline.size()) ? sketch.px(3) : 0);
   }
 
   /**
@@ -315,7 +315,7 @@ final class VoteMarks extends DiagramPainter {
       double left =
           carried()
               .filter(v -> v.acceptor() == lane && !BallotAxis.followsLearning(v, timeline))
-              .mapToDouble(this::framedRight)
+              .mapToDouble(vote -> framed(vote).right())
               .reduce(view.area().x(), Math::max);
       double middle = left + BallotAxis.DIAMOND_ROOM * view.boxScale() - radius;
       sketch.diamond(new Point(middle, view.y(lane)), radius, theme.decided());

@@ -10,12 +10,16 @@ import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.layout.Viewport;
+import paxoslab.visualizer.playback.Arrow;
 
 /**
- * Checks that each label is nearer to its own mark than to any other lane, and that no shape hides
- * where an arrow begins or ends.
+ * Checks that each label is nearer to its own mark than to any other lane, that no shape hides
+ * where an arrow begins or ends, and that no arrow seems to leave another peer's vote.
  */
 final class GeometryAudit {
+  /** In pixels, the error of a point that is computed to lie on an outline. */
+  private static final double ROUNDING = 0.01;
+
   private final DiagramLayout layout;
   private final Viewport view;
   private final List<String> problems = new ArrayList<>();
@@ -37,6 +41,10 @@ final class GeometryAudit {
       for (Mark later : marks.subList(painted + 1, marks.size())) {
         checkEnd(route.start(), route.arrow().start(), later, "beginning");
         checkEnd(route.end(), route.arrow().end(), later, "end");
+        // A what-if's own messages are straight lines, which do pass under votes.
+        if (later instanceof Mark.Area && painted >= 0 && marks.get(painted) instanceof Mark.Path) {
+          checkWay(route, centre(later));
+        }
       }
     }
     return problems;
@@ -56,7 +64,11 @@ final class GeometryAudit {
   }
 
   private static boolean isLine(Mark mark, Route route) {
-    return mark instanceof Mark.Path path && path.points().equals(route.points());
+    // The line of a what-if's message ends inside its arrowhead.
+    return (mark instanceof Mark.Path path && path.points().equals(route.points()))
+        || (mark instanceof Mark.Line line
+            && line.from().equals(route.start())
+            && line.to().distance(route.end()) <= line.width() + ROUNDING);
   }
 
   private void checkEnd(Point end, int event, Mark shape, String which) {
@@ -65,11 +77,23 @@ final class GeometryAudit {
     }
   }
 
+  private void checkWay(Route route, Point shape) {
+    Arrow arrow = route.arrow();
+    layout.boxes().entrySet().stream()
+        .filter(box -> box.getValue().centre().distance(shape) < ROUNDING)
+        .filter(box -> !List.of(arrow.from(), arrow.to()).contains(box.getKey().acceptor()))
+        .filter(box -> route.cuts(box.getValue()))
+        .forEach(box ->
+            problems.add(
+                "the arrow of event %d is under the vote of event %d"
+                    .formatted(arrow.start(), box.getKey().index())));
+  }
+
   private static boolean covers(Mark shape, Point point) {
     if (shape instanceof Mark.Box box) {
       return new Box(box.x(), box.y(), box.width(), box.height()).isCutBy(point, point);
     } else if (shape instanceof Mark.Disc disc) {
-      return disc.centre().distance(point) < disc.radius();
+      return disc.centre().distance(point) < disc.radius() - ROUNDING;
     } else if (shape instanceof Mark.Area area && area.points().size() > 3) {
       // Three corners make an arrowhead.
       Path2D outline = new Path2D.Double();
@@ -83,9 +107,12 @@ final class GeometryAudit {
   /** The symbol of the event at which an arrow begins or ends shows that place. */
   private boolean isSymbolOf(int event, Mark shape) {
     Point centre = centre(shape);
+    // A late message ends at its clock, or continues from it after its wait.
     boolean isClock =
         layout.routes().stream()
-            .anyMatch(route -> route.arrow().end() == event && route.end().equals(centre));
+            .anyMatch(route ->
+                (route.arrow().end() == event && route.end().equals(centre))
+                    || (route.arrow().start() == event && route.start().equals(centre)));
     if (event < 0 || isClock) {
       return isClock;
     }
