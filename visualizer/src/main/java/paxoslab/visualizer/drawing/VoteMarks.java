@@ -108,7 +108,7 @@ final class VoteMarks extends DiagramPainter {
     List<Vote> inSight = inSight();
     List<Vote> visible = inSight.stream().filter(this::isVisible).toList();
     (plan.isReplay() ? visible : inSight)
-        .forEach(vote -> labels.reserve(bounds(vote), plan.isReplay()));
+        .forEach(vote -> labels.reserve(framed(vote), plan.isReplay()));
     drawEarlierColumn();
     explainInstances();
     for (Vote vote : visible) {
@@ -376,7 +376,7 @@ final class VoteMarks extends DiagramPainter {
     Box place = bounds(first);
     labels
         .at(
-            anchor(first),
+            anchor(first).plus(place.height() / 3, 0), // Other replies bend around the box.
             (sketch.isDown() ? place.height() : place.width()) / 2,
             LabelSide.BESIDE,
             has + report,

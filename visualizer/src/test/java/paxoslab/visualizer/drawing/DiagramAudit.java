@@ -37,6 +37,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.state.Operations;
@@ -66,6 +67,9 @@ final class DiagramAudit {
 
   /** A fence stands this far outside the ribbon that it encloses. */
   private static final double FENCE = 4;
+
+  /** The width of the frame around a vote that has chosen a value. */
+  private static final double FRAME = 4;
 
   private final Timeline run;
   private final TraceFacts facts;
@@ -514,7 +518,9 @@ final class DiagramAudit {
             .filter(box ->
                 IntStream.of(box.getKey().place(), box.getKey().index())
                     .anyMatch(end -> run.column(end) == run.column(index)))
-            .anyMatch(box -> box.getValue().overlaps(Box.around(centre, 1, VoteBox.HEIGHT)));
+            .map(box ->
+                box.getValue().grown(Votes.of(run).hasChosen(box.getKey(), run.size()) ? FRAME : 0))
+            .anyMatch(box -> box.overlaps(Box.around(centre, 1, VoteBox.HEIGHT)));
     return isAtBox
         || IntStream.rangeClosed(0, index)
             .filter(i ->

@@ -88,7 +88,7 @@ sealed interface LabelAnchor {
       double gap =
           direction.dy != 0
               ? -area.px(1)
-              : radius + (preferred == LabelSide.BESIDE ? area.px(OTHER_ARROW_GAP) : 0);
+              : radius + (preferred == LabelSide.BESIDE ? area.px(MARGIN) : 0);
       Point centre =
           at.plus(
               direction.dx * (size.width() / 2 + gap),
