@@ -22,8 +22,8 @@ final class Legend {
   private static final double INSET = 24;
   private static final double GAP = 16;
   private static final double FONT_SIZE = 14;
-  private static final double ROW_HEIGHT = 17;
-  private static final double BOTTOM_MARGIN = 4;
+  private static final double ROW_HEIGHT = 16;
+  private static final double BOTTOM_MARGIN = 2;
   private static final double SYMBOL_WIDTH = 20;
   private static final double TEXT_OFFSET = SYMBOL_WIDTH + 5;
   private static final int MAX_ROWS = 2;
