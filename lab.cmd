@@ -139,6 +139,10 @@ popd
 rem The window's toolkit needs a permission.
 set "WINDOW="
 for %%I in (view demo bench) do if "%~1"=="%%I" set "WINDOW=--enable-native-access=ALL-UNNAMED"
+rem The heap's size keeps one huge allocation near the limit on a run's memory.
+set "HEAP="
+for %%I in (test replay vars) do if "%~1"=="%%I" set "HEAP=-Xmx1280m"
+for %%I in ("%~2" "%~3" "%~4" "%~5" "%~6" "%~7" "%~8" "%~9") do if "%%~I"=="--trace-all" set "HEAP="
 rem One line, because "lab update" may replace this file, of which cmd reads one line after the other.
 rem Its end reads the status after Java has ended, and names it: else PowerShell would get 0.
-"%JAVA%" %JVM% -Xss4m %WINDOW% --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED %LAB_JAVA_ARGS% "-Dlab.root=%NEAR%" "-Dlab.output=%OUT%" -cp "%CLASSES%" paxoslab.cli.Main %* & call set "STATUS=%%ERRORLEVEL%%" & setlocal EnableDelayedExpansion & exit /b !STATUS!
+"%JAVA%" %JVM% -Xss4m %HEAP% -XX:+EnableDynamicAgentLoading %WINDOW% --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED %LAB_JAVA_ARGS% "-Dlab.root=%NEAR%" "-Dlab.output=%OUT%" -cp "%CLASSES%" paxoslab.cli.Main %* & call set "STATUS=%%ERRORLEVEL%%" & setlocal EnableDelayedExpansion & exit /b !STATUS!

@@ -17,6 +17,8 @@
     <lab.tests>**/CourseLessons.java</lab.tests>
     <!-- These tests have no tags. -->
     <lab.quickTests></lab.quickTests>
+    <!-- The heap's size keeps one huge allocation near the limit on a run's memory. -->
+    <lab.moduleJvmArguments>-Xmx1280m</lab.moduleJvmArguments>
   </properties>
 
   <dependencies>

@@ -204,8 +204,7 @@ final class BenchCommand extends LabCommand {
   }
 
   private List<Figure> slowBugs() throws IOException, InterruptedException {
-    List<String> program = new ArrayList<>(WorkerCommands.javaCommand(surroundings(), "-Xmx2g"));
-    program.add(1, "-Xss4m"); // As the launcher.
+    List<String> program = WorkerCommands.javaCommand(surroundings(), "-Xmx2g");
     return new SeededBugBench(program, FaultsCommand.catalogue(root()).resolve("slowest.txt"))
         .measure();
   }

@@ -33,20 +33,21 @@ class EditorSettingsTest {
     return Files.readString(ROOT.resolve(file));
   }
 
-  /** The packages that the build opens. */
-  private static List<String> opened(String options) {
-    return Pattern.compile("--add-opens[= ](\\S+?=ALL-UNNAMED)")
+  /** The options that verdicts depend on: the stack, the agent, and the opened packages. */
+  private static List<String> needed(String options) {
+    return Pattern.compile(
+            "(-Xss\\w+|-XX:\\+EnableDynamicAgentLoading|java\\.base/\\S+?=ALL-UNNAMED)")
         .matcher(options)
         .results()
         .map(found -> found.group(1))
         .toList();
   }
 
-  private static List<String> openedByTheBuild() throws IOException {
+  private static List<String> neededByTheBuild() throws IOException {
     Pattern property = Pattern.compile("<lab.jvmArguments>(.*)</lab.jvmArguments>");
     MatchResult first = property.matcher(read("pom.xml")).results().findFirst().orElseThrow();
-    assertThat(opened(first.group(1))).isNotEmpty();
-    return opened(first.group(1));
+    assertThat(needed(first.group(1))).isNotEmpty();
+    return needed(first.group(1));
   }
 
   private static void assertStarts(String name, Launch launch) throws IOException {
@@ -55,7 +56,7 @@ class EditorSettingsTest {
         .as(name)
         .anyMatch(module -> Files.exists(ROOT.resolve(module + source)));
     assertThat(launch.module).as(name).isEqualTo("cli");
-    assertThat(opened(launch.options)).as(name).isEqualTo(openedByTheBuild());
+    assertThat(needed(launch.options)).as(name).isEqualTo(neededByTheBuild());
   }
 
   @Test
@@ -85,7 +86,7 @@ class EditorSettingsTest {
   void vsCodeGivesTheStudentsOwnTestsTheOptionsOfTheBuild() throws IOException {
     JsonObject settings = JsonParser.parseString(read(".vscode/settings.json")).getAsJsonObject();
     JsonArray options = settings.getAsJsonObject("java.test.config").getAsJsonArray("vmArgs");
-    assertThat(opened(String.join(" ", words(options)))).isEqualTo(openedByTheBuild());
+    assertThat(needed(String.join(" ", words(options)))).isEqualTo(neededByTheBuild());
   }
 
   private static List<String> words(JsonArray array) {
@@ -102,7 +103,7 @@ class EditorSettingsTest {
       Map<String, String> options = attributes(file, "option", "name");
       assertThat(options).containsEntry("WORKING_DIRECTORY", "$PROJECT_DIR$");
       if (file.getFileName().toString().startsWith("_template")) {
-        assertThat(opened(options.get("VM_PARAMETERS"))).isEqualTo(openedByTheBuild());
+        assertThat(needed(options.get("VM_PARAMETERS"))).isEqualTo(neededByTheBuild());
       } else {
         Element module = (Element) elements(file, "module").item(0);
         assertStarts(

@@ -120,9 +120,7 @@ class SentBytesTest {
             for (int i = 0; i < classes; i++) {
               assertThat(solution.classes().get(frame.text())).isEqualTo(frame.blob());
             }
-            assertThat(frame.list(FrameReader::text))
-                .containsExactlyElementsOf(solution.withoutWait());
-            assertThat(frame.bool()).isEqualTo(solution.reusable());
+            assertThat(frame.u8()).isEqualTo(solution.reuse().ordinal());
             assertThat(frame.text()).as("the name of a lab that isn't Paxos").isEmpty();
             for (String part : List.of("servers", "clients", "classes", "the lab below")) {
               assertThat(frame.i32()).as(part + " of that lab").isZero();

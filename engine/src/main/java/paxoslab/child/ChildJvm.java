@@ -26,16 +26,21 @@ final class ChildJvm {
         // whatever the machine's size.
         "-Xms24m",
         "-Xmn16m",
+        // A virtual thread has the default stack, which must hold the calls that the guard allows.
+        "-Xss4m",
         "-XX:MaxDirectMemorySize=64m",
         "-XX:MaxMetaspaceSize=256m",
         "-XX:+UseSerialGC",
         // The JVM releases javac's memory immediately, not over four collections.
         "-XX:-ShrinkHeapInSteps",
         "-XX:TieredStopAtLevel=1",
+        // A grading must fit into 100 threads, however many processors there are.
+        "-XX:CICompilerCount=1",
         "-XX:-UsePerfData",
         // Standard output carries frames, so startup errors must go to standard error.
         "-XX:+DisplayVMOutputToStderr",
         "-XX:+DisableAttachMechanism",
+        "-XX:-EnableDynamicAgentLoading",
         "-Xshare:auto",
         // Fix the locale and time zone, or a student's formatted text would depend on the grader's
         // settings.

@@ -9,6 +9,7 @@ import paxoslab.host.ClassCopy;
 import paxoslab.host.HostFactory;
 import paxoslab.host.NodeList;
 import paxoslab.host.ThreadRefusedException;
+import paxoslab.host.VirtualThreads;
 import paxoslab.host.local.LocalHosts;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
@@ -35,26 +36,25 @@ public final class ChildMain {
       ChildChannel channel = new ChildChannel(Integer.parseInt(arguments[0]));
       // Load the libraries now, so that an unreadable one fails the start and not a student's test.
       CodePlaces.LIBRARIES.forEach(Objects::requireNonNull);
+      VirtualThreads.startScheduler();
       channel.sendHello();
       serve(channel);
     } catch (EOFException parentIsGone) {
       status = 0;
-    } catch (ThreadRefusedException e) {
-      status = THREAD_REFUSED;
     } catch (Throwable t) {
-      status = isOutOfMemory(t) ? OUT_OF_MEMORY : INTERNAL_ERROR;
+      status = exitStatus(t);
     }
     // Without shutdown hooks: a student's hook may never end.
     Runtime.getRuntime().halt(status);
   }
 
-  private static boolean isOutOfMemory(Throwable thrown) {
+  private static int exitStatus(Throwable thrown) {
     for (Throwable t = thrown; t != null; t = t.getCause()) {
       if (t instanceof OutOfMemoryError) {
-        return true;
+        return ThreadRefusedException.isRefusal(t) ? THREAD_REFUSED : OUT_OF_MEMORY;
       }
     }
-    return false;
+    return INTERNAL_ERROR;
   }
 
   private static void serve(ChildChannel channel) throws IOException {

@@ -40,7 +40,7 @@ public final class Jail {
   /** The conventional id of the user and group "nobody", which own no files. */
   static final int NOBODY = 65_534;
 
-  /** Twice the threads that one run may use. It stops a fork bomb. */
+  /** Stops a fork bomb. Linux counts all of the user's threads, not only the child's. */
   private static final int MAX_THREADS = 20_000;
 
   private static final int MAX_OPEN_FILES = 512;

@@ -242,8 +242,7 @@ public final class Debugger {
             solution.peerClass(),
             solution.serverClass(),
             code.classes(),
-            solution.withoutWait(),
-            solution.reusable(),
+            solution.reuse(),
             solution.kit());
     return new ReplayedRun(new ReplayedStimuli(trace, replayedTrace, stimuli), traced, code);
   }

@@ -51,10 +51,7 @@ final class ParallelRunner implements AutoCloseable {
     this.nextSeed = firstSeed;
   }
 
-  /**
-   * Creates the pool of carriers, the threads that run the peers' tasks, for one worker. Separate
-   * pools keep a run's threads on one processor, where they wake each other ten times faster.
-   */
+  /** Creates the pool of carriers, the threads that run the peers' tasks, for one worker. */
   private CarrierPool newPool() {
     CarrierPool pool = new CarrierPool();
     pools.add(pool);

@@ -73,7 +73,12 @@ public final class Guard implements GuardControl {
   private static final Deque<Integer> initializers = new ArrayDeque<>();
 
   private static @Nullable InitializerListener initializerListener;
-  private static boolean isProbed;
+
+  /** For each of these initializers, the fuel of the code that triggered it. */
+  private static final Deque<Long> fuelOfTriggers = new ArrayDeque<>();
+
+  private static long latestRefuel = Long.MAX_VALUE;
+  private static boolean hasUnusualInitializer;
 
   /** Made once for each peer's class loader. */
   public Guard() {}
@@ -123,12 +128,16 @@ public final class Guard implements GuardControl {
       passed.set(step);
       runtime().passed(step);
     }
+    if (step == changed) {
+      markInitializerUnusual();
+    }
     return step == changed;
   }
 
   /** A condition is decided: a peer that is played alone may see one come out the other way. */
   private static boolean decided(boolean outcome) {
     if (counts && --conditions == 0) {
+      markInitializerUnusual();
       runtime().located();
       return !outcome;
     }
@@ -170,7 +179,9 @@ public final class Guard implements GuardControl {
   private static boolean denied() {
     if (!counts || --answers > 0) {
       return false;
-    } else if (answers < 0) {
+    }
+    markInitializerUnusual();
+    if (answers < 0) {
       return runtime().isLocated();
     }
     runtime().located();
@@ -312,6 +323,7 @@ public final class Guard implements GuardControl {
   }
 
   public static PrintStream out() {
+    markInitializerUnusual();
     printLine = null; // A print to another stream may have left its line.
     if (out == null) {
       out = runtime().printsTo(false);
@@ -320,6 +332,7 @@ public final class Guard implements GuardControl {
   }
 
   public static PrintStream err() {
+    markInitializerUnusual();
     printLine = null;
     if (err == null) {
       err = runtime().printsTo(true);
@@ -332,17 +345,32 @@ public final class Guard implements GuardControl {
     printLine = at;
   }
 
+  /**
+   * A static initializer begins. It has its own fuel, because a run that reuses the classes doesn't
+   * pay for it, and must get the same verdict.
+   */
   public static void initializing(int classNameHash) {
+    fuelOfTriggers.push(fuel);
+    setFuel(latestRefuel);
     initializers.push(classNameHash * 1_021); // Spreads the hashes of similar names.
   }
 
   /** A static initializer returns. One that throws doesn't: its class is lost for this peer. */
   public static void initialized(Class<?> type) {
     initializers.pop();
+    setFuel(Math.min(fuelOfTriggers.pop(), latestRefuel));
     if (initializerListener != null) {
-      initializerListener.initialized(
-          type, !initializers.isEmpty(), isProbed || changed != NOTHING);
+      initializerListener.initialized(type, hasUnusualInitializer);
     }
+  }
+
+  private static void markInitializerUnusual() {
+    hasUnusualInitializer |= !initializers.isEmpty();
+  }
+
+  private static void setFuel(long iterations) {
+    granted = granted - fuel + iterations;
+    fuel = iterations;
   }
 
   /** The host that this peer belongs to. */
@@ -367,6 +395,7 @@ public final class Guard implements GuardControl {
     runtime = host;
     fuel = Long.MAX_VALUE;
     granted = fuel;
+    latestRefuel = fuel;
     probe(null);
     counts = true;
     changed = NOTHING;
@@ -383,10 +412,9 @@ public final class Guard implements GuardControl {
 
   @Override
   public void refuel(long iterations) {
-    long steps = granted - fuel;
     // Many a changed step makes a loop endless.
-    fuel = changed == NOTHING ? iterations : Math.min(iterations, FUEL_OF_CHANGED);
-    granted = fuel + steps;
+    latestRefuel = changed == NOTHING ? iterations : Math.min(iterations, FUEL_OF_CHANGED);
+    setFuel(latestRefuel);
   }
 
   @Override
@@ -398,7 +426,6 @@ public final class Guard implements GuardControl {
 
   @Override
   public void probe(@Nullable Probe probe) {
-    isProbed = probe != null;
     lines = Probe.number(Probe.Kind.STOP, probe);
     conditions = Probe.number(Probe.Kind.INVERT, probe);
     answers = Probe.number(Probe.Kind.DENY, probe);

@@ -37,10 +37,10 @@ public interface GuardControl {
     /**
      * Called as the initializer's last step.
      *
-     * @param isNested true if another initializer has triggered this one
-     * @param isAltered true if a probe or a changed step may have affected it
+     * @param isUnusual true if an initializer has printed, or if a probe or a changed step has
+     *     altered one, so that a later run would miss its output or inherit the change
      */
-    void initialized(Class<?> type, boolean isNested, boolean isAltered);
+    void initialized(Class<?> type, boolean isUnusual);
   }
 
   /** Sets the listener for all later runs. */

@@ -5,6 +5,7 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,14 +13,16 @@ import org.jspecify.annotations.Nullable;
  * minutes of garbage collection.
  */
 final class HeapWatch {
-  /** More than the peers and the simulator together need for the largest test. */
-  static final long MAX_BYTES = 500L << 20;
-
   private final long maxBytes;
   private final String limitMessage;
   private long usedBeforeRun;
   private long sampledTurn = -1;
   private long usedBeforeTurn;
+
+  /** The memory that the simulator has taken for itself in this run. */
+  private final AtomicLong ownBytes = new AtomicLong();
+
+  private long ownBeforeTurn;
 
   /** The message for the limit that was exceeded; null until that happens. */
   private volatile @Nullable String excess;
@@ -39,6 +42,17 @@ final class HeapWatch {
     this.usedBeforeRun = isOnlyRun ? used() : 0;
     this.maxBytes = maxBytes;
     this.limitMessage = NodeLimits.memoryLimitMessage(maxBytes);
+  }
+
+  /** Called by the thread that has the baton, before it takes the memory or soon after. */
+  void countOwnBytes(long bytes) {
+    ownBytes.lazySet(ownBytes.get() + bytes);
+  }
+
+  /** As {@link #sample}, but only for the whole run's limit, because no task is running. */
+  boolean sampleBetweenTurns() {
+    sampledTurn = -1;
+    return sample(/* currentTurn= */ 0);
   }
 
   /**
@@ -67,6 +81,7 @@ final class HeapWatch {
     if (currentTurn != sampledTurn) {
       sampledTurn = currentTurn;
       usedBeforeTurn = usedAtLastSample;
+      ownBeforeTurn = ownBytes.get();
     }
     if (describeExcess(usedAtLastSample) != null) {
       System.gc();
@@ -86,11 +101,14 @@ final class HeapWatch {
   }
 
   private @Nullable String describeExcess(long used) {
-    if (used - usedBeforeRun > maxBytes) {
+    // The record of a run has the same limit as its nodes, because a grader's memory is finite too.
+    long own = ownBytes.get();
+    if (used - usedBeforeRun - Math.min(own, maxBytes) > maxBytes) {
       return limitMessage;
     }
-    return used - usedBeforeTurn > maxBytes / 5
-        ? NodeLimits.memoryLimitMessage(maxBytes / 5) + ", taken while no time passed"
+    return used - usedBeforeTurn - (own - ownBeforeTurn) > maxBytes / NodeLimits.RUN_TO_TURN_BYTES
+        ? NodeLimits.memoryLimitMessage(maxBytes / NodeLimits.RUN_TO_TURN_BYTES)
+            + ", taken while no time passed"
         : null;
   }
 

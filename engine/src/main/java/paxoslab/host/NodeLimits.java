@@ -37,26 +37,47 @@ public final class NodeLimits {
    */
   public static final int MAX_EFFECTS_PER_TURN = 100_000;
 
-  /**
-   * Waiting tasks of all nodes together, each with a thread. A computer may allow fewer (a Mac with
-   * 8 GB allows 2,048), so a test must keep correct solutions far below that.
-   */
+  /** Waiting tasks of all nodes together. */
   public static final int MAX_WAITING_TASKS = 10_000;
 
   /**
-   * The limit on waiting tasks when a run begins. A thread costs a millisecond, so a run whose
-   * first handler spawns thousands of tasks should end early.
+   * The limit on waiting tasks when a run begins, so that a run whose first handler spawns
+   * thousands of tasks ends early.
    */
   public static final int INITIAL_MAX_WAITING = 2_000;
 
   /** How much that limit rises with each turn, up to {@link #MAX_WAITING_TASKS}. */
   public static final int WAITING_PER_TURN = 10;
 
+  /** The memory of all nodes together; more than they need for the largest test. */
+  static final long MAX_BYTES = 500L << 20;
+
+  /** One turn may add only this fraction of a run's memory. */
+  static final int RUN_TO_TURN_BYTES = 5;
+
   private NodeLimits() {}
 
-  /** The message for peers that have filled this JVM's heap. */
+  /**
+   * The message for an {@link OutOfMemoryError}. It names the limits, because one allocation may
+   * have failed in an almost empty heap.
+   */
   public static String fullHeapMessage() {
-    return memoryLimitMessage(Runtime.getRuntime().maxMemory());
+    long heap = Runtime.getRuntime().maxMemory();
+    return heap < MAX_BYTES
+        ? "the run asks for more memory than Java's heap of " + (heap >> 20) + " MB has left"
+        : "the run asks for more memory than it may take: "
+            + (MAX_BYTES >> 20)
+            + " MB in all, and "
+            + (MAX_BYTES / RUN_TO_TURN_BYTES >> 20)
+            + " MB while no time passes";
+  }
+
+  /**
+   * False under a debugger, whose breakpoints should be hit once and in order, and in a heap so
+   * small that it could be full before {@link HeapWatch} stops the run that fills it.
+   */
+  public static boolean allowParallelRuns() {
+    return !Watchdog.DEBUGGED && Runtime.getRuntime().maxMemory() > MAX_BYTES * 3 / 2;
   }
 
   static String memoryLimitMessage(long bytes) {

@@ -14,41 +14,33 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>There is no scheduler thread. A thread that has nothing more to do looks on its own stack for
  * the next step, which may be its own task (no switch), a task that waits on another carrier (one
- * switch), a new task that can't wait (it runs right there), or another new task (an idle carrier
- * runs it at once; otherwise one switch). So an RPC takes a switch only if another task goes on
- * first.
+ * switch), or a new task (an idle carrier runs it at once; otherwise one switch). So an RPC takes a
+ * switch only if another task goes on first. The thread that calls {@link #run} watches the limits
+ * on time and memory meanwhile.
  */
 @SuppressWarnings("NonAtomicVolatileUpdate") // whoever has the baton writes; others only read
 public final class Stage {
   private static final Object GO = new Object();
   private static final long LOOK_EVERY_NANOS = 50_000_000L;
 
-  /** The looks, about three seconds, for which a run on virtual threads may make no progress. */
-  private static final int MAX_VIRTUAL_LOOKS = 30;
-
-  /**
-   * The limit on waiting tasks for all parallel runs together; a run above it is repeated alone.
-   */
-  private static final int MOST_PARALLEL_CARRIERS = 4_000;
-
   /** By how much {@link #turns} rises from one turn to the next. */
   private static final int TICKS_A_TURN = 2;
 
   private final CarrierPool pool;
-  private final Watchdog watchdog;
   private final HeapWatch heap;
+  private final TurnWatch turnWatch;
   private final long lookEveryNanos;
-  private final int mostCarriers;
+  private final int maxWaiting;
   private @Nullable Carrier main;
   private @Nullable Conductor conductor;
   private volatile @Nullable Host active;
   private @Nullable Throwable crash;
 
-  /** The task on whose stack another one runs at present. */
-  private @Nullable Task below;
-
   /** The new task for the idle carrier that gets the baton; null if it runs the run itself. */
   private @Nullable Task starting;
+
+  /** The turn that the thread of {@link #run} has taken from the conductor for a carrier. */
+  private @Nullable Cue firstCue;
 
   private final CarrierPool.Job carrying = this::carry;
   private long switches;
@@ -61,31 +53,23 @@ public final class Stage {
 
   private volatile @Nullable Carrier holder;
 
-  /** Carriers in use by this stage. */
-  private volatile int held;
+  /** The tasks that wait, each on a carrier. */
+  private volatile int waiting;
 
   private volatile boolean lost;
-  private long turnsAtLastLook = -1;
-  private int looksWithoutProgress;
 
   public Stage(CarrierPool pool) {
     this(
-        pool,
-        new Watchdog(),
-        LOOK_EVERY_NANOS,
-        pool.jobs() == 1 ? NodeLimits.MAX_WAITING_TASKS : MOST_PARALLEL_CARRIERS / pool.jobs(),
-        HeapWatch.MAX_BYTES);
+        pool, new Watchdog(), LOOK_EVERY_NANOS, NodeLimits.MAX_WAITING_TASKS, NodeLimits.MAX_BYTES);
   }
 
-  Stage(
-      CarrierPool pool, Watchdog watchdog, long lookEveryNanos, int mostCarriers, long mostBytes) {
+  Stage(CarrierPool pool, Watchdog watchdog, long lookEveryNanos, int maxWaiting, long mostBytes) {
     this.pool = pool;
-    pool.endUnused();
     pool.setMemoryAside();
     this.heap = new HeapWatch(mostBytes, pool.jobs() == 1);
-    this.watchdog = watchdog;
+    this.turnWatch = new TurnWatch(pool, heap, watchdog, turns::get);
     this.lookEveryNanos = lookEveryNanos;
-    this.mostCarriers = mostCarriers;
+    this.maxWaiting = maxWaiting;
   }
 
   /**
@@ -94,23 +78,44 @@ public final class Stage {
    * @throws StuckTaskException if a task neither goes on nor waits; the stage is unusable then
    * @throws OutOfMemoryError if the peers have filled the memory, and the lab is the first to see
    *     it
-   * @throws ThreadRefusedException if a task can't get a thread; {@link #stop} still unwinds the
-   *     others
    */
   public void run(Conductor by) {
     if (lost) {
       throw new IllegalStateException("the run can't continue, because one of its tasks is stuck");
     }
     conductor = by;
-    main = new Carrier(Thread.currentThread());
-    // A carrier, not this thread, so that the watchdog can abandon a task that never comes back.
-    CarrierPool.Worker first = take();
-    holder = first;
-    first.hand(carrying);
-    awaitBaton(main);
+    firstCue = relayRemoteTurns(by);
+    boolean runsHere = firstCue != null;
+    if (runsHere) {
+      // A carrier, not this thread, so that the watchdog can abandon a task that never comes back.
+      lendBaton(null);
+    }
     throwCrash();
     // A test may consist of steps that are all too short for the periodic check.
-    checkHeap(null);
+    if (runsHere && heap.sampleBetweenTurns()) {
+      pool.makeRoom();
+    }
+  }
+
+  /**
+   * Passes turns to hosts in another process, which have no tasks here. A virtual thread that waits
+   * for a pipe would make Java wake another thread each time.
+   *
+   * @return the first turn of a host in this JVM; null once the run pauses
+   */
+  private @Nullable Cue relayRemoteTurns(Conductor by) {
+    try {
+      Cue cue = by.next();
+      while (cue != null && cue.host().inThisJvm() == null) {
+        cue.host().begin(cue.nowMicros(), cue.stimulus());
+        by.ended(cue.host(), cue.host().end());
+        cue = by.next();
+      }
+      return cue;
+    } catch (Throwable t) {
+      recordCrash(t);
+      return null;
+    }
   }
 
   private void throwCrash() {
@@ -152,12 +157,10 @@ public final class Stage {
             active = stopping.poll();
           }
         };
-    main = new Carrier(Thread.currentThread());
     // On this thread: a peer whose run is over gets no questions, and only its tasks run its code.
     Task first = nextTask();
     if (first != null) {
-      handOver(first);
-      awaitBaton(main);
+      lendBaton(first);
     }
     throwCrash();
   }
@@ -187,8 +190,14 @@ public final class Stage {
     return heap.isOverrun(turns.get());
   }
 
+  /** Reports memory that the simulator keeps for itself in this run, which isn't the nodes'. */
+  public void countOwnBytes(long bytes) {
+    heap.countOwnBytes(bytes);
+  }
+
   /** Frees the lab's reserve of memory if a peer's exception shows that none is left. */
   public void makeRoomAfter(Throwable thrown) {
+    JdkLoopBreaker.disarm();
     pool.makeRoomAfter(thrown);
   }
 
@@ -212,68 +221,41 @@ public final class Stage {
     return lost;
   }
 
-  private void awaitBaton(Carrier waiter) {
-    while (waiter.receive(lookEveryNanos) == null) {
-      Thread suspect = known(holder).thread();
-      // Without an active host the lab itself is at work, which may take long but ends. Read first:
-      // if a turn begins meanwhile, it has its own number.
-      Host host = active;
-      checkHeap(host == null ? null : host.inThisJvm());
-      if (pool.isVirtual()) {
-        checkProgressOfVirtual(suspect, host != null);
-        continue;
-      }
-      Watchdog.Alarm alarm = look(suspect);
-      if (alarm != null && host != null) {
-        lost = true;
-        // Every thread that waits on this stage waits for a baton that won't come.
-        pool.abandon(held);
-        StuckThreads.add(suspect);
-        work().add(WorkMeter.LOST_RUN);
-        throw StuckTaskException.at(host, alarm.holdsLock(), frames(host, alarm));
-      }
-    }
-  }
-
-  /**
-   * Java tells neither the CPU time of a virtual thread nor the owner of a lock that it waits for.
-   * So any long turn ends the run, which platform threads then repeat. Between turns, the run may
-   * be waiting for a scheduler that another run's stuck task occupies.
-   */
-  private void checkProgressOfVirtual(Thread suspect, boolean isInTurn) {
-    looksWithoutProgress = turns.get() == turnsAtLastLook ? looksWithoutProgress + 1 : 0;
-    turnsAtLastLook = turns.get();
-    if (looksWithoutProgress >= MAX_VIRTUAL_LOOKS
-        && (isInTurn || VirtualThreads.factory() == null)) {
-      lost = true;
-      VirtualThreads.disable();
-      StuckThreads.add(suspect);
-      Processors.pin(/* job= */ 0); // Platform threads take over.
-      throw new IllegalStateException("a run on virtual threads makes no progress");
-    }
-  }
-
-  private void checkHeap(Host.@Nullable InThisJvm running) {
-    if (heap.sample(turns.get())) {
-      pool.makeRoom();
-      if (running != null) {
-        running.unwindAtOnce();
-      }
-    }
-  }
-
-  private Watchdog.@Nullable Alarm look(Thread suspect) {
+  /** Lets a carrier run this task, or else the next turn, and returns once the baton is back. */
+  private void lendBaton(@Nullable Task first) {
+    Carrier waiter = new Carrier(Thread.currentThread());
+    main = waiter;
+    VirtualThreads.runContinues();
     try {
-      return watchdog.look(suspect, turns.get());
-    } catch (OutOfMemoryError e) {
-      // The task that has filled the memory will get this error as well, at the line to blame.
-      return null;
+      wake(first);
+      while (waiter.receive(lookEveryNanos) == null) {
+        checkLimits();
+      }
+    } finally {
+      // A stuck thread that nothing could end keeps its share of the scheduler.
+      if (!lost || !isHolderRunning()) {
+        VirtualThreads.runPauses();
+      }
     }
   }
 
-  private static List<String> frames(Host host, Watchdog.Alarm alarm) {
-    Host.InThisJvm own = host.inThisJvm();
-    return own == null ? List.of() : own.frames(alarm.stack(), alarm.holdsLock());
+  private boolean isHolderRunning() {
+    return known(holder).thread().getState() == Thread.State.RUNNABLE;
+  }
+
+  private void checkLimits() {
+    // Read first: if a turn begins meanwhile, it has its own number.
+    Host host = active;
+    // Without an active host the lab itself is at work, which may take long but ends.
+    StuckTaskException stuck = host == null ? null : turnWatch.look(host, known(holder).thread());
+    if (stuck != null) {
+      lost = true;
+      // Every thread that waits on this stage waits for a baton that won't come.
+      pool.abandon(waiting + 1);
+      work().add(WorkMeter.LOST_RUN);
+      JdkLoopBreaker.end(known(holder).thread(), InternalError.class, () -> !isHolderRunning());
+      throw stuck;
+    }
   }
 
   /** Looks for the next step; null if the baton goes back to the main thread. */
@@ -281,6 +263,7 @@ public final class Stage {
     try {
       while (true) {
         if (active != null) {
+          JdkLoopBreaker.disarm();
           Task task = active.nextTask();
           if (task != null) {
             return task;
@@ -288,6 +271,7 @@ public final class Stage {
           Host ended = active;
           // Still active: the peer's status may be the call that never returns.
           List<Effect> effects = ended.end();
+          checkNotLost();
           active = null;
           turns.lazySet(turns.get() + 1);
           known(conductor).ended(ended, effects);
@@ -295,7 +279,8 @@ public final class Stage {
             continue;
           }
         }
-        Cue cue = known(conductor).next();
+        Cue cue = firstCue != null ? firstCue : known(conductor).next();
+        firstCue = null;
         if (cue == null) {
           return null;
         }
@@ -305,12 +290,17 @@ public final class Stage {
         checkNotLost();
       }
     } catch (Throwable t) {
-      pool.makeRoomAfter(t);
-      // A defect of the lab must not surface inside a student's await: the main thread throws it.
-      crash = t;
-      active = null;
+      checkNotLost();
+      recordCrash(t);
       return null;
     }
+  }
+
+  /** A defect of the lab must not surface inside a student's await: the main thread throws it. */
+  private void recordCrash(Throwable thrown) {
+    makeRoomAfter(thrown);
+    crash = thrown;
+    active = null;
   }
 
   /** A field that {@link #run} sets first of all. */
@@ -318,65 +308,53 @@ public final class Stage {
     return Objects.requireNonNull(set, "the stage runs");
   }
 
-  private CarrierPool.Worker take() {
-    CarrierPool.Worker worker = pool.take();
-    held++;
-    return worker;
-  }
-
-  /** True if no more tasks may wait: a run would take all of the machine's threads. */
+  /** True if too many tasks wait. */
   public boolean isFull() {
     long soFar =
         NodeLimits.INITIAL_MAX_WAITING + NodeLimits.WAITING_PER_TURN * turns.get() / TICKS_A_TURN;
-    return held >= Math.min(mostCarriers, soFar);
+    return waiting > Math.min(maxWaiting, soFar);
   }
 
   private void handOver(@Nullable Task next) {
     switches++;
     if (next == null) {
       known(main).hand(GO);
+    } else {
+      wake(next);
+    }
+  }
+
+  /** Hands the baton to the task's carrier; an idle one gets a new task, or the run itself. */
+  private void wake(@Nullable Task task) {
+    if (task != null && task.carrier != null) {
+      holder = task.carrier;
+      task.carrier.hand(GO);
       return;
     }
-    CarrierPool.Worker waiting = next.carrier;
-    CarrierPool.Worker worker;
-    try {
-      worker = waiting != null ? waiting : take();
-    } catch (ThreadRefusedException e) {
-      // The student's code must not see this in its await, so the main thread throws it.
-      crash = e;
-      active = null;
-      known(main).hand(GO);
-      return;
+    CarrierPool.Worker worker = pool.take();
+    if (task != null) {
+      task.carrier = worker;
     }
-    next.carrier = worker;
     holder = worker;
-    starting = waiting != null ? null : next;
-    worker.hand(waiting != null ? GO : carrying);
+    starting = task;
+    worker.hand(carrying);
   }
 
   /** The current task waits: returns when it is its turn again. */
   public void pause(Task self) {
-    CarrierPool.Worker own = self.carrier;
-    if (own == null) {
-      throw giveUp(
-          new IllegalStateException("a handler waits of which it was thought that it can't"));
-    }
+    checkNotLost();
+    CarrierPool.Worker own = known(self.carrier);
+    own.waitingIn = active;
+    waiting++;
     Task next = nextTask();
     checkNotLost();
-    while (next != null && next.fitsOn(self)) {
-      below = self;
-      next.run();
-      below = null;
-      checkNotLost();
-      next = nextTask();
+    if (next != self) {
+      handOver(next);
+      own.receive();
       checkNotLost();
     }
-    if (next == self) {
-      return;
-    }
-    handOver(next);
-    own.receive();
-    checkNotLost();
+    waiting--;
+    own.waitingIn = null;
   }
 
   /** Runs a task (or, without one, the run itself) on this carrier, and then each next step. */
@@ -384,15 +362,10 @@ public final class Stage {
     Task task = starting;
     starting = null;
     while (true) {
-      if (task != null) {
-        task.run();
-        checkNotLost();
-      }
-      Task next = nextTask();
+      Task next = task == null || runToEnd(task) ? nextTask() : null;
       checkNotLost();
       if (next == null || next.carrier != null) {
         // Idle before the baton goes on, so that the next holder can use this carrier.
-        held--;
         pool.release(worker);
         handOver(next);
         return;
@@ -402,27 +375,27 @@ public final class Stage {
     }
   }
 
-  /**
-   * The current task can't be unwound: its carrier rests for good and the run goes on without it,
-   * and without the task on whose stack it runs.
-   */
-  public void abandonCurrent() {
-    if (below != null) {
-      below.buried = true;
-      below = null;
+  /** False if the host couldn't handle the task's failure, as when no memory is left for that. */
+  private boolean runToEnd(Task task) {
+    try {
+      task.run();
+      checkNotLost();
+      return true;
+    } catch (Throwable t) {
+      checkNotLost();
+      recordCrash(t);
+      return false;
     }
-    pool.abandon(1);
-    held--;
-    handOver(nextTask());
-    parkForGood();
   }
 
-  private RuntimeException giveUp(RuntimeException defect) {
-    crash = defect;
-    lost = true;
-    pool.abandon(held);
-    known(main).hand(GO);
-    throw parkForGood();
+  /**
+   * The current task can't be unwound: its carrier rests for good and the run goes on without it.
+   */
+  public void abandonCurrent() {
+    checkNotLost();
+    pool.abandon(1);
+    handOver(nextTask());
+    parkForGood();
   }
 
   /** A stuck task that comes back after its run was abandoned must not run on. */
@@ -432,9 +405,11 @@ public final class Stage {
     }
   }
 
-  private static RuntimeException parkForGood() {
+  private static void parkForGood() {
     while (true) {
       LockSupport.park();
+      // An interrupt would make every later park return at once.
+      Thread.interrupted();
     }
   }
 }

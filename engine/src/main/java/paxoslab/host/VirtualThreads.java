@@ -1,57 +1,60 @@
 package paxoslab.host;
 
 import java.lang.management.ManagementFactory;
-import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether runs may try virtual threads, between which the baton passes without the kernel.
+ * Creates the tasks' threads, and gives Java's scheduler one platform thread for each run in
+ * progress. Each hand-over of the baton would wake a spare one in vain, which doubles its cost.
  */
-final class VirtualThreads {
-  /** A virtual thread has the JVM's default stack, which the launcher sets to that of a carrier. */
-  static final boolean HAVE_FULL_STACKS =
-      ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-          .filter(argument -> argument.startsWith("-Xss"))
-          .toList()
-          .equals(List.of("-Xss" + CarrierPool.STACK_MEGABYTES + "m"));
+public final class VirtualThreads {
+  static {
+    System.getProperties().putIfAbsent("jdk.virtualThreadScheduler.parallelism", "1");
+  }
 
-  private static volatile @Nullable ThreadFactory factory =
-      Watchdog.DEBUGGED ? null : createFactory();
+  private static final ThreadFactory FACTORY = Thread.ofVirtual().name("task-", 0).factory();
 
-  /** The runs that are on virtual threads now. */
+  /** Looked up only once runs overlap, because that slows a short command down. */
+  private static @Nullable VirtualThreadSchedulerMXBean scheduler;
+
   private static int runs;
 
   private VirtualThreads() {}
 
-  private static ThreadFactory createFactory() {
-    System.getProperties().putIfAbsent("jdk.virtualThreadScheduler.parallelism", "1");
-    return Thread.ofVirtual().factory();
+  static Thread create(Runnable body) {
+    return FACTORY.newThread(body);
   }
 
   /**
-   * Counts a run that begins (1) or ends (-1), and gives the scheduler one thread for each run.
-   * Each hand-over would wake a spare thread in vain, which doubles its cost.
+   * Starts the scheduler's platform threads. If the system rejects one, this throws an error; in
+   * the middle of a run, Java would retry forever.
    */
-  static synchronized void countRun(int change) {
+  public static void startScheduler() throws InterruptedException {
+    Thread first = create(() -> {});
+    first.start();
+    first.join();
+  }
+
+  /** Called before a run hands the baton to a task's thread. */
+  static void runContinues() {
+    countRuns(1);
+  }
+
+  /** Called once none of a run's threads uses the scheduler. */
+  static void runPauses() {
+    countRuns(-1);
+  }
+
+  private static synchronized void countRuns(int change) {
     int before = runs;
     runs += change;
     if (Math.max(before, runs) > 1) {
-      ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class).setParallelism(runs);
+      if (scheduler == null) {
+        scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+      }
+      scheduler.setParallelism(runs);
     }
-  }
-
-  /** Null if tasks must run on platform threads. */
-  static @Nullable ThreadFactory factory() {
-    return factory;
-  }
-
-  /**
-   * Ends their use in this process. A task that never waits keeps one of their scheduler's few
-   * threads for good, so other runs might get none.
-   */
-  static void disable() {
-    factory = null;
   }
 }

@@ -1,16 +1,21 @@
 package paxoslab.host;
 
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The last resort against code that neither ends nor waits in virtual time and that counts did not
- * catch, such as a loop inside the JDK. Measures the suspect's CPU time and the time that it is
- * really blocked, never the length of a turn, so a slow machine raises no alarm. Off while a
- * debugger is attached.
+ * catch, such as a loop inside the JDK. Measures CPU time, and the time that the suspect is really
+ * blocked, never the length of a turn, so a slow machine raises no alarm. Off while a debugger is
+ * attached.
  */
 final class Watchdog {
   private static final long CPU_LIMIT_NANOS = 20_000_000_000L;
@@ -18,6 +23,11 @@ final class Watchdog {
 
   /** A thread that runs may wait for the machine; one that a JDK lock blocks can't. */
   private static final int IDLE_LIMIT_FACTOR = 3;
+
+  /**
+   * The CPU time from one look to the next that the JVM's own threads may use while all is idle.
+   */
+  private static final long MAX_IDLE_CPU_NANOS = 500_000L;
 
   static final boolean DEBUGGED =
       ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
@@ -32,7 +42,10 @@ final class Watchdog {
   private final int blockedLimitLooks;
   private @Nullable Thread suspect;
   private long turnsAtFirstLook = -1;
-  private long cpuAtFirstLook;
+
+  /** The CPU time of each platform thread, by its id, when the present turn first seemed long. */
+  private final Map<Long, Long> cpuAtStart = new HashMap<>();
+
   private long cpuAtLastLook;
   private int blockedLooks;
   private int idleLooks;
@@ -62,48 +75,88 @@ final class Watchdog {
    * Called several times a second while the main thread waits for the baton.
    *
    * @param turns rises when a turn begins or ends: while it rises, nothing is stuck
+   * @param waiting supplies the threads on which other tasks of the runner's node wait
    * @return null unless the runner is stuck
    */
-  @Nullable Alarm look(Thread runner, long turns) {
+  @Nullable Alarm look(Thread runner, long turns, Supplier<List<Thread>> waiting) {
     if (DEBUGGED) {
       return null;
     }
-    long cpu = threads.getThreadCpuTime(runner.threadId());
     if (runner != suspect || turns != turnsAtFirstLook) {
       suspect = runner;
       turnsAtFirstLook = turns;
-      cpuAtFirstLook = cpu;
-      cpuAtLastLook = cpu;
+      cpuAtStart.clear();
+      cpuAtLastLook = 0;
       blockedLooks = 0;
       idleLooks = 0;
       return null;
     }
+    long cpu = cpuOfBusiestThread();
     StackTraceElement[] stack = runner.getStackTrace();
     boolean runs = runner.getState() == Thread.State.RUNNABLE;
     blockedLooks = runs || rests(stack) ? 0 : blockedLooks + 1;
-    idleLooks = runs && cpu == cpuAtLastLook && !isInNativeCode(stack) ? idleLooks + 1 : 0;
+    boolean isIdle = cpu - cpuAtLastLook < MAX_IDLE_CPU_NANOS && !isInNativeCode(stack);
+    idleLooks = runs && isIdle ? idleLooks + 1 : 0;
     cpuAtLastLook = cpu;
-    Alarm holder = blockedLooks > 0 ? holder(runner) : null;
+    Alarm holder = blockedLooks > 1 ? holder(stack, waiting.get()) : null;
     if (holder != null) {
       return holder;
     }
     boolean stuck =
         blockedLooks >= blockedLimitLooks
             || idleLooks >= IDLE_LIMIT_FACTOR * blockedLimitLooks
-            || cpu - cpuAtFirstLook > cpuLimitNanos;
+            || (runs && cpu > cpuLimitNanos);
     return stuck ? new Alarm(stack, false) : null;
   }
 
-  /** The thread that waits for the baton with the lock that its holder needs: that never ends. */
-  private @Nullable Alarm holder(Thread blocked) {
-    ThreadInfo info = threads.getThreadInfo(blocked.threadId());
-    if (info == null || info.getLockOwnerId() < 0) {
-      return null;
+  /**
+   * The most CPU time that another thread has used in this turn. Java doesn't measure virtual
+   * threads, but one that never waits stays on one platform thread, and none is busier than that.
+   */
+  private long cpuOfBusiestThread() {
+    long most = 0;
+    for (long id : threads.getAllThreadIds()) {
+      if (id != Thread.currentThread().threadId()) {
+        long cpu = threads.getThreadCpuTime(id);
+        most = Math.max(most, cpu - cpuAtStart.computeIfAbsent(id, _ -> cpu));
+      }
     }
-    ThreadInfo owner = threads.getThreadInfo(info.getLockOwnerId(), Integer.MAX_VALUE);
-    return owner != null && rests(owner.getStackTrace())
-        ? new Alarm(owner.getStackTrace(), true)
-        : null;
+    return most;
+  }
+
+  /**
+   * The task that waits for the baton with the lock that blocks the runner: that never ends. Java
+   * doesn't say which virtual thread owns a lock, but the student's own locks never block, so the
+   * owner waits in code that the blocked class of the JDK has called.
+   */
+  private static @Nullable Alarm holder(StackTraceElement[] blocked, List<Thread> waiting) {
+    Set<String> lockingClasses =
+        Stream.of(blocked)
+            .takeWhile(frame -> frame.getModuleName() != null)
+            .map(Watchdog::outermostClass)
+            .collect(Collectors.toSet());
+    return waiting.stream()
+        .map(Thread::getStackTrace)
+        .filter(stack -> callersInJdk(stack).anyMatch(lockingClasses::contains))
+        .findFirst()
+        .map(stack -> new Alarm(stack, true))
+        .orElse(null);
+  }
+
+  /**
+   * The JDK's classes on the stack of a waiting task, without those that run or park its thread.
+   */
+  private static Stream<String> callersInJdk(StackTraceElement[] stack) {
+    return Stream.of(stack)
+        .dropWhile(frame -> frame.getModuleName() != null)
+        .takeWhile(frame -> !outermostClass(frame).equals(CarrierPool.class.getName()))
+        .filter(frame -> frame.getModuleName() != null)
+        .map(Watchdog::outermostClass);
+  }
+
+  /** A collection shares its lock with its views, which are nested classes. */
+  private static String outermostClass(StackTraceElement frame) {
+    return frame.getClassName().replaceFirst("\\$.*", "");
   }
 
   /**

@@ -5,8 +5,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.diagnose.EventText;
@@ -65,16 +63,10 @@ final class DeterminismCheck {
     if (!isWorthwhile(run)) {
       return run;
     }
-    Supplier<SeedRun> repetition =
-        () ->
-            runs.newSeededRun(test, run.seed(), ShortcutRunner.isTakenBy(run), ClassCopy.OTHER)
-                .execute();
-    Predicate<SeedRun> isSame = result -> TraceDiff.first(run.trace(), result.trace()).isEmpty();
     SeedRun rerun =
         runs.quietly(() ->
-            run.passed()
-                ? runs.preferringVirtual(repetition, isSame)
-                : runs.repeatFailure(repetition, isSame));
+            runs.newSeededRun(test, run.seed(), ShortcutRunner.isTakenBy(run), ClassCopy.OTHER)
+                .execute());
     return rerun
         .failure()
         .filter(failure -> failure.rule().equals(HostRules.PEER_PROCESS.id()))

@@ -7,7 +7,6 @@ import java.util.Set;
 import paxoslab.explore.EventBudget;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.host.StuckTaskException;
-import paxoslab.host.ThreadRefusedException;
 import paxoslab.localize.BugKey;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
@@ -81,7 +80,7 @@ public final class FailureShortener {
     LessonResult shortened;
     try {
       shortened = runner.quietly(() -> shrink(runner, result, failing));
-    } catch (OutOfMemoryError | ThreadRefusedException e) {
+    } catch (OutOfMemoryError e) {
       shortened = result; // The original run shows the bug too.
     }
     // A run that is too long to search leaves the bug to its next test.

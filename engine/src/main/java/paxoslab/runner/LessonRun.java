@@ -368,12 +368,6 @@ final class LessonRun implements ReplayableRun {
       Finding stuck = supervisor.finding(e.why().rule(), e.why().text(), hosts.indexOf(e.host()));
       String sourceLine = e.why().where();
       return stuck.shownBy(/* events= */ List.of(), sourceLine).because(e.why().cause());
-    } catch (ThreadRefusedException e) {
-      throw e.withWaitingTasks(
-          hosts.stream()
-              .filter(host -> host.inThisJvm() != null)
-              .flatMap(host -> host.waiting().stream())
-              .toList());
     } catch (OutOfMemoryError e) {
       if (ThreadRefusedException.isRefusal(e)) {
         throw new ThreadRefusedException();

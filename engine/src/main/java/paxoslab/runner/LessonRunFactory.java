@@ -49,34 +49,6 @@ record LessonRunFactory(
     return new MeasuredRun(run.execute(), run.hasWorked(), run.isRandomized());
   }
 
-  /**
-   * Executes a run on virtual threads if that gives an acceptable result, and else on platform
-   * threads.
-   */
-  <T> T preferringVirtual(Supplier<T> run, Predicate<T> isAcceptable) {
-    // Peers in another process have their threads there.
-    return factory instanceof LocalHosts
-        ? pool.tryVirtual(run).filter(isAcceptable).orElseGet(run)
-        : run.get();
-  }
-
-  /**
-   * As {@link #preferringVirtual} for runs that are likely to fail, and would be repeated without
-   * full stacks.
-   */
-  <T> T repeatFailure(Supplier<T> run, Predicate<T> isAcceptable) {
-    return CarrierPool.hasFullVirtualStacks() ? preferringVirtual(run, isAcceptable) : run.get();
-  }
-
-  /** False if a run on virtual threads may have failed because of them. */
-  static boolean holdsOnAnyThread(Trace run) {
-    Finding failure = run.failure().orElse(null);
-    return failure == null
-        || (CarrierPool.hasFullVirtualStacks()
-            && !failure.rule().equals(HostRules.DEEP_RECURSION.id())
-            && !Cause.MEMORY_FILLED.id().equals(failure.cause()));
-  }
-
   /** A run with these choices, which is abandoned after {@code maxEvents} events. */
   LessonRun newReplay(LessonMethod lesson, long seed, Map<String, Long> values, int maxEvents) {
     return create(lesson, seed, Choices.recorded(values), maxEvents, ClassCopy.ANY);
@@ -92,19 +64,16 @@ record LessonRunFactory(
     return new Experiment() {
       @Override
       public RunResult run(Map<String, Long> choices, int maxEvents) {
-        return execute(() -> Choices.recorded(choices), maxEvents);
+        return execute(Choices.recorded(choices), maxEvents);
       }
 
       @Override
       public RunResult redraw(Map<String, Long> choices, int maxEvents) {
-        return execute(() -> Choices.redrawn(seed, choices), maxEvents);
+        return execute(Choices.redrawn(seed, choices), maxEvents);
       }
 
-      private RunResult execute(Supplier<Choices> choices, int maxEvents) {
-        return repeatFailure(
-            () ->
-                create(lesson, seed, choices.get(), maxEvents, ClassCopy.ANY).executeForShrinking(),
-            result -> holdsOnAnyThread(result.trace()));
+      private RunResult execute(Choices choices, int maxEvents) {
+        return create(lesson, seed, choices, maxEvents, ClassCopy.ANY).executeForShrinking();
       }
     };
   }

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
-import paxoslab.host.Processors;
 import paxoslab.host.local.LocalHosts;
 import paxoslab.sim.Choices;
 import paxoslab.solution.Solution;
@@ -32,7 +31,7 @@ import paxoslab.util.Daemons;
  *   <li>A run depends only on its test and its seed, and the runner still makes every decision, in
  *       its own order.
  *   <li>Jobs hand over only passing runs. The runner repeats a run that fails in a job, because
- *       another job may have taken its memory or its threads.
+ *       another job may have taken its memory.
  *   <li>Jobs work in batches, during which the runner waits. So it has the heap to itself whenever
  *       a test can lose points.
  * </ul>
@@ -70,7 +69,7 @@ final class ParallelJobs {
   /** The cost of the runs that have passed since the last failure. */
   private long passedEffort;
 
-  /** True once a job has abandoned a stuck thread, which may occupy a processor forever. */
+  /** True once a job has abandoned a stuck task, which other jobs would take as long to detect. */
   private boolean hasStuckThread;
 
   ParallelJobs(LessonRunFactory mainRuns, int jobCount, RunPlan plan) {
@@ -155,9 +154,7 @@ final class ParallelJobs {
   }
 
   private void runJob(int job) {
-    Processors.pin(job);
     Solution solution = solutions.get(job);
-    // Each batch has a new pool, because idle threads count against the system's limit.
     CarrierPool pool = CarrierPool.oneOf(jobCount);
     try (pool) {
       LessonRunFactory runs =
@@ -199,7 +196,7 @@ final class ParallelJobs {
   }
 
   private MeasuredRun execute(LessonRunFactory runs, RunPlan.Run planned) {
-    MeasuredRun measured = ShortcutRunner.runUnconfirmed(runs, planned.test(), planned.seed());
+    MeasuredRun measured = runs.executeSeeded(planned.test(), planned.seed(), /* maySlowLoops= */ true);
     SeedRun run = measured.run();
     // The job checks determinism itself, because it drops the events that the runner would need.
     if (run.passed() && planned.checksDeterminism()) {

@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.EventBudget;
 import paxoslab.explore.Shrinker;
-import paxoslab.host.ThreadRefusedException;
 import paxoslab.localize.FaultLocalizer;
 import paxoslab.localize.ReplayableTest;
 import paxoslab.rules.Cause;
@@ -147,11 +146,11 @@ final class ReplayExplainer {
     return replaceFinding(trace, failure, withSource(blamed, runs.solution()));
   }
 
-  /** Returns the search's result, or the unexplained violation if budget or threads run out. */
+  /** Returns the search's result, or the unexplained violation if the budget runs out. */
   private Finding searchOrKeep(Finding unexplained, Supplier<Finding> search) {
     try {
-      return runs.quietly(() -> runs.repeatFailure(search, any -> true));
-    } catch (BudgetSpentException | ThreadRefusedException e) {
+      return runs.quietly(search);
+    } catch (BudgetSpentException e) {
       return unexplained;
     }
   }

@@ -22,25 +22,12 @@ final class ShortcutRunner {
 
   /** Returns the run that is graded, after confirming any failure in a run without the shortcut. */
   static MeasuredRun runConfirmed(LessonRunFactory runs, LessonMethod test, long seed) {
-    MeasuredRun first = execute(runs, test, seed, /* maySlowLoops= */ true);
+    MeasuredRun first = runs.executeSeeded(test, seed, /* maySlowLoops= */ true);
     if (first.run().passed() || !isTakenBy(first.run())) {
       return first;
     }
-    MeasuredRun exact = runs.quietly(() -> execute(runs, test, seed, /* maySlowLoops= */ false));
+    MeasuredRun exact = runs.quietly(() -> runs.executeSeeded(test, seed, /* maySlowLoops= */ false));
     return !exact.run().passed() && canReportInstead(first.run(), exact.run()) ? first : exact;
-  }
-
-  /** Runs with the shortcut, and doesn't confirm a failure. */
-  static MeasuredRun runUnconfirmed(LessonRunFactory runs, LessonMethod test, long seed) {
-    return runs.preferringVirtual(
-        () -> runs.executeSeeded(test, seed, /* maySlowLoops= */ true), any -> true);
-  }
-
-  private static MeasuredRun execute(
-      LessonRunFactory runs, LessonMethod test, long seed, boolean maySlowLoops) {
-    return runs.preferringVirtual(
-        () -> runs.executeSeeded(test, seed, maySlowLoops),
-        measured -> LessonRunFactory.holdsOnAnyThread(measured.run().trace()));
   }
 
   /** True if the report can show the far shorter run with the shortcut instead of the exact one. */

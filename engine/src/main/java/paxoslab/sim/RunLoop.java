@@ -284,6 +284,7 @@ final class RunLoop implements Conductor {
     // Applying an effect may call back into the test, whose stimuli must wait until this is done.
     busy = true;
     try {
+      world.stage.countOwnBytes(RecordSize.of(effects));
       planner.onTurnEnded(effects);
       if (turnStimulus instanceof Stimulus.TimerFired fired) {
         world.polling.onWakeUp(turnNode, fired.timer(), turnCause, effects);

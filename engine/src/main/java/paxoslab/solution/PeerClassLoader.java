@@ -19,11 +19,8 @@ import paxoslab.util.Resources;
  *
  * <p>In addition it sees only the JDK, the student API and the guard's shared types: nothing else
  * of the harness.
- *
- * <p>The order is that in which they were made: runs that take the first idle ones get those whose
- * code the JVM has compiled already.
  */
-final class PeerClassLoader extends ClassLoader implements Comparable<PeerClassLoader> {
+final class PeerClassLoader extends ClassLoader {
   /** The guard's classes that each peer has a copy of, by binary name. */
   private static final Map<String, byte[]> TEMPLATES = new HashMap<>();
 
@@ -42,12 +39,13 @@ final class PeerClassLoader extends ClassLoader implements Comparable<PeerClassL
 
   private static final AtomicLong MADE = new AtomicLong();
 
-  private final long number = MADE.getAndIncrement();
+  /** Rises with each loader that is made. */
+  final long number = MADE.getAndIncrement();
+
   private final Map<String, byte[]> own;
   private final GuardControl guard;
 
-  /** Gets initializers only if the static state isn't proved constant. */
-  final StaticStateWatch staticState = new StaticStateWatch();
+  final StaticStateWatch staticState;
 
   /**
    * Loads the guard's copy, and nothing else yet.
@@ -55,8 +53,9 @@ final class PeerClassLoader extends ClassLoader implements Comparable<PeerClassL
    * @param student class bytes by binary name
    * @param kit the lab, whose messages each peer has a copy of, too
    */
-  PeerClassLoader(Map<String, byte[]> student, LabKit kit) {
+  PeerClassLoader(Map<String, byte[]> student, LabKit kit, ClassReuse reuse) {
     super(getPlatformClassLoader());
+    staticState = new StaticStateWatch(reuse);
     own = new HashMap<>(TEMPLATES);
     own.putAll(kit.api());
     own.putAll(student);
@@ -67,6 +66,7 @@ final class PeerClassLoader extends ClassLoader implements Comparable<PeerClassL
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("the guard can't be loaded: " + e, e);
     }
+    guard.watchInitializers(staticState);
   }
 
   static byte[] template(Class<?> type) {
@@ -75,11 +75,6 @@ final class PeerClassLoader extends ClassLoader implements Comparable<PeerClassL
 
   GuardControl guard() {
     return guard;
-  }
-
-  @Override
-  public int compareTo(PeerClassLoader other) {
-    return Long.compare(number, other.number);
   }
 
   @Override

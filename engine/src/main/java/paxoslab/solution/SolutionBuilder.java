@@ -3,13 +3,14 @@ package paxoslab.solution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.Supplier;
 import org.objectweb.asm.MethodTooLargeException;
 import paxoslab.intake.LeftOut;
 import paxoslab.rules.RuleEntry;
 import paxoslab.solution.bytecode.CompiledClasses;
+import paxoslab.solution.bytecode.CompiledClasses.InitializerCycle;
 import paxoslab.solution.bytecode.Refusal;
 import paxoslab.solution.bytecode.Suspect;
 
@@ -31,9 +32,13 @@ final class SolutionBuilder {
     requireRoles(name, peerClass, student, sources.scope().roles(sources.kit()));
     List<Refusal> refusals = student.refusals(sources.files());
     List<Suspect> suspects = student.suspects();
-    Set<String> withoutWait = student.handledWithoutWait();
-    boolean reusable = student.isReusable();
+    Optional<InitializerCycle> cycle = student.initializerCycle();
+    ClassReuse reuse = ClassReuse.NEVER;
+    if (cycle.isEmpty()) {
+      reuse = student.isStaticStateConstant() ? ClassReuse.ALWAYS : ClassReuse.IF_UNCHANGED;
+    }
     List<LeftOut> notes = new ArrayList<>();
+    cycle.map(SolutionBuilder::slownessNote).ifPresent(notes::add);
     student.uncertainFields().forEach((file, fields) -> notes.add(slownessNote(file, fields)));
     notes.addAll(sources.leftOut());
     Supplier<Map<String, byte[]>> steppable = student.steppable();
@@ -47,11 +52,10 @@ final class SolutionBuilder {
         notes,
         rewritten(name, student), // Last, because it changes the classes.
         peerClass.startsWith(SolutionCompiler.STUDENT_PACKAGE) ? sources.files() : Map.of(),
-        withoutWait,
-        reusable,
+        reuse,
         sources.kit(),
         new SteppableSolution(usual -> usual.with(steppable.get())),
-        new PriorityBlockingQueue<>());
+        new IdleClasses());
   }
 
   private static LeftOut slownessNote(String file, List<String> fields) {
@@ -61,6 +65,16 @@ final class SolutionBuilder {
             + RuleEntry.LIMITS_PAGE
             + ")";
     return new LeftOut(file, reason.formatted(String.join(" or ", fields)), /* counts= */ true);
+  }
+
+  private static LeftOut slownessNote(InitializerCycle cycle) {
+    String reason =
+        "the static initializers of %s and %s may depend on each other, so each run loads your"
+            + " classes afresh. It costs no points, but the tests take longer ("
+            + RuleEntry.LIMITS_PAGE
+            + ")";
+    return new LeftOut(
+        cycle.file(), reason.formatted(cycle.user(), cycle.used()), /* counts= */ true);
   }
 
   private static Map<String, byte[]> rewritten(String name, CompiledClasses student) {

@@ -5,36 +5,56 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import paxoslab.guard.GuardControl;
 
-/**
- * Tells whether runs have changed the static state of one node's classes, where the scan can't
- * prove that none does.
- */
+/** Tells whether runs have left one node's classes as loading them afresh would. */
 final class StaticStateWatch implements GuardControl.InitializerListener {
+  /** The memory for one node's snapshots. Classes with more state are loaded afresh. */
+  private static final long MAX_SNAPSHOT_BYTES = 32L << 20;
+
+  private final ClassReuse reuse;
   private final List<Class<?>> definedClasses = new ArrayList<>();
   private final Map<Class<?>, StaticSnapshot> snapshots = new LinkedHashMap<>();
+  private long snapshotBytes;
+  private LongConsumer memoryMeter = _ -> {};
 
-  /** An enclosing initializer still runs, so reading their objects could show it half done. */
-  private final List<Class<?>> nestedClasses = new ArrayList<>();
-
-  /** True if an initializer may have computed something else than it would in a fresh copy. */
+  /** True if an initializer may have done something else than it would in a fresh copy. */
   private boolean hasUnusualInitializer;
+
+  StaticStateWatch(ClassReuse reuse) {
+    this.reuse = reuse;
+  }
+
+  /**
+   * From now on, reports the bytes that snapshots take, so that they aren't charged to the node.
+   */
+  synchronized void reportMemoryTo(LongConsumer meter) {
+    memoryMeter = meter;
+  }
 
   synchronized void defined(Class<?> type) {
     definedClasses.add(type);
   }
 
   @Override
-  public synchronized void initialized(Class<?> type, boolean isNested, boolean isAltered) {
-    nestedClasses.add(type);
-    hasUnusualInitializer |= isAltered;
-    if (!isNested) {
-      hasUnusualInitializer |= !changedClasses().isEmpty();
-      nestedClasses.forEach(done -> snapshots.put(done, new StaticSnapshot(done)));
-      nestedClasses.clear();
+  public synchronized void initialized(Class<?> type, boolean isUnusual) {
+    hasUnusualInitializer |= isUnusual;
+    if (reuse != ClassReuse.ALWAYS) {
+      // The initializer may have read state that the run had changed, or have changed some itself.
+      hasUnusualInitializer = hasUnusualInitializer || !changedClasses().isEmpty();
+      snapshots.put(type, new StaticSnapshot(type, this::takeBytes));
     }
+  }
+
+  private boolean takeBytes(long bytes) {
+    if (snapshotBytes + bytes > MAX_SNAPSHOT_BYTES) {
+      return false;
+    }
+    snapshotBytes += bytes;
+    memoryMeter.accept(bytes);
+    return true;
   }
 
   /** The initialized classes whose static state may have changed. */
@@ -51,10 +71,14 @@ final class StaticStateWatch implements GuardControl.InitializerListener {
   /** True if no later run could tell these classes from freshly loaded ones. */
   synchronized boolean isLikeNew() {
     return !hasUnusualInitializer
-        && nestedClasses.isEmpty()
-        && changedClasses().isEmpty()
-        // A copy, because listing fields may load their types.
-        && List.copyOf(definedClasses).stream().noneMatch(this::hasUnwatchedVariable);
+        && switch (reuse) {
+          case ALWAYS -> true;
+          case NEVER -> false;
+          case IF_UNCHANGED ->
+              changedClasses().isEmpty()
+                  // A copy, because listing fields may load their types.
+                  && List.copyOf(definedClasses).stream().noneMatch(this::hasUnwatchedVariable);
+        };
   }
 
   /** A class without an initializer has no snapshot. */

@@ -1,16 +1,9 @@
 package paxoslab.solution;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.PriorityBlockingQueue;
-import java.util.stream.Stream;
-import paxoslab.api.AppendArgs;
-import paxoslab.api.GetArgs;
-import paxoslab.api.PutArgs;
 import paxoslab.intake.LeftOut;
 import paxoslab.solution.bytecode.CompiledClasses;
 import paxoslab.solution.bytecode.Refusal;
@@ -80,24 +73,10 @@ final class StoreOnOtherPeers {
         notes,
         classes,
         sources,
-        requestsHandledWithoutWaiting(store, peers),
-        store.reusable() && peers.reusable(),
+        store.reuse().and(peers.reuse()),
         store.kit(),
         steppableVariant,
-        new PriorityBlockingQueue<>());
-  }
-
-  private static Set<String> requestsHandledWithoutWaiting(Solution store, Solution peers) {
-    // The peers' solution may have a store too, but its handlers aren't the ones that will run.
-    Set<String> withoutWait = new HashSet<>(peers.withoutWait());
-    Stream.of(GetArgs.class, PutArgs.class, AppendArgs.class)
-        .forEach(type -> withoutWait.remove(type.getName()));
-    if (!store.kit().isPaxos()) {
-      store.withoutWait().stream()
-          .filter(request -> request.startsWith(store.kit().apiPackage()))
-          .forEach(withoutWait::add);
-    }
-    return withoutWait;
+        new IdleClasses());
   }
 
   private static String packageOf(Solution solution) {

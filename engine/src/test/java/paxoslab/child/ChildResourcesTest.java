@@ -3,14 +3,27 @@ package paxoslab.child;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.parallel.Isolated;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.ClassCopy;
+import paxoslab.host.Host;
 import paxoslab.host.HostFactory;
+import paxoslab.host.IsolatedPeer;
+import paxoslab.host.NodeList;
 import paxoslab.host.PeerSource;
+import paxoslab.host.Stage;
+import paxoslab.host.Stimulus;
 import paxoslab.host.ThreadRefusedException;
 import paxoslab.host.local.LocalHosts;
 import paxoslab.runner.LessonRunner;
@@ -22,6 +35,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
 /** The grader's child process costs no points that {@code ./lab test} would give. */
+@Isolated("finds its child among all child processes")
 @Tag("slow")
 class ChildResourcesTest {
   private static final int WRITES = 300;
@@ -65,6 +79,41 @@ class ChildResourcesTest {
       return RunIndex.eventsOfType(events, TraceEvent.Disk.class)
           .map(write -> (Value.Sequence) write.value())
           .toList();
+    }
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "counts threads in /proc")
+  void waitingTasksTakeNoThreadsOfTheSystem() throws IOException {
+    Solution peer =
+        PeerSource.peer(
+            """
+            public void start(int seq, Object value) {
+              for (int i = 0; i < 500; i++) env.spawn(() -> env.sleep(Duration.ofDays(1)));
+            }
+            """);
+    List<ProcessHandle> earlier = ProcessHandle.current().children().toList();
+    try (CarrierPool pool = new CarrierPool();
+        ChildHosts child = new ChildHosts(peer, Jail.NONE, ChildLimits.DEFAULT)) {
+      Stage stage = new Stage(pool);
+      Host host = child.hosts(stage, NodeList.peers(1), List.of(1L), ClassCopy.ANY).getFirst();
+      IsolatedPeer.replay(
+          stage,
+          host,
+          List.of(
+              new IsolatedPeer.Turn(0, new Stimulus.Created()),
+              new IsolatedPeer.Turn(0, new Stimulus.Start(0, new Value.Text("x")))));
+      ProcessHandle process =
+          ProcessHandle.current()
+              .children()
+              .filter(started -> !earlier.contains(started))
+              .findFirst()
+              .orElseThrow();
+
+      assertThat(host.waiting()).hasSize(500);
+      try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
+        assertThat(threads).hasSizeLessThan(20);
+      }
     }
   }
 

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -85,34 +83,17 @@ public class StageTest {
   }
 
   @Test
-  void handlerThatCannotWaitRunsOnTheWaitingTasksStack() {
-    try (Rig rig =
-        new Rig(
-            2,
-            """
-            public void start(int seq, Object value) {
-              if (me == 0) env.spawn(() -> {
-                for (int n = 0; n < 1000; n++) ask(1, n).await();
-                env.log("end");
-              });
-            }
-            """)) {
-      long before = rig.stage().switches();
-      assertThat(rig.play()).containsExactly("end");
-      assertThat(rig.stage().switches() - before).isLessThanOrEqualTo(STEPS);
-    }
-  }
-
-  @Test
-  void handlerOnAWaitingTasksStackIsToldApartFromThatTask() {
+  void callbackOnAWaitingTasksStackIsToldApartFromThatTask() {
     String code =
         """
         public void start(int seq, Object value) {
-          if (me == 0) env.spawn(() -> ask(1, 1).await());
+          if (me == 0) env.spawn(() -> {
+            new CompletableFuture<>().completeOnTimeout(1, 1, TimeUnit.MILLISECONDS).thenRun(this::fail);
+            env.sleep(Duration.ofSeconds(1));
+          });
         }
-        public PrepareReply prepare(PrepareArgs args) {
+        void fail() {
           List<String> none = null; none.size(); // here
-          return null;
         }
         """;
     try (Rig rig = new Rig(2, code)) {
@@ -228,7 +209,7 @@ public class StageTest {
   void stuckCodeIsGivenUpAndItsLineNamed() {
     Watchdog impatient = new Watchdog(1_500_000_000L, 100);
     try (CarrierPool pool = new CarrierPool()) {
-      Stage stage = new Stage(pool, impatient, 20_000_000L, 100, HeapWatch.MAX_BYTES);
+      Stage stage = new Stage(pool, impatient, 20_000_000L, 100, NodeLimits.MAX_BYTES);
       LocalHost host =
           new LocalHost(
               stage,
@@ -266,7 +247,7 @@ public class StageTest {
         }
         """;
     try (CarrierPool pool = new CarrierPool()) {
-      Stage stage = new Stage(pool, new Watchdog(), 20_000_000L, 100, HeapWatch.MAX_BYTES);
+      Stage stage = new Stage(pool, new Watchdog(), 20_000_000L, 100, NodeLimits.MAX_BYTES);
       LocalHost host = new LocalHost(stage, PeerSource.peer(code), NodeList.peers(1), 0, 1);
       run(stage, host, new Stimulus.Created());
       assertThatThrownBy(() -> run(stage, host, new Stimulus.Start(0, new Value.Text("x"))))
@@ -334,7 +315,7 @@ public class StageTest {
   void labsOwnWorkIsNotTakenForAStuckTask() {
     Watchdog impatient = new Watchdog(20_000_000L, 100);
     try (CarrierPool pool = new CarrierPool()) {
-      Stage stage = new Stage(pool, impatient, 1_000_000L, 100, HeapWatch.MAX_BYTES);
+      Stage stage = new Stage(pool, impatient, 1_000_000L, 100, NodeLimits.MAX_BYTES);
       LocalHost host = new LocalHost(stage, PeerSource.peer(""), NodeList.peers(1), 0, 1);
       Conductor busy =
           new Conductor() {
@@ -354,9 +335,9 @@ public class StageTest {
             }
 
             private void work() {
-              ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-              long end = threads.getCurrentThreadCpuTime() + 200_000_000L;
-              while (threads.getCurrentThreadCpuTime() < end) {
+              ProcessHandle process = ProcessHandle.current();
+              Duration end = process.info().totalCpuDuration().orElseThrow().plusMillis(200);
+              while (process.info().totalCpuDuration().orElseThrow().compareTo(end) < 0) {
                 Thread.onSpinWait();
               }
             }
@@ -365,11 +346,10 @@ public class StageTest {
     }
   }
 
-  /** One thread each: without a limit a run would take all that the machine has, and hang. */
   @Test
   void tooManyTasksThatWaitEndTheRunAndTheirLineIsNamed() {
     try (CarrierPool pool = new CarrierPool()) {
-      Stage stage = new Stage(pool, new Watchdog(), 1_000_000_000L, 20, HeapWatch.MAX_BYTES);
+      Stage stage = new Stage(pool, new Watchdog(), 1_000_000_000L, 20, NodeLimits.MAX_BYTES);
       LocalHost host =
           new LocalHost(
               stage,
@@ -388,12 +368,10 @@ public class StageTest {
           .satisfies(fault -> {
             assertThat(((Effect.Fault) fault).rule()).isEqualTo("task-leak");
             assertThat(((Effect.Fault) fault).text())
-                .startsWith(
-                    "too many tasks wait at the same time: the simulator has run out of"
-                        + " threads;")
+                .startsWith("too many tasks wait at the same time;")
                 .contains("PaxosPeer.java:");
           });
-      assertThat(pool.live()).isLessThanOrEqualTo(21);
+      assertThat(pool.live()).isLessThanOrEqualTo(22);
       stage.stop(List.of(host));
     }
   }

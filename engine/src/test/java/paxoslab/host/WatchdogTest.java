@@ -2,12 +2,15 @@ package paxoslab.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The watchdog detects a blocked thread that Java reports as running. */
+@Isolated("other tests would keep the processors busy")
 class WatchdogTest {
   private static final CountDownLatch BEGUN = new CountDownLatch(1);
   private static final CountDownLatch END = new CountDownLatch(1);
@@ -42,7 +45,7 @@ class WatchdogTest {
     Watchdog.Alarm alarm = null;
     while (alarm == null) {
       LockSupport.parkNanos(1_000_000);
-      alarm = watchdog.look(second, 1);
+      alarm = watchdog.look(second, 1, List::of);
     }
     END.countDown();
     first.join();

@@ -4,20 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.PeerSource;
 import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
 
-/** Each waiting task costs a thread, so a peer that spawns thousands is stopped early, and once. */
+/** A peer that spawns thousands of waiting tasks is stopped early, and once. */
 @Tag("slow")
 class ManyTasksTest {
-  private static final int MOST_AT_FIRST = 2_100;
-
   @Test
-  @DisabledOnOs(value = OS.MAC, disabledReason = "a small Mac allows only 2,048 threads")
   void thousandsOfTasksEndATestAtItsFirstSeed() {
     String code =
         """
@@ -27,7 +22,7 @@ class ManyTasksTest {
           }
         }
         """;
-    try (CarrierPool pool = platformThreads()) {
+    try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(PeerSource.peer(code), pool);
       LessonResult result = runner.run(OneStart.LESSON, new RunOptions(3, null, false));
 
@@ -35,39 +30,7 @@ class ManyTasksTest {
       assertThat(result.firstFailure().flatMap(SeedRun::failure).orElseThrow().rule())
           .isEqualTo(HostRules.TASK_LEAK.id());
       assertThat(new FailureShortener().shorten(runner, result).shortest()).isNull();
-      assertThat(pool.live()).isBetween(1_000, MOST_AT_FIRST);
     }
-  }
-
-  @Test
-  void tasksBelowTheLimitMayWaitAndTheirThreadsAreReleasedLater() {
-    String code =
-        """
-        public void start(int seq, Object value) {
-          for (int i = 0; i < 500; i++) {
-            env.spawn(() -> env.await(new CompletableFuture<>()));
-          }
-        }
-        """;
-    try (CarrierPool pool = platformThreads()) {
-      LessonRunner runner = new LessonRunner(PeerSource.peer(code), pool);
-
-      assertThat(runner.run(OneStart.LESSON, 1).failure().orElseThrow().rule())
-          .isNotEqualTo(HostRules.TASK_LEAK.id());
-      assertThat(pool.idle()).isGreaterThanOrEqualTo(500);
-
-      LessonRunner modest = new LessonRunner(PeerSource.peer(""), pool);
-      modest.run(OneStart.LESSON, 1);
-      modest.run(OneStart.LESSON, 2);
-      assertThat(pool.idle()).isLessThan(110);
-    }
-  }
-
-  /** A pool counts only platform threads, which runs use if they show their output. */
-  private static CarrierPool platformThreads() {
-    CarrierPool pool = new CarrierPool();
-    pool.quiet(false);
-    return pool;
   }
 
   private static Finding failure(String code) {
@@ -81,7 +44,6 @@ class ManyTasksTest {
 
   @Tag("nightly")
   @Test
-  @DisabledOnOs(value = OS.MAC, disabledReason = "a small Mac allows only 2,048 threads")
   void floodingSenderIsBlamedForPiledUpHandlers() {
     Finding full =
         failure(
@@ -105,7 +67,6 @@ class ManyTasksTest {
 
   @Tag("ci")
   @Test
-  @DisabledOnOs(value = OS.MAC, disabledReason = "a small Mac allows only 2,048 threads")
   void peerThatOnlyReachesTheLimitIsNotBlamedForAnotherPeersTasks() {
     Finding full =
         failure(

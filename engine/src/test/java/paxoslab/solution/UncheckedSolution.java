@@ -2,7 +2,6 @@ package paxoslab.solution;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * A solution that was neither scanned nor rewritten, as if it had found a way past the scan. Tests
@@ -16,6 +15,6 @@ public final class UncheckedSolution {
     Sources sources = new Sources("hostile", SolutionCompiler.STUDENT_PACKAGE, files, List.of());
     String peer = SolutionCompiler.STUDENT_PACKAGE + ".PaxosPeer";
     return Solution.ofClasses(
-        peer, peer, SolutionCompiler.javac(sources), Set.of(), /* reusable= */ true, LabKit.PAXOS);
+        peer, peer, SolutionCompiler.javac(sources), ClassReuse.ALWAYS, LabKit.PAXOS);
   }
 }

@@ -125,7 +125,7 @@ class HostilePeersTest {
         start(
             "fullHeapIsTold",
             "run-limits",
-            "the run takes up more than ",
+            "the run asks for more memory",
             "List<byte[]> all = new ArrayList<>(); while (true) all.add(new byte[1 << 20]);"),
         start(
             "fullHeapThatIsCaughtIsKilled",

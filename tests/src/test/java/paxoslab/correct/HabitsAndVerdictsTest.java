@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -144,15 +145,22 @@ class HabitsAndVerdictsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("correctSolutions")
   void correctSolutionKeepsItsPoints(CorrectSolution correct) {
-    Sources withHabits = HarmlessHabit.applyAll(List.of(HarmlessHabit.values()), correct.sources);
+    // A cycle prevents the reuse of classes, which the tables must not disturb either.
+    EnumSet<HarmlessHabit> cycle = EnumSet.of(HarmlessHabit.INITIALIZER_CYCLE);
+    assertKeepsPoints(correct, EnumSet.complementOf(cycle), correct.seeds);
+    assertKeepsPoints(correct, cycle, FIRST_SEED);
+  }
+
+  private static void assertKeepsPoints(
+      CorrectSolution correct, Set<HarmlessHabit> habits, RunOptions seeds) {
+    Sources withHabits = HarmlessHabit.applyAll(List.copyOf(habits), correct.sources);
 
     List<LessonResult> failed =
-        failures(withHabits, correct.seeds, sample(correct.lab.lessons(), SAMPLED_TESTS));
+        failures(withHabits, seeds, sample(correct.lab.lessons(), SAMPLED_TESTS));
 
     // A few styles are safe but too slow for one test, with or without the habits.
     List<LessonResult> failedAnyway =
-        failures(
-            correct.sources, correct.seeds, failed.stream().map(LessonResult::lesson).toList());
+        failures(correct.sources, seeds, failed.stream().map(LessonResult::lesson).toList());
     assertThat(failed)
         .map(HabitsAndVerdictsTest::describe)
         .isEqualTo(failedAnyway.stream().map(HabitsAndVerdictsTest::describe).toList());

@@ -2,16 +2,12 @@ package paxoslab.correct;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.TestLevel;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
@@ -28,27 +24,6 @@ import paxoslab.wire.Value;
  */
 @Tag("slow")
 class MarginsTest {
-  /** The threads that macOS allows a process with 8 GB of memory. */
-  private static final int THREADS_OF_A_SMALL_MAC = 2_048;
-
-  /** The style with the most tasks for each instance, or all. */
-  static List<String> styles() {
-    return TestLevel.NIGHTLY ? Styles.names() : List.of("atmostonce");
-  }
-
-  @ParameterizedTest
-  @MethodSource("styles")
-  void manyInstancesNeedLessThanHalfOfASmallMacsThreads(String style) {
-    for (String id : TestLevel.NIGHTLY ? List.of("E03", "G08") : List.of("E03")) {
-      try (CarrierPool pool = new CarrierPool()) {
-        SeedRun run = new LessonRunner(Styles.solution(style), pool).run(test(id), 1);
-
-        assertThat(run.failure()).isEmpty();
-        assertThat(pool.live()).as(id).isLessThan(THREADS_OF_A_SMALL_MAC / 2);
-      }
-    }
-  }
-
   @Test
   void longValuesOfATestFitIntoOneDiskRecordTenTimes() {
     try (CarrierPool pool = new CarrierPool()) {

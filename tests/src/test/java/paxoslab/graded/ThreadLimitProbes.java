@@ -4,7 +4,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import paxoslab.child.ChildHosts;
+import paxoslab.child.ChildLimits;
+import paxoslab.child.Jail;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.HostFactory;
+import paxoslab.host.local.LocalHosts;
 import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
@@ -18,20 +23,19 @@ import paxoslab.trace.TraceHash;
 
 /**
  * Runs the reference with code that comes near a limit of its threads, and prints each verdict with
- * the hash of its trace. A stuck task affects its whole JVM, so this is a program.
+ * the hash of its trace. It is a program, so that it has the launcher's heap and stack.
  *
  * <pre>{@code
- * java -cp … paxoslab.graded.ThreadLimitProbes ROOT THREADS PROBE...
+ * java -cp … paxoslab.graded.ThreadLimitProbes ROOT PLACE PROBE...
  * }</pre>
  */
 final class ThreadLimitProbes {
-  static final String VIRTUAL = "virtual threads";
-  static final String PLATFORM = "platform threads";
+  static final String HERE = "here";
+  static final String CHILD = "child";
   static final String PASSES = "passes";
 
   /** Each has the statements that begin {@code start}, further members, and its verdict. */
   enum Probe {
-    NOTHING("", "", PASSES),
     DEEP_BUT_LEGAL(
         "env.spawn(() -> descend(600));",
         """
@@ -56,6 +60,13 @@ final class ThreadLimitProbes {
         "while (true) hoard.add(new long[1 << 20]);",
         "java.util.List<long[]> hoard = new java.util.ArrayList<>();",
         HostRules.RUN_LIMITS.id()),
+    ENDLESS_STREAM(
+        "java.util.stream.Stream.generate(StringBuilder::new).toList();",
+        "",
+        HostRules.RUN_LIMITS.id()),
+    GROWING_ARRAYS(
+        "new java.util.Random(1).ints().boxed().toList();", "", HostRules.RUN_LIMITS.id()),
+    HUGE_STRING("\"xy\".repeat(1_000_000_000);", "", HostRules.RUN_LIMITS.id()),
     WAIT_IN_SYNCHRONIZED(
         "env.spawn(() -> { synchronized (this) { env.sleep(java.time.Duration.ofMillis(1)); } });",
         "",
@@ -72,7 +83,9 @@ final class ThreadLimitProbes {
     LOOP_IN_JDK(
         "java.util.stream.LongStream.range(0, Long.MAX_VALUE).sum();",
         "",
-        HostRules.BUSY_LOOP.id());
+        HostRules.BUSY_LOOP.id()),
+    /** Comes last, to show that the others leave nothing behind. */
+    NOTHING("", "", PASSES);
 
     private final String statements;
     private final String members;
@@ -91,14 +104,26 @@ final class ThreadLimitProbes {
     Path root = Path.of(args[0]);
     LessonMethod test = GradedSuite.lessons().get(0);
     try (CarrierPool pool = new CarrierPool()) {
-      pool.quiet(args[1].equals(VIRTUAL)); // Runs that show their output use platform threads.
-      System.out.println(pool.tryVirtual(() -> VIRTUAL).orElse(PLATFORM));
       for (String name : List.of(args).subList(2, args.length)) {
-        SeedRun run = new LessonRunner(solution(Probe.valueOf(name), root), pool).run(test, 1);
-        System.out.println(
-            run.failure().map(Finding::rule).orElse(PASSES) + " " + TraceHash.of(run.trace()));
+        Probe probe = Probe.valueOf(name);
+        Solution solution = solution(probe, root);
+        try (HostFactory hosts =
+            args[1].equals(CHILD)
+                ? new ChildHosts(solution, Jail.NONE, ChildLimits.DEFAULT)
+                : new LocalHosts(solution)) {
+          System.out.println(describe(probe, new LessonRunner(solution, pool, hosts).run(test, 1)));
+        }
       }
     }
+  }
+
+  /** The rule and the trace's hash. Which limit on memory is noticed first depends on timing. */
+  private static String describe(Probe probe, SeedRun run) {
+    String detail =
+        probe == Probe.MEMORY
+            ? run.failure().map(Finding::line).orElseThrow()
+            : TraceHash.of(run.trace());
+    return run.failure().map(Finding::rule).orElse(PASSES) + " " + detail;
   }
 
   private static Solution solution(Probe probe, Path root) {

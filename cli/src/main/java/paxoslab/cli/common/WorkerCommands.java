@@ -9,7 +9,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import paxoslab.course.Submission;
 import paxoslab.course.grading.WorkerHeaps;
 import paxoslab.course.grading.WorkerLauncher;
-import paxoslab.host.Processors;
 import paxoslab.os.JvmArguments;
 import paxoslab.os.PathArguments;
 import paxoslab.util.files.OutputFolder;
@@ -29,6 +28,10 @@ public final class WorkerCommands implements WorkerLauncher {
       List.of(
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
+          // A grading must fit into 100 threads, however many processors there are.
+          "-XX:CICompilerCount=1",
+          "-Xss4m",
+          "-XX:+EnableDynamicAgentLoading",
           "-Xshare:auto",
           // Without a size for new objects, Java would derive it from the machine's memory.
           "-Xms48m",

@@ -17,8 +17,6 @@ import paxoslab.cli.explore.ExtraSearch;
 import paxoslab.cli.run.TestRequest.Output;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.HostFactory;
-import paxoslab.host.Processors;
-import paxoslab.host.StuckThreads;
 import paxoslab.intake.LeftOut;
 import paxoslab.report.BaseComparison;
 import paxoslab.report.FailedTests;
@@ -54,12 +52,6 @@ import paxoslab.solution.Solution;
  */
 final class TestRound {
   private static final int MAX_LISTED_FILES = 10;
-
-  /**
-   * The round stops once this many threads are stuck inside the JDK. Each takes 20 s to detect, and
-   * then slows down all later tests.
-   */
-  private static final int MAX_STUCK_THREADS = 3;
 
   private final RootCommand rootCommand;
   private final Surroundings surroundings;
@@ -174,10 +166,6 @@ final class TestRound {
       }
       print(grading.isComplete() ? saveAndFormat(grading) : report.text(grading));
     }
-    if (listener.tooManyStuckThreads && !grading.isComplete() && !request.isWatched()) {
-      notices.accept(
-          "stopped early, because loops inside the JDK still use the processors; ./lab test --child runs all tests");
-    }
     files.rethrowFirstError();
     labs.throwIfIncomplete();
     return grading;
@@ -210,7 +198,6 @@ final class TestRound {
   }
 
   private void gradeAllLabs(Listener listener) {
-    Processors.pin(/* job= */ 0); // Keeps this thread on one processor, if pinning is enabled.
     for (TestedLab lab : testsToRun.stream().map(labs::labOf).distinct().toList()) {
       gradeLab(lab, listener);
     }
@@ -324,8 +311,6 @@ final class TestRound {
     private final Progress progress;
     private final RoundRecord results;
     private final BooleanSupplier cancelled;
-    private final int stuckThreadsAtStart = StuckThreads.running();
-    private volatile boolean tooManyStuckThreads;
     private volatile boolean anyTestFailed;
     private int finishedTests;
     private boolean hasShownFailure;
@@ -357,8 +342,7 @@ final class TestRound {
 
     @Override
     public boolean stops() {
-      return tooManyStuckThreads
-          || (anyTestFailed && request.failFast())
+      return (anyTestFailed && request.failFast())
           || cancelled.getAsBoolean();
     }
 
@@ -397,8 +381,6 @@ final class TestRound {
       narratedResult = shouldNarrate(result) ? result : null;
       anyTestFailed |= !result.passed();
       hasCurrentFailure |= !result.passed() && isCurrent(result);
-      // JSON has no way to say that a test didn't run, so such a round always continues.
-      tooManyStuckThreads = !request.isJson() && !result.passed() && reachedStuckThreadLimit();
       finishedTests++;
       if (firstFailureText.isPresent() && finishedTests < testsToRun.size() && !stops()) {
         showEarly(firstFailureText.get());
@@ -409,11 +391,6 @@ final class TestRound {
     /** False for a test that the student can't pass yet, if others were selected too. */
     private boolean isCurrent(LessonResult result) {
       return testsToRun.size() == 1 || !ScoredBug.needsSecondStep(result.lesson());
-    }
-
-    private boolean reachedStuckThreadLimit() {
-      int limit = request.isWatched() ? 1 : MAX_STUCK_THREADS;
-      return StuckThreads.running() - stuckThreadsAtStart >= limit;
     }
 
     /** Shows a failure, and saves it for {@code ./lab why}, while the remaining tests run. */

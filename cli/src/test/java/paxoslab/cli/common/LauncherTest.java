@@ -155,19 +155,14 @@ class LauncherTest {
   }
 
   @Test
-  void oneJobPinsTheProcessAndSeveralPinTheirThreads() throws IOException {
+  void testsGetAHeapNearTheLimitOnMemoryUnlessAllTracesAreKept() throws IOException {
     tree.source("lib/jars.txt", "lab-1 fx\n");
-    tree.tool("taskset", "#!/bin/sh\n[ $1 = -cp ] && echo 'list: 0-3' || echo process\n");
-    tree.tool("java", "#!/bin/sh\ncase $* in *-Dlab.pin=true*) echo threads ;; esac\n");
+    tree.tool("java", "#!/bin/sh\ncase $* in *-Xmx*) echo limited ;; esac\n");
 
-    assertThat(lab("test")).isEqualTo("threads");
-    assertThat(lab("test", "--jobs", "12")).isEqualTo("threads");
-    assertThat(lab("explore", "--lab", "raft")).isEqualTo("threads");
-    assertThat(lab("test", "--jobs=1")).isEqualTo("process");
-    assertThat(lab("explore", "--jobs", "1", "--lab", "raft")).isEqualTo("process");
-    assertThat(lab("explore", "--exhaustive")).isEqualTo("process");
-    assertThat(lab("replay", "run.jsonl")).isEqualTo("process");
-    assertThat(lab("grade", "--jobs", "1")).isEmpty();
+    assertThat(lab("test")).isEqualTo("limited");
+    assertThat(lab("replay", "run.jsonl")).isEqualTo("limited");
+    assertThat(lab("test", "--trace-all")).isEmpty();
+    assertThat(lab("view")).isEmpty();
   }
 
   @Test

@@ -43,6 +43,12 @@ class WorkerCommandsTest {
   }
 
   @Test
+  void processorsAreCountedFromTheSystemsList() {
+    assertThat(Processors.numbers("0-2,5")).containsExactly(0, 1, 2, 5);
+    assertThat(Processors.numbers("7")).containsExactly(7);
+  }
+
+  @Test
   void workersOfDifferentGradersNeverShareAProcessor() throws Exception {
     Files.createDirectory(folder.resolve("cpu0"));
     Files.createDirectory(folder.resolve("cpu1"));

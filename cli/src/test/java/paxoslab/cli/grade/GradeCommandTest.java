@@ -23,7 +23,6 @@ import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.cli.common.WorkerCommands;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.host.Processors;
 
 /** Whole gradings of small courses; only the one that is killed runs real tests. */
 @Tag("slow")
@@ -590,12 +589,6 @@ class GradeCommandTest {
   private void assertRefused(String reason, String... args) {
     assertThat(grade(args)).as(reason).isEqualTo(2);
     assertThat(lab.err()).startsWith("lab grade: ").contains(reason).hasLineCount(1);
-  }
-
-  @Test
-  void processorsAreCountedFromTheSystemsList() {
-    assertThat(Processors.numbers("0-2,5")).containsExactly(0, 1, 2, 5);
-    assertThat(Processors.numbers("7")).containsExactly(7);
   }
 
   /** Lines that the terminal has to wrap again are hard to read. */

@@ -12,7 +12,10 @@ import com.sun.jdi.event.BreakpointEvent;
 import com.sun.jdi.event.ClassPrepareEvent;
 import com.sun.jdi.event.Event;
 import com.sun.jdi.event.EventSet;
+import com.sun.jdi.event.StepEvent;
 import com.sun.jdi.request.ClassPrepareRequest;
+import com.sun.jdi.request.EventRequestManager;
+import com.sun.jdi.request.StepRequest;
 import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +85,63 @@ class DebuggedReplayTest {
     assertThat(stops(attached(portMatch.group(2)), Breakpoint.class.getName(), 2, "atEvent"))
         .containsExactly("accept");
     assertThat(status.get()).as("the run is the same").isZero();
+  }
+
+  @Test
+  @Timeout(60)
+  void steppingOverAwaitStopsAtTheNextLineOfTheSameTask() throws Exception {
+    Lab lab = new Lab(root);
+    String start = "public void start(int seq, Object value) {";
+    String greeting =
+        """
+        void greet(Env env, String peer) {
+          env.call(peer, new SeqArgs(0, -1)).await();
+          env.now();
+        }
+        """;
+    String source =
+        GoodPeer.source()
+            .replace(start, greeting + start + " env.spawn(() -> greet(env, peers.get(1)));");
+    String peer = lab.solution("peer", Map.of("PaxosPeer.java", source)).toString();
+    lab.run("test", "--only", "B01", "--seed", "1", "--trace-all", "--solution", peer);
+
+    CompletableFuture<Integer> status =
+        CompletableFuture.supplyAsync(() -> lab.run("replay", "target/lab/B01-1.jsonl", "--debug"));
+    VirtualMachine vm = attached(instructions(lab, status).group(2));
+    EventRequestManager requests = vm.eventRequestManager();
+    ClassPrepareRequest loads = requests.createClassPrepareRequest();
+    loads.addClassFilter("paxoslab.student.PaxosPeer");
+    loads.enable();
+    BreakpointEvent stop = next(vm, BreakpointEvent.class);
+    requests.deleteAllBreakpoints();
+    loads.disable();
+    requests
+        .createStepRequest(stop.thread(), StepRequest.STEP_LINE, StepRequest.STEP_OVER)
+        .enable();
+    vm.resume();
+    StepEvent step = next(vm, StepEvent.class);
+
+    assertThat(stop.thread().isVirtual()).isTrue();
+    assertThat(step.thread()).isEqualTo(stop.thread());
+    assertThat(step.location().lineNumber()).isEqualTo(stop.location().lineNumber() + 1);
+    vm.dispose();
+    assertThat(status.get()).as("the run is the same").isZero();
+  }
+
+  /** Runs until an event of this type, with a breakpoint in each copy of the method greet. */
+  private static <T extends Event> T next(VirtualMachine vm, Class<T> type) throws Exception {
+    while (true) {
+      EventSet events = vm.eventQueue().remove();
+      for (Event event : events) {
+        if (type.isInstance(event)) {
+          return type.cast(event);
+        } else if (event instanceof ClassPrepareEvent prepared) {
+          Location begin = prepared.referenceType().methodsByName("greet").getFirst().location();
+          vm.eventRequestManager().createBreakpointRequest(begin).enable();
+        }
+      }
+      events.resume();
+    }
   }
 
   private static Matcher instructions(Lab lab, CompletableFuture<Integer> status) {

@@ -112,7 +112,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>@maven-surefire-plugin@</version>
         <configuration>
-          <argLine>@jvmArguments@</argLine>
+          <!-- The heap's size keeps one huge allocation near the limit on a run's memory. -->
+          <argLine>-Xmx1280m @jvmArguments@</argLine>
           <!-- One JVM runs all tests, so that none runs twice. -->
           <forkCount>1</forkCount>
           <dependenciesToScan>

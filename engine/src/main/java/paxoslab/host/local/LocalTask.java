@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
-import paxoslab.guard.Guard;
 import paxoslab.host.Task;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
@@ -13,9 +12,6 @@ import paxoslab.wire.Place;
 
 /** A task of a node in this JVM: a handler, a client's operation, or one that was spawned. */
 final class LocalTask extends Task {
-
-  /** Another task may run on a waiting task's stack only if that has at most this many calls. */
-  private static final int MAX_DEPTH_TO_SHARE_STACK = Guard.MAX_DEPTH / 10;
 
   /** Runs this task's body, and handles its exceptions. */
   private final BiConsumer<LocalTask, Runnable> executor;
@@ -27,9 +23,6 @@ final class LocalTask extends Task {
 
   /** Null once it runs: a carrier thread may outlive the task, and must not retain its values. */
   private @Nullable Runnable body;
-
-  /** True if it is known to end without a wait. */
-  boolean neverWaits;
 
   /**
    * True if status() spawned this task. Its actions before its first wait count as part of that
@@ -102,17 +95,8 @@ final class LocalTask extends Task {
     executor.accept(this, work);
   }
 
-  @Override
-  protected boolean neverWaits() {
-    return neverWaits;
-  }
-
-  @Override
-  protected boolean hasRoom() {
-    return depth <= MAX_DEPTH_TO_SHARE_STACK;
-  }
-
+  /** True if it can be dropped without running, because it stops before it began. */
   boolean isDead() {
-    return isDead(stopping);
+    return stopping && !hasStarted();
   }
 }

@@ -12,9 +12,7 @@ import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.host.node.StudentObjects;
 import paxoslab.rules.Cause;
-import paxoslab.solution.Solution;
 import paxoslab.wire.Encoder;
-import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
 
 /**
@@ -27,7 +25,6 @@ import paxoslab.wire.Messages;
  */
 final class Messenger {
   private final NodeExecutor node;
-  private final Solution.LoadedPeer loaded;
   private final HostRuntime runtime;
   private final ValueAudit valueAudit;
   private final RetainedStringAudit textAudit;
@@ -42,13 +39,11 @@ final class Messenger {
   Messenger(
       NodeExecutor node,
       HostRuntime runtime,
-      Solution.LoadedPeer loaded,
       ValueAudit valueAudit,
       RetainedStringAudit textAudit,
       Supplier<StudentObjects> studentObjects) {
     this.node = node;
     this.runtime = runtime;
-    this.loaded = loaded;
     this.valueAudit = valueAudit;
     this.textAudit = textAudit;
     this.studentObjects = studentObjects;
@@ -108,11 +103,6 @@ final class Messenger {
     node.watches.touch(Messages.seq(delivery.request()));
     LocalTask task = node.schedule(delivery.request(), () -> handle(delivery));
     task.delivery = delivery.delivery();
-    task.neverWaits =
-        loaded.neverWaits(
-            delivery.request() instanceof LabRequest labRequest
-                ? labRequest.body().type()
-                : delivery.request().getClass().getName());
     loopback.delivered(task, delivery.request());
   }
 

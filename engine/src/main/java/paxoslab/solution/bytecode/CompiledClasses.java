@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -75,9 +75,20 @@ public final class CompiledClasses {
     return new ClassScan(student, new SourceLines(sources)).refusals(unprovedFields());
   }
 
-  /** True if all static state is proved constant, so that runs may share loaded classes. */
-  public boolean isReusable() {
+  /** True if all static state is proved constant. */
+  public boolean isStaticStateConstant() {
     return unprovedFields().isEmpty();
+  }
+
+  /**
+   * Two classes whose static fields may depend on which one is initialized first.
+   *
+   * @param file the source file of {@code user}, whose initializer uses a field of {@code used}
+   */
+  public record InitializerCycle(String file, String user, String used) {}
+
+  public Optional<InitializerCycle> initializerCycle() {
+    return InitializerCycles.first(student);
   }
 
   /** By source file: the legal fields that keep the classes from being reused, as in a message. */
@@ -103,11 +114,6 @@ public final class CompiledClasses {
   /** Legal code that may make two runs differ, the likeliest first. */
   public List<Suspect> suspects() {
     return new SuspectScan(student).suspects();
-  }
-
-  /** The binary names of the request types whose handlers provably never wait. */
-  public Set<String> handledWithoutWait() {
-    return HandlerWaitAnalysis.requestsHandledWithoutWaiting(student);
   }
 
   /**

@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.solution.ClassReuse;
 import paxoslab.solution.Solution;
 
 /**
@@ -207,7 +208,7 @@ class HarmlessConstantsTest {
     earlier.call("use");
     earlier.peer().release();
 
-    assertThat(solution.reusable()).isFalse();
+    assertThat(solution.reuse()).isEqualTo(ClassReuse.IF_UNCHANGED);
     assertThat(Peers.load(solution).peer().loader() == earlier.peer().loader()).isEqualTo(isReused);
   }
 
