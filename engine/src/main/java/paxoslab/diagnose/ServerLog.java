@@ -26,10 +26,8 @@ public record ServerLog(
   /** Reads the events before {@code end}. Only the calls of the server's own code count. */
   public static ServerLog of(int server, TraceIndex run, int end) {
     ServerLog log = new ServerLog(new TreeMap<>(), new TreeMap<>(), new ArrayList<>());
-    for (TraceEvent event : run.eventsBefore(end, TraceEvent.class).toList()) {
-      if (event.peer() != server) {
-        continue;
-      }
+    for (TraceEvent event :
+        run.eventsWithoutTimers(server).takeWhile(next -> next.id() < end).toList()) {
       if (event instanceof TraceEvent.Deliver
           && run.request(event).map(TraceEvent.Send::msg).orElse(null)
               instanceof ChooseArgs choose) {

@@ -65,10 +65,7 @@ public final class StalledTaskRanker {
     this.index = index;
     this.isAwaited = isAwaited;
     this.lastWorkMicros = workBeganMicros;
-    index
-        .eventsBefore(Integer.MAX_VALUE, TraceEvent.class)
-        .filter(event -> event.peer() == node)
-        .forEach(this::recordEvent);
+    index.eventsWithoutTimers(node).forEach(this::recordEvent);
   }
 
   private void recordEvent(TraceEvent event) {

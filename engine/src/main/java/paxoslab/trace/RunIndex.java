@@ -41,6 +41,11 @@ public class RunIndex {
   /** The number of events that have been entered into {@link #eventsByRequest}. */
   private int indexedEvents;
 
+  /** The events other than timers among the first {@link #sortedOutEvents}. It is filled lazily. */
+  private final List<TraceEvent> withoutTimers = new ArrayList<>();
+
+  private int sortedOutEvents;
+
   /** Indexes these events; more may be appended later. */
   public RunIndex(List<TraceEvent> events) {
     this.events = events;
@@ -150,6 +155,17 @@ public class RunIndex {
   /** The events of one type that come before this one, in order. */
   public final <T extends TraceEvent> Stream<T> eventsBefore(int id, Class<T> type) {
     return eventsOfType(events.subList(0, positionAtOrBefore(id - 1) + 1), type);
+  }
+
+  /** A node's events, without the timers, of which a stalled run may have millions. */
+  public final Stream<TraceEvent> eventsWithoutTimers(int node) {
+    for (; sortedOutEvents < events.size(); sortedOutEvents++) {
+      TraceEvent event = events.get(sortedOutEvents);
+      if (!(event instanceof TraceEvent.Timer)) {
+        withoutTimers.add(event);
+      }
+    }
+    return withoutTimers.stream().filter(event -> event.peer() == node);
   }
 
   /**
