@@ -249,6 +249,7 @@ public final class MavenReport implements LessonListener {
         Objects.requireNonNull(played.solutionSha256(), "the replayed run has a digest"),
         some,
         /* notRun= */ 0,
+        /* lacksSeeds= */ false,
         /* numbered= */ List.of(),
         LabProperties.fromSystem().options().inThisJvm().debugged(),
         course::unsafeLimit);

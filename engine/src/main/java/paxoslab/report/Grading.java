@@ -17,6 +17,7 @@ import paxoslab.runner.RunOptions;
  * @param solution its name: {@code skeleton}, {@code reference}, or a path
  * @param results one for each lesson that was played, by stage and id
  * @param notRun the number of selected tests without a result; unless it is 0, this is no grade
+ * @param lacksSeeds true if a test was stopped between its seeds, so this is no grade either
  * @param numbered the ids of the failed tests that were announced early. Their problems come first
  *     while the grading is incomplete, because the user is about to ask for them
  * @param debugged true if a debugger turned off some checks; see {@link RunOptions#debugged}
@@ -27,6 +28,7 @@ public record Grading(
     String sha256,
     List<LessonResult> results,
     int notRun,
+    boolean lacksSeeds,
     List<String> numbered,
     boolean debugged,
     Function<LessonMethod, LabLimit> unsafeLimits) {
@@ -44,11 +46,19 @@ public record Grading(
 
   /** A grading in which every selected test ran. */
   public Grading(String solution, String sha256, List<LessonResult> results) {
-    this(solution, sha256, results, 0, List.of(), /* debugged= */ false, NO_LIMITS);
+    this(
+        solution,
+        sha256,
+        results,
+        /* notRun= */ 0,
+        /* lacksSeeds= */ false,
+        List.of(),
+        /* debugged= */ false,
+        NO_LIMITS);
   }
 
   public boolean isComplete() {
-    return notRun == 0;
+    return notRun == 0 && !lacksSeeds;
   }
 
   public int points() {
@@ -79,7 +89,7 @@ public record Grading(
 
   /** This grading under a course's limits for unsafe solutions. */
   public Grading withUnsafeLimits(Function<LessonMethod, LabLimit> limits) {
-    return new Grading(solution, sha256, results, notRun, numbered, debugged, limits);
+    return new Grading(solution, sha256, results, notRun, lacksSeeds, numbered, debugged, limits);
   }
 
   public int passed() {

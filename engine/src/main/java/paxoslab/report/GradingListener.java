@@ -1,5 +1,6 @@
 package paxoslab.report;
 
+import paxoslab.runner.FailureBudget;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 
@@ -21,6 +22,11 @@ public interface GradingListener {
   /** True if parallel jobs must report this test before they begin later ones. */
   default boolean isUrgent(LessonMethod lesson) {
     return false;
+  }
+
+  /** The budget for failing runs; once it is spent, the grading ends with the current test. */
+  default FailureBudget failureBudget() {
+    return FailureBudget.unlimited();
   }
 
   /**

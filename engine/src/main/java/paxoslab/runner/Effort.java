@@ -1,6 +1,7 @@
 package paxoslab.runner;
 
 import paxoslab.explore.Shrinker;
+import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 
 /**
@@ -17,6 +18,8 @@ final class Effort {
 
   /** The cost of a loop that runs until the simulator stops it as endless. */
   private static final int BUSY_LOOP_COST = 50_000;
+
+  private static final int FILLED_MEMORY_COST = 300_000;
 
   /** The budget for failing runs, and separately for replays that explain a failure. */
   private static final int BUDGET = 150_000;
@@ -45,6 +48,18 @@ final class Effort {
             .isPresent();
     long events = Math.max(run.events(), Shrinker.replayCost(run.trace()));
     return runCost(lesson, events) + (hadBusyLoop ? BUSY_LOOP_COST : 0);
+  }
+
+  /**
+   * The cost of a run's events, of the {@linkplain paxoslab.host.WorkMeter work} between them, and
+   * of the collections that a full memory causes.
+   */
+  static long totalCost(LessonMethod lesson, SeedRun run, long work) {
+    boolean filledMemory =
+        run.failure()
+            .filter(failure -> Cause.MEMORY_FILLED.id().equals(failure.cause()))
+            .isPresent();
+    return runCost(lesson, run.events()) + work + (filledMemory ? FILLED_MEMORY_COST : 0);
   }
 
   void chargeFailure(long cost) {

@@ -2,21 +2,15 @@ package paxoslab.runner;
 
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import paxoslab.explore.RunResult;
 import paxoslab.explore.Shrinker.Experiment;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.ClassCopy;
 import paxoslab.host.HostFactory;
-import paxoslab.host.local.LocalHosts;
-import paxoslab.rules.Cause;
-import paxoslab.rules.HostRules;
 import paxoslab.scenario.Supervisor;
 import paxoslab.sim.Choices;
 import paxoslab.solution.Solution;
-import paxoslab.trace.Finding;
-import paxoslab.trace.Trace;
 
 /**
  * Creates the test runs of one solution.
@@ -46,7 +40,10 @@ record LessonRunFactory(
     if (!inspectsLongStalls.getAsBoolean()) {
       run.skipLongStalls();
     }
-    return new MeasuredRun(run.execute(), run.hasWorked(), run.isRandomized());
+    long workBefore = pool.work().total();
+    SeedRun result = run.execute();
+    long cost = Effort.totalCost(lesson, result, pool.work().total() - workBefore);
+    return new MeasuredRun(result, run.hasWorked(), run.isRandomized(), cost);
   }
 
   /** A run with these choices, which is abandoned after {@code maxEvents} events. */

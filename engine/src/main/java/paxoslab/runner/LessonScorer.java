@@ -34,7 +34,9 @@ final class LessonScorer {
           Rules.DECIDES_AFTER_HEAL.id(),
           Rules.MIN_PROGRESS.id());
 
-  /** The decisions that are left to the caller, because they can't change the verdict. */
+  private static final int NO_RUN = -1;
+
+  /** The decisions that are left to the caller, because they can't change a grade. */
   interface Schedule {
     /**
      * Returns the run with this seed, as {@link ShortcutRunner#runConfirmed} does, computed on any
@@ -44,6 +46,9 @@ final class LessonScorer {
 
     /** Whether to skip the other seeds of a test that has shown a safety violation. */
     boolean endsOnceUnsafe();
+
+    /** Whether to skip the other seeds of a test that has failed, and so to give no grade. */
+    boolean givesUp();
   }
 
   private final LessonRunFactory runs;
@@ -58,7 +63,14 @@ final class LessonScorer {
   LessonResult score(LessonMethod test, RunOptions options, Schedule schedule) {
     List<SeedRun> finishedRuns = new ArrayList<>();
     boolean worked = false;
+    boolean isLost = false;
+    boolean isUnsafe = false;
+    // The index of the run that the report shows, which is the shortest failing one.
+    int shown = NO_RUN;
     for (long seed : options.seedsOf(test)) {
+      if (shown != NO_RUN && schedule.givesUp()) {
+        break;
+      }
       MeasuredRun measured = schedule.run(seed);
       worked |= measured.serviceWorked();
       SeedRun run = measured.run();
@@ -67,17 +79,22 @@ final class LessonScorer {
       }
       run = checkSoloReplay(run);
       finishedRuns.add(run);
-      LessonResult soFar = new LessonResult(test, finishedRuns);
-      if (!options.keepTraces()) {
-        // The report shows one failing run; the events of a thousand others would fill the memory.
-        SeedRun shown = soFar.firstFailure().orElse(null);
-        finishedRuns.replaceAll(
-            finished -> finished == shown ? finished : finished.withoutEvents());
+      int unshown = finishedRuns.size() - 1;
+      if (!run.passed() && (shown == NO_RUN || run.events() < finishedRuns.get(shown).events())) {
+        int latest = unshown;
+        unshown = shown;
+        shown = latest;
       }
+      if (unshown != NO_RUN && !options.keepTraces()) {
+        // The events of a thousand other runs would fill the memory.
+        finishedRuns.set(unshown, finishedRuns.get(unshown).withoutEvents());
+      }
+      LessonResult ofSeed = new LessonResult(test, List.of(run));
+      isLost |= ofSeed.isLost();
+      isUnsafe |= !ofSeed.safetyViolations().isEmpty();
       boolean isLastSeed =
           measured.randomized() || run.failure().filter(LessonScorer::needsNoOtherSeed).isPresent();
-      if (soFar.isLost()
-          && (isLastSeed || (!soFar.safetyViolations().isEmpty() && schedule.endsOnceUnsafe()))) {
+      if (isLost && (isLastSeed || (isUnsafe && schedule.endsOnceUnsafe()))) {
         break;
       }
     }

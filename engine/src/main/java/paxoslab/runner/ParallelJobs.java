@@ -1,5 +1,6 @@
 package paxoslab.runner;
 
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,6 +9,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
@@ -30,8 +32,9 @@ import paxoslab.util.Daemons;
  * <ul>
  *   <li>A run depends only on its test and its seed, and the runner still makes every decision, in
  *       its own order.
- *   <li>Jobs hand over only passing runs. The runner repeats a run that fails in a job, because
- *       another job may have taken its memory.
+ *   <li>The runner repeats a run that fails in a job, because another job may have taken its
+ *       memory. The exception is a long stall, which other jobs can't cause, and which takes
+ *       seconds.
  *   <li>Jobs work in batches, during which the runner waits. So it has the heap to itself whenever
  *       a test can lose points.
  * </ul>
@@ -62,11 +65,15 @@ final class ParallelJobs {
 
   // During a batch, the jobs use the following fields under this object's lock.
   private final Map<RunKey, MeasuredRun> passedRuns = new HashMap<>();
+
+  /** Soft, because their traces must not take memory that a run needs. */
+  private final Map<RunKey, SoftReference<MeasuredRun>> longStalls = new HashMap<>();
+
   private final Set<RunKey> failedOrRunning = new HashSet<>();
   private Iterator<RunPlan.Run> upcoming = Collections.emptyIterator();
   private long batchDeadlineNanos;
 
-  /** The cost of the runs that have passed since the last failure. */
+  /** The cost of the runs that have passed since the last failure, less that of the failures. */
   private long passedEffort;
 
   /** True once a job has abandoned a stuck task, which other jobs would take as long to detect. */
@@ -82,15 +89,25 @@ final class ParallelJobs {
     }
   }
 
-  /** Returns a job's result if the run passed there; otherwise executes the run on this thread. */
+  /** Returns a job's result if there is a usable one; otherwise executes the run on this thread. */
   MeasuredRun run(LessonMethod test, long seed) {
     runBatchIfUseful(test, seed);
-    MeasuredRun result = passedRuns.remove(new RunKey(test.id(), seed));
+    RunKey key = new RunKey(test.id(), seed);
+    MeasuredRun result = passedRuns.remove(key);
     if (result == null) {
-      result = ShortcutRunner.runConfirmed(mainRuns, test, seed);
+      MeasuredRun first =
+          Optional.ofNullable(longStalls.remove(key))
+              .map(SoftReference::get)
+              // A job always searches for the cause of a long stall.
+              .filter(_ -> mainRuns.inspectsLongStalls().getAsBoolean())
+              .orElseGet(() -> mainRuns.executeSeeded(test, seed, /* maySlowLoops= */ true));
+      result = ShortcutRunner.confirm(mainRuns, test, first);
     }
+    // Jobs may waste a long run when one fails, so passing runs must first make up for that.
     passedEffort =
-        result.run().passed() ? passedEffort + Effort.runCost(test, result.run().events()) : 0;
+        result.run().passed()
+            ? passedEffort + result.cost()
+            : Math.min(0, passedEffort) - result.cost();
     return result;
   }
 
@@ -99,7 +116,7 @@ final class ParallelJobs {
     RunKey key = new RunKey(test.id(), seed);
     if (failedOrRunning.remove(key)) {
       // No job runs between batches, so the run has failed in one.
-      passedEffort = 0;
+      passedEffort = Math.min(0, passedEffort);
     }
     boolean shortOfResources = hasStuckThread || mainRuns.pool().wasOverloaded();
     if (passedEffort < MIN_PASSED_EFFORT || shortOfResources || passedRuns.containsKey(key)) {
@@ -108,6 +125,7 @@ final class ParallelJobs {
     upcoming = plan.from(test, seed).iterator();
     if (upcoming.hasNext()) {
       passedRuns.clear();
+      longStalls.clear();
       failedOrRunning.clear();
       batchDeadlineNanos = System.nanoTime() + MAX_BATCH_DURATION.toNanos();
       runBatch();
@@ -182,13 +200,17 @@ final class ParallelJobs {
   }
 
   private synchronized void recordResult(RunPlan.Run run, MeasuredRun result) {
-    if (!result.run().passed()) {
-      endBatch();
+    RunKey key = new RunKey(run.test().id(), run.seed());
+    if (result.run().passed()) {
+      passedRuns.put(key, result);
+      failedOrRunning.remove(key);
       return;
     }
-    RunKey key = new RunKey(run.test().id(), run.seed());
-    passedRuns.put(key, result);
-    failedOrRunning.remove(key);
+    // A user's test may share state with the other jobs.
+    if (result.run().isLongStall() && !run.test().isOwn()) {
+      longStalls.put(key, new SoftReference<>(result));
+    }
+    endBatch();
   }
 
   private synchronized void endBatch() {
@@ -196,13 +218,14 @@ final class ParallelJobs {
   }
 
   private MeasuredRun execute(LessonRunFactory runs, RunPlan.Run planned) {
-    MeasuredRun measured = runs.executeSeeded(planned.test(), planned.seed(), /* maySlowLoops= */ true);
+    MeasuredRun measured =
+        runs.executeSeeded(planned.test(), planned.seed(), /* maySlowLoops= */ true);
     SeedRun run = measured.run();
     // The job checks determinism itself, because it drops the events that the runner would need.
     if (run.passed() && planned.checksDeterminism()) {
       run = DeterminismCheck.check(runs, planned.test(), run);
     }
-    return measured.withRun(trimTrace(run));
+    return measured.withRun(run.passed() ? trimTrace(run) : run);
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import paxoslab.rules.Severity;
 import paxoslab.scenario.Measurement;
+import paxoslab.scenario.Supervisor;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
@@ -51,6 +52,12 @@ public record SeedRun(
 
   public boolean passed() {
     return failure().isEmpty();
+  }
+
+  /** True if it failed by a stall whose run and explanation take long. */
+  boolean isLongStall() {
+    return events > Supervisor.MAX_SHORT_STALL_EVENTS
+        && failure().filter(Finding::isStall).isPresent();
   }
 
   /** Findings that cost nothing. */

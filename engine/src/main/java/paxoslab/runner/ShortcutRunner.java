@@ -22,12 +22,20 @@ final class ShortcutRunner {
 
   /** Returns the run that is graded, after confirming any failure in a run without the shortcut. */
   static MeasuredRun runConfirmed(LessonRunFactory runs, LessonMethod test, long seed) {
-    MeasuredRun first = runs.executeSeeded(test, seed, /* maySlowLoops= */ true);
+    return confirm(runs, test, runs.executeSeeded(test, seed, /* maySlowLoops= */ true));
+  }
+
+  /** The same after the first run, which may have taken the shortcut. */
+  static MeasuredRun confirm(LessonRunFactory runs, LessonMethod test, MeasuredRun first) {
+    long seed = first.run().seed();
     if (first.run().passed() || !isTakenBy(first.run())) {
       return first;
     }
-    MeasuredRun exact = runs.quietly(() -> runs.executeSeeded(test, seed, /* maySlowLoops= */ false));
-    return !exact.run().passed() && canReportInstead(first.run(), exact.run()) ? first : exact;
+    MeasuredRun exact =
+        runs.quietly(() -> runs.executeSeeded(test, seed, /* maySlowLoops= */ false));
+    return !exact.run().passed() && canReportInstead(first.run(), exact.run())
+        ? first.withCostOf(exact)
+        : exact.withCostOf(first);
   }
 
   /** True if the report can show the far shorter run with the shortcut instead of the exact one. */

@@ -34,7 +34,14 @@ class ProblemOrderTest {
 
   private static Grading announced(String id, int notRun, LessonResult... results) {
     return new Grading(
-        "skeleton", "abc", List.of(results), notRun, List.of(id), false, Grading.NO_LIMITS);
+        "skeleton",
+        "abc",
+        List.of(results),
+        notRun,
+        /* lacksSeeds= */ false,
+        List.of(id),
+        false,
+        Grading.NO_LIMITS);
   }
 
   private static List<String> describedTests(Grading grading) {

@@ -21,7 +21,7 @@ import paxoslab.report.Grading;
 import paxoslab.report.Grading.LabLimit;
 import paxoslab.report.Report;
 import paxoslab.report.WhyFile;
-import paxoslab.runner.ExplanationBudget;
+import paxoslab.runner.FailureBudget;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.RunOptions;
@@ -33,10 +33,15 @@ import paxoslab.solution.Solution;
  * so far.
  */
 final class RoundRecord implements AutoCloseable {
+  /** A run of up to this many events is written and described in milliseconds. */
+  private static final int MAX_UNSHOWN_EVENTS = 10_000;
+
   private final List<WhyFile> whyFiles;
   private final Solution solution;
   private final List<String> selectedIds;
   private final boolean debugged;
+  private final boolean keepsTraces;
+  private final FailureBudget failureBudget;
   private final Function<LessonMethod, LabLimit> unsafeLimits;
   private final Report report;
   private final FirstFailure firstFailure = new FirstFailure();
@@ -59,6 +64,7 @@ final class RoundRecord implements AutoCloseable {
       Solution solution,
       List<LessonMethod> selected,
       RunOptions options,
+      FailureBudget failureBudget,
       Function<LessonMethod, LabLimit> unsafeLimits,
       Report report,
       Surroundings surroundings) {
@@ -66,20 +72,39 @@ final class RoundRecord implements AutoCloseable {
     this.solution = solution;
     this.selectedIds = selected.stream().map(LessonMethod::id).toList();
     this.debugged = options.debugged();
+    this.keepsTraces = options.keepTraces();
+    this.failureBudget = failureBudget;
     this.unsafeLimits = unsafeLimits;
     this.report = report;
     this.surroundings = surroundings;
   }
 
-  /** Adds a result, and returns its description if it is the round's {@link FirstFailure}. */
-  synchronized Optional<String> add(LessonResult result, ExplanationBudget budget) {
-    results.add(Grader.withNewMistake(result, seenBugs));
-    if (!result.passed()) {
-      // The events of its runs are available only now.
-      hintsByTestId.put(
-          result.lesson().id(),
-          budget.tryToDescribe(result) ? report.steps(result) : postponed(result));
-    }
+  /**
+   * Adds a result.
+   *
+   * @return the result whose trace to write. A long run of a known bug has lost its events, because
+   *     the report doesn't show it, and writing and describing it would take seconds
+   */
+  synchronized LessonResult add(LessonResult result) {
+    LessonResult kept = Grader.withNewMistake(result, seenBugs);
+    results.add(kept);
+    boolean isLong = result.told().filter(run -> run.length() > MAX_UNSHOWN_EVENTS).isPresent();
+    return isLong && !keepsTraces ? kept : result;
+  }
+
+  /**
+   * Describes the result that {@link #add} has returned, once its trace is written.
+   *
+   * @return the text to show now, if this is the round's {@link FirstFailure}
+   */
+  synchronized Optional<String> describe(LessonResult result) {
+    result
+        .firstFailure()
+        .ifPresent(run -> {
+          boolean lostEvents = run.events() > 0 && run.trace().events().isEmpty();
+          hintsByTestId.put(
+              result.lesson().id(), lostEvents ? postponed(result) : report.steps(result));
+        });
     return Optional.of(firstFailure.announce(result, report)).filter(text -> !text.isEmpty());
   }
 
@@ -98,6 +123,7 @@ final class RoundRecord implements AutoCloseable {
         solution.sha256(),
         results,
         selectedIds.size() - results.size(),
+        failureBudget.hasSkippedSeeds(),
         firstFailure.announcedTestIds(),
         debugged,
         unsafeLimits);

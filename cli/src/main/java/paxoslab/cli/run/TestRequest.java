@@ -31,9 +31,17 @@ record TestRequest(
     int jobs,
     SandboxPolicy sandbox,
     boolean child,
-    boolean failFast,
+    Stopping stopping,
     boolean keepsReport,
     Output output) {
+
+  /** When failures end a round before all tests have run. */
+  enum Stopping {
+    AT_FIRST_FAILURE,
+    /** Once they have spent a {@link paxoslab.runner.FailureBudget}. */
+    AFTER_LONG_FAILURES,
+    NEVER
+  }
 
   /** How the results are presented. */
   enum Output {
@@ -48,6 +56,10 @@ record TestRequest(
   /** Where the solution runs, if its servers run on this base. */
   Placement placement(@Nullable String base) {
     return child ? sandbox.placeInChild(solution, base) : sandbox.place(solution, base);
+  }
+
+  boolean failFast() {
+    return stopping == Stopping.AT_FIRST_FAILURE;
   }
 
   boolean isWatched() {

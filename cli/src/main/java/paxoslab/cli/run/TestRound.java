@@ -15,6 +15,7 @@ import paxoslab.cli.common.RootCommand;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.explore.ExtraSearch;
 import paxoslab.cli.run.TestRequest.Output;
+import paxoslab.cli.run.TestRequest.Stopping;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.HostFactory;
 import paxoslab.intake.LeftOut;
@@ -29,6 +30,8 @@ import paxoslab.report.ResultsFile;
 import paxoslab.report.RunAgain;
 import paxoslab.report.ScoredBug;
 import paxoslab.rules.Rules;
+import paxoslab.runner.ExplanationBudget;
+import paxoslab.runner.FailureBudget;
 import paxoslab.runner.FailureShortener;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
@@ -52,6 +55,9 @@ import paxoslab.solution.Solution;
  */
 final class TestRound {
   private static final int MAX_LISTED_FILES = 10;
+
+  private static final String STOPPED_EARLY =
+      "Stopped, because the failing runs take long. --keep-going runs all tests.\n";
 
   private final RootCommand rootCommand;
   private final Surroundings surroundings;
@@ -81,6 +87,7 @@ final class TestRound {
   private final List<LessonMethod> testsToRun;
 
   private final RunOptions options;
+  private final FailureBudget failureBudget;
 
   /** The result whose run the report lists event by event; see {@link #shouldNarrate}. */
   private @Nullable LessonResult narratedResult;
@@ -111,6 +118,9 @@ final class TestRound {
     testsToRun = chooseTests(List.copyOf(failedSeeds.keySet()));
     boolean repeatsSeeds = request.onlyFailed() && request.options().hasDefaultSeeds();
     options = repeatsSeeds ? request.options().including(failedSeeds) : request.options();
+    // Reports send the user to a single test for its whole explanation.
+    boolean mayStop = request.stopping() != Stopping.NEVER && testsToRun.size() > 1;
+    failureBudget = mayStop ? FailureBudget.usual() : FailureBudget.unlimited();
   }
 
   /**
@@ -145,6 +155,7 @@ final class TestRound {
             solution,
             labs.tests(),
             options,
+            failureBudget,
             request.unsafeLimits(),
             report,
             surroundings);
@@ -165,6 +176,9 @@ final class TestRound {
         WatchLoop.clearScreen(surroundings); // The report repeats that failure.
       }
       print(grading.isComplete() ? saveAndFormat(grading) : report.text(grading));
+    }
+    if (failureBudget.isSpent() && !grading.isComplete() && !cancelled.getAsBoolean()) {
+      print(STOPPED_EARLY);
     }
     files.rethrowFirstError();
     labs.throwIfIncomplete();
@@ -341,9 +355,13 @@ final class TestRound {
     }
 
     @Override
+    public FailureBudget failureBudget() {
+      return failureBudget;
+    }
+
+    @Override
     public boolean stops() {
-      return (anyTestFailed && request.failFast())
-          || cancelled.getAsBoolean();
+      return (anyTestFailed && request.failFast()) || cancelled.getAsBoolean();
     }
 
     /**
@@ -372,17 +390,22 @@ final class TestRound {
 
     @Override
     public void ended(LessonResult result) {
-      files.saveTraces(result);
-      baseComparison.add(result);
+      LessonResult saved = results.add(result);
+      files.saveTraces(saved);
+      if (ExplanationBudget.allowsRepeating(result)) {
+        baseComparison.add(result);
+      }
       // Present only for the round's first failure.
-      Optional<String> firstFailureText =
-          results.add(result, labs.labOf(result.lesson()).explanations);
+      Optional<String> firstFailureText = results.describe(saved);
       peerOutput.add(result);
       narratedResult = shouldNarrate(result) ? result : null;
       anyTestFailed |= !result.passed();
       hasCurrentFailure |= !result.passed() && isCurrent(result);
       finishedTests++;
-      if (firstFailureText.isPresent() && finishedTests < testsToRun.size() && !stops()) {
+      if (firstFailureText.isPresent()
+          && finishedTests < testsToRun.size()
+          && !stops()
+          && !failureBudget.isSpent()) {
         showEarly(firstFailureText.get());
       }
       rootCommand.resultListener().ended(result, labs.labOf(result.lesson()).solution, report);

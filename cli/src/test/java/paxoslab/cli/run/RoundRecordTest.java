@@ -26,7 +26,7 @@ import paxoslab.report.RunAgain;
 import paxoslab.report.Tiny;
 import paxoslab.report.TraceFolder;
 import paxoslab.report.WhyFile;
-import paxoslab.runner.ExplanationBudget;
+import paxoslab.runner.FailureBudget;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
@@ -60,7 +60,14 @@ class RoundRecordTest {
     List<LessonMethod> tests =
         Collections.nCopies(104, LessonMethod.in(List.of(Tiny.class)).get(1));
     return new RoundRecord(
-        List.of(file), peer, tests, RunOptions.defaults(), Grading.NO_LIMITS, report, surroundings);
+        List.of(file),
+        peer,
+        tests,
+        RunOptions.defaults(),
+        FailureBudget.unlimited(),
+        Grading.NO_LIMITS,
+        report,
+        surroundings);
   }
 
   private LessonResult runFailingTest() {
@@ -75,7 +82,7 @@ class RoundRecordTest {
   void afterAnInterruptWhyExplainsTheTestsThatRan() {
     LessonResult failed = runFailingTest();
     try (RoundRecord report = newRecord()) {
-      report.add(failed, new ExplanationBudget());
+      report.describe(report.add(failed));
       report.interrupted();
     }
     assertThat(err.toString()).contains("interrupted after 1 of 104 tests; ./lab why reports");
@@ -96,7 +103,7 @@ class RoundRecordTest {
       assertThat(lab.run("why", "1")).isEqualTo(ExitStatus.CANNOT_RUN);
       assertThat(lab.err()).contains("still running");
 
-      report.add(runFailingTest(), new ExplanationBudget());
+      report.describe(report.add(runFailingTest()));
       report.saveInterim();
 
       assertThat(lab.run("why", "1")).isZero();
@@ -106,7 +113,7 @@ class RoundRecordTest {
   }
 
   @Test
-  void longRunBeyondTheBudgetIsLeftToACommandThatWhyNames() throws IOException {
+  void longRunOfAKnownBugIsLeftToACommandThatWhyNames() throws IOException {
     LessonResult failed = runFailingTest();
     Trace run = failed.told().orElseThrow();
     List<TraceEvent> events = new ArrayList<>(run.events());
@@ -116,12 +123,11 @@ class RoundRecordTest {
     SeedRun longRun =
         new SeedRun(
             new Trace(run.header(), run.choices(), events, run.findings()), events.size(), 0);
-    ExplanationBudget budget = new ExplanationBudget();
-    while (!budget.isSpent()) {
-      budget.charge(failed.lesson(), longRun);
-    }
     try (RoundRecord report = newRecord()) {
-      report.add(new LessonResult(failed.lesson(), List.of(longRun)), budget);
+      report.describe(report.add(failed));
+      LessonResult saved = report.add(new LessonResult(failed.lesson(), List.of(longRun)));
+      assertThat(saved.told().orElseThrow().events()).as("events to write").isEmpty();
+      report.describe(saved);
       report.saveFinal();
     }
 
@@ -146,7 +152,7 @@ class RoundRecordTest {
   @Test
   void interruptAfterCloseWritesNothing() throws IOException {
     RoundRecord report = newRecord();
-    report.add(runFailingTest(), new ExplanationBudget());
+    report.describe(report.add(runFailingTest()));
     report.close();
     report.interrupted();
     assertThat(file.fullReport()).hasValue("");
