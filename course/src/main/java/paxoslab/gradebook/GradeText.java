@@ -1,6 +1,9 @@
 package paxoslab.gradebook;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.PartFailure;
@@ -11,6 +14,7 @@ import paxoslab.course.rubric.Base;
 import paxoslab.course.scores.Grade;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.CodeLines;
+import paxoslab.report.NotedViolation;
 import paxoslab.report.ScoredBug;
 
 /**
@@ -81,6 +85,25 @@ final class GradeText {
       out.append(bug.cost()).append('\n');
     }
     return out.append('\n').toString();
+  }
+
+  /**
+   * Describes the first violation of each safety rule that failed no test, because no bug's report
+   * says why that rule makes the solution unsafe.
+   */
+  static List<String> notedSafetyViolations(Grade grade, Hints hints) {
+    List<PartResult> parts = grade.result().parts();
+    Set<String> unexplained = new HashSet<>(grade.safety().violatedRules());
+    parts.stream().map(PartResult::violatedHardRules).forEach(unexplained::removeAll);
+    List<String> sentences = new ArrayList<>();
+    for (PartResult part : parts) {
+      for (NotedViolation noted : part.noted()) {
+        if (unexplained.remove(noted.rule())) {
+          sentences.add(noted.describe(part.label(), hints));
+        }
+      }
+    }
+    return sentences;
   }
 
   /**

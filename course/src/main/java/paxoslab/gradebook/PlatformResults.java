@@ -22,7 +22,6 @@ import paxoslab.course.rubric.Visibility;
 import paxoslab.course.scores.Grade;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.ResultsFile;
-import paxoslab.report.SafetyVerdict;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Place;
 
@@ -98,7 +97,7 @@ record PlatformResults(CourseRubric rubric, Audience students) {
     }
     Visibility earliest = Visibility.HIDDEN;
     for (Visibility visibility : List.of(Visibility.AFTER_PUBLISHED, Visibility.AFTER_DUE_DATE)) {
-      if (grade.restrictedTo(part -> visibility(part) == visibility, rubric).safety().isUnsafe()) {
+      if (partsWith(visibility, grade).safety().isUnsafe()) {
         earliest = visibility;
       }
     }
@@ -112,7 +111,8 @@ record PlatformResults(CourseRubric rubric, Audience students) {
     entry.addProperty(
         "output",
         "A run violates a safety rule, which limits the points to %d %%."
-            .formatted(grade.safety().share()));
+                .formatted(grade.safety().share())
+            + notedSafetyViolations(partsWith(earliest, grade)));
     entry.addProperty("visibility", earliest.toString());
     return Optional.of(entry);
   }
@@ -155,8 +155,19 @@ record PlatformResults(CourseRubric rubric, Audience students) {
   }
 
   private String summary(Grade grade) {
-    String unsafe = grade.safety().isUnsafe() ? grade.safety().describe() + "\n" : "";
+    String unsafe = grade.safety().isUnsafe() ? describeUnsafe(grade) + "\n" : "";
     return GradeText.bugList(grade.result(), rubric.hints()) + unsafe + submissionNotes(grade);
+  }
+
+  private String describeUnsafe(Grade grade) {
+    return grade.safety().describe() + notedSafetyViolations(grade);
+  }
+
+  /** Lines to append, each of which begins with a line feed. */
+  private String notedSafetyViolations(Grade grade) {
+    return GradeText.notedSafetyViolations(grade, rubric.hints()).stream()
+        .map(sentence -> "\n" + sentence)
+        .collect(Collectors.joining());
   }
 
   /**
@@ -214,7 +225,7 @@ record PlatformResults(CourseRubric rubric, Audience students) {
     JsonArray tests = new JsonArray();
     parts.forEach(part -> tests.add(classroomTest(grade, part, ranAllTests)));
     if (grade.safety().cost() > 0) {
-      tests.add(classroomLimit(grade.safety()));
+      tests.add(classroomLimit(grade));
     }
     result.add("tests", tests);
     return ONE_LINE.toJson(result) + "\n";
@@ -229,13 +240,13 @@ record PlatformResults(CourseRubric rubric, Audience students) {
     return "result=" + Base64.getEncoder().encodeToString(json) + "\n";
   }
 
-  private static JsonObject classroomLimit(SafetyVerdict safety) {
+  private JsonObject classroomLimit(Grade grade) {
     JsonObject entry = new JsonObject();
     entry.addProperty("name", GradeText.UNSAFE_LIMIT);
     entry.addProperty("status", "fail");
-    entry.addProperty("score", -safety.cost());
+    entry.addProperty("score", -grade.safety().cost());
     entry.addProperty("max_score", 0);
-    entry.addProperty("message", safety.describe());
+    entry.addProperty("message", describeUnsafe(grade));
     entry.addProperty("test_code", "./lab test");
     return entry;
   }
@@ -265,7 +276,11 @@ record PlatformResults(CourseRubric rubric, Audience students) {
   }
 
   private Grade visibleParts(Grade grade) {
-    return grade.restrictedTo(this::isVisible, rubric);
+    return partsWith(Visibility.VISIBLE, grade);
+  }
+
+  private Grade partsWith(Visibility visibility, Grade grade) {
+    return grade.restrictedTo(part -> visibility(part) == visibility, rubric);
   }
 
   private boolean isVisible(PartResult part) {

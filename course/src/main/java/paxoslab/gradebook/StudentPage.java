@@ -171,8 +171,12 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     for (GradedBug bug : result.bugs()) {
       out.append(bugs.render(grade, number++, bug));
     }
+    Stream<String> noted = GradeText.notedSafetyViolations(grade, audience.hints(rubric)).stream();
+    String evidence = bulletList(noted.map(GradeHtml::escape));
+    out.append(
+        evidence.isEmpty() ? "" : "<h3>Safety violations that failed no test</h3>\n" + evidence);
     out.append(collapsedSection("All tests", testTable(result)));
-    out.append(collapsedSection("Warnings, which cost no points", warningList(result)));
+    out.append(collapsedSection("Warnings, which cost no points", warningList(grade)));
     return out.append(collapsedSection("Notes on the files", fileNoteList(result.leftOut())))
         .toString();
   }
@@ -183,9 +187,13 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
         : "<details><summary>" + title + "</summary>\n" + content + "</details>\n";
   }
 
-  private static String warningList(GradeResult result) {
+  private static String warningList(Grade grade) {
     Stream<String> rules =
-        result.parts().stream().flatMap(part -> part.advice().stream()).distinct().sorted();
+        grade.result().parts().stream()
+            .flatMap(part -> part.advice().stream())
+            .filter(rule -> !grade.safety().violatedRules().contains(rule))
+            .distinct()
+            .sorted();
     return bulletList(
         rules.map(
             id -> HtmlTable.withSubtitle(Rules.find(id).map(RuleEntry::sentence).orElse(id), id)));

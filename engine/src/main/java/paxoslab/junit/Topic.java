@@ -23,7 +23,8 @@ public @interface Topic {
 
   /**
    * The ids of rules that only warn in this class's tests, unless a test names them in its {@link
-   * Lesson#laws}. So one bug doesn't fail every test. A course's {@code laws} replace both lists.
+   * Lesson#laws}. So one bug doesn't fail every test. A course's {@code laws} replace both lists. A
+   * violated safety rule makes the solution unsafe even where it only warns.
    */
   String[] noted() default {};
 }

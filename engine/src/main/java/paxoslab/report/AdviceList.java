@@ -52,6 +52,12 @@ record AdviceList(Palette palette, Hints hints) {
         .anyMatch(m -> Cause.SHARED_BALLOT.id().equals(m.finding().cause()))) {
       told.add(Rules.BALLOT_UNIQUE.id());
     }
+    // A violated safety rule limits the points, so it is no mere warning.
+    for (Grading lab : grading.byLab().values()) {
+      if (lab.points() > 0) {
+        told.addAll(lab.safety().violatedRules());
+      }
+    }
     for (LessonResult result : grading.results()) {
       for (SeedRun run : result.runs()) {
         for (Finding advice : run.advice()) {

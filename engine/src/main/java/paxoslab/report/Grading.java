@@ -1,9 +1,11 @@
 package paxoslab.report;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import paxoslab.rules.HostRules;
@@ -85,6 +87,24 @@ public record Grading(
         share,
         ofLab.stream().mapToInt(LessonResult::earned).sum(),
         ofLab.stream().mapToInt(result -> result.lesson().points()).sum());
+  }
+
+  /**
+   * The evidence for the safety rules that limit this lab's points although they failed no test:
+   * the first violation of each, and its test.
+   */
+  Map<NotedViolation, LessonMethod> notedSafetyViolations() {
+    Set<String> unexplained = new HashSet<>(points() == 0 ? List.of() : safety().violatedRules());
+    results.stream().map(LessonResult::hardViolations).forEach(unexplained::removeAll);
+    Map<NotedViolation, LessonMethod> evidence = new LinkedHashMap<>();
+    for (LessonResult result : results) {
+      for (NotedViolation noted : NotedViolation.in(result)) {
+        if (unexplained.remove(noted.rule())) {
+          evidence.put(noted, result.lesson());
+        }
+      }
+    }
+    return evidence;
   }
 
   /** This grading under a course's limits for unsafe solutions. */

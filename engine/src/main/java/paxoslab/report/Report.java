@@ -313,11 +313,12 @@ public record Report(
     rows.forEach(
         (name, some) -> out.append(topic(name, width, first, some, mistakes)).append('\n'));
     String total = topic("Total", width, first, grading, mistakes);
-    return out + (withTotal ? highlighted(total, grading) : "");
+    return out + (withTotal ? highlighted(total, grading) + unsafeLabs(grading) : "");
   }
 
   private String highlighted(String total, Grading grading) {
-    String line = (grading.allPassed() ? palette.good(total) : palette.strong(total)) + "\n";
+    boolean isFlawless = grading.allPassed() && !grading.safety().isUnsafe();
+    String line = (isFlawless ? palette.good(total) : palette.strong(total)) + "\n";
     return grading.debugged() ? line + UNCHECKED_UNDER_DEBUGGER : line;
   }
 
@@ -361,16 +362,26 @@ public record Report(
   public String total(String name, Grading grading) {
     String points = points(grading.earned(), grading.points());
     String lessons = "%d of %d tests passed".formatted(grading.passed(), grading.results().size());
+    return "\n" + highlighted(line(name, lessons, points), grading) + unsafeLabs(grading);
+  }
+
+  /** The verdict on each lab whose solution is unsafe, and the violations that failed no test. */
+  private String unsafeLabs(Grading grading) {
     Map<String, Grading> labs = grading.byLab();
-    StringBuilder total =
-        new StringBuilder("\n" + highlighted(line(name, lessons, points), grading));
+    StringBuilder out = new StringBuilder();
     labs.forEach((lab, graded) -> {
       if (graded.safety().isUnsafe() && graded.points() > 0) {
         String verdict = (labs.size() == 1 ? "" : lab + ". ") + graded.safety().describe();
-        total.append(palette.bad(LineWrap.hangingIndent(0, verdict))).append('\n');
+        out.append(palette.bad(LineWrap.hangingIndent(0, verdict))).append('\n');
+        graded.notedSafetyViolations().forEach((noted, test) -> out.append(evidence(noted, test)));
       }
     });
-    return total.toString();
+    return out.toString();
+  }
+
+  private String evidence(NotedViolation noted, LessonMethod test) {
+    String run = "%s (seed %d)".formatted(test.id(), noted.seed());
+    return "  " + LineWrap.hangingIndent(2, noted.describe(run, hints)) + "\n";
   }
 
   /** The reason why one lesson failed: in full, or in one line if there is no more to say. */

@@ -7,6 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -77,6 +78,10 @@ public record ResultsFile(Path root, Function<LessonMethod, Optional<Path>> trac
       json.add("failure", failure(Mistake.of(result)));
     }
     json.add("advice", advice(result));
+    List<NotedViolation> noted = NotedViolation.in(result);
+    if (!noted.isEmpty()) {
+      json.add("notedViolations", GSON.toJsonTree(noted));
+    }
     if (!result.measurements().isEmpty()) {
       json.add("costs", GSON.toJsonTree(result.measurements()));
     }

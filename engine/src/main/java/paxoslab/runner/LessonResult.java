@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.rules.Severity;
@@ -65,9 +66,15 @@ public record LessonResult(
         .toList();
   }
 
-  /** Those of the {@link #hardViolations} that make a solution unsafe. */
+  /** The ids of the violated rules that make a solution unsafe, even if they are only noted. */
   public List<String> safetyViolations() {
-    return hardViolations().stream().filter(lesson.safetyRules()::contains).toList();
+    Stream<String> noted =
+        runs.stream().flatMap(run -> run.notedViolations().stream()).map(Finding::rule);
+    return Stream.concat(hardViolations().stream(), noted)
+        .filter(lesson.safetyRules()::contains)
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** Each cost that its runs measured: the mean, rounded to a tenth. */

@@ -307,7 +307,8 @@ final class LessonRun implements ReplayableRun {
         printed,
         world.remoteCalls(),
         stack,
-        List.copyOf(supervisor.measurements()));
+        List.copyOf(supervisor.measurements()),
+        supervisor.notedViolations());
   }
 
   private static int printedLines(List<TraceEvent> run) {

@@ -19,6 +19,8 @@ import paxoslab.trace.Trace;
  * @param remoteCalls requests sent to other peers
  * @param stack where it failed
  * @param measurements the costs that the test measured
+ * @param notedViolations the first violation of each hard rule that the test only notes. The trace
+ *     has them as warnings
  */
 public record SeedRun(
     Trace trace,
@@ -27,7 +29,8 @@ public record SeedRun(
     int printed,
     long remoteCalls,
     FailureStack stack,
-    List<Measurement> measurements) {
+    List<Measurement> measurements,
+    List<Finding> notedViolations) {
   /** A run that passed, or whose stack is unknown. */
   public SeedRun(Trace trace, int events, long remoteCalls) {
     this(
@@ -37,7 +40,8 @@ public record SeedRun(
         /* printed= */ 0,
         remoteCalls,
         FailureStack.NONE,
-        List.of());
+        /* measurements= */ List.of(),
+        /* notedViolations= */ List.of());
   }
 
   /** The seed of the run. */
@@ -60,7 +64,7 @@ public record SeedRun(
         && failure().filter(Finding::isStall).isPresent();
   }
 
-  /** Findings that cost nothing. */
+  /** Findings that don't fail the run. */
   public List<Finding> advice() {
     return trace.findings().stream().filter(f -> f.severity() == Severity.ADVICE).toList();
   }
@@ -74,7 +78,8 @@ public record SeedRun(
 
   /** The same run with more, or less, of what is known about it. */
   SeedRun with(Trace told) {
-    return new SeedRun(told, events, slowWakeUps, printed, remoteCalls, stack, measurements);
+    return new SeedRun(
+        told, events, slowWakeUps, printed, remoteCalls, stack, measurements, notedViolations);
   }
 
   /** The same run without its events, which take memory and are in no report. */

@@ -4,8 +4,10 @@ import static java.util.concurrent.TimeUnit.MICROSECONDS;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -85,7 +87,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
    *
    * @param mostEvents the run is abandoned when it has more
    * @param apart true if peers can share no memory
-   * @param noted rules that cost nothing in this lesson
+   * @param noted rules whose violation does not fail this test
    * @param lab its laws and its model judge the run; null for Paxos and its store
    */
   public Supervisor(
@@ -119,6 +121,17 @@ public final class Supervisor implements Consumer<TraceEvent> {
   /** The violations and warnings so far. */
   public List<Finding> findings() {
     return findings;
+  }
+
+  /** The first violation of each hard rule that this test only notes. */
+  public List<Finding> notedViolations() {
+    Map<String, Finding> byRule = new LinkedHashMap<>();
+    for (Finding broken : brokenLaws) {
+      if (broken.severity() == Severity.HARD) {
+        byRule.putIfAbsent(broken.rule(), broken);
+      }
+    }
+    return List.copyOf(byRule.values());
   }
 
   /** The configurations that the linearizability checks have examined so far. */

@@ -110,7 +110,7 @@ class CorrectPeersTest {
       }
       for (SeedRun run : runs) {
         assertThat(run.advice()).extracting(Finding::rule).doesNotContain("rounds-after-decision");
-        run.failure()
+        Styles.violation(run)
             .ifPresent(finding ->
                 alarms.add(Styles.describeFailure(style, lesson.id(), run.seed(), finding)));
       }

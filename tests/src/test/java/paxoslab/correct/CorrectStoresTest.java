@@ -163,7 +163,7 @@ class CorrectStoresTest {
   }
 
   private static void add(List<String> alarms, LessonMethod lesson, SeedRun run) {
-    run.failure()
+    Styles.violation(run)
         .ifPresent(finding ->
             alarms.add(
                 "%s seed %d: %s: %s"

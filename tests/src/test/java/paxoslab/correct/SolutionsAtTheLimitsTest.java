@@ -40,10 +40,10 @@ class SolutionsAtTheLimitsTest {
               .filter(test -> solved == tested || test.id().startsWith("F"))
               .flatMap(test ->
                   runner.run(test, SEEDS).runs().stream()
-                      .filter(run -> run.failure().isPresent())
-                      .map(run ->
-                          Styles.describeFailure(
-                              "limits", test.id(), run.seed(), run.failure().orElseThrow())))
+                      .flatMap(run ->
+                          Styles.violation(run).stream()
+                              .map(found ->
+                                  Styles.describeFailure("limits", test.id(), run.seed(), found))))
               .toList();
 
       assertThat(failures).isEmpty();

@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
+import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
@@ -90,15 +92,18 @@ final class Styles {
         .formatted(style, scenario, seed, finding.rule(), finding.at(), finding.text());
   }
 
+  /** A run's failure, or else a violation that its test only notes, which may make it unsafe. */
+  static Optional<Finding> violation(SeedRun run) {
+    return run.failure().or(() -> run.notedViolations().stream().findFirst());
+  }
+
   /** Describes each run of these tests that a generated solution fails. */
   static List<String> failures(
       LessonRunner runner, List<LessonMethod> tests, int firstSeed, int lastSeed) {
     List<String> failures = new ArrayList<>();
     for (LessonMethod test : tests) {
       for (int seed : IntStream.rangeClosed(firstSeed, lastSeed).toArray()) {
-        runner
-            .run(test, seed)
-            .failure()
+        violation(runner.run(test, seed))
             .ifPresent(
                 failure -> failures.add(describeFailure("generated", test.id(), seed, failure)));
       }

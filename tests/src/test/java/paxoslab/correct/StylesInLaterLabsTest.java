@@ -237,9 +237,7 @@ class StylesInLaterLabsTest {
     LessonRunner runner = new LessonRunner(solution, pool);
     List<String> failures = new ArrayList<>();
     for (LessonMethod lesson : lessons) {
-      runner
-          .run(lesson, 1)
-          .failure()
+      Styles.violation(runner.run(lesson, 1))
           .ifPresent(failure ->
               failures.add(Styles.describeFailure(solution.name(), lesson.id(), 1, failure)));
     }

@@ -158,6 +158,7 @@ public record GradingSettings(
         List.of(),
         lesson.attested(),
         lesson.topicTitle(),
-        /* hardViolations= */ null);
+        /* hardViolations= */ null,
+        /* notedViolations= */ null);
   }
 }

@@ -39,6 +39,12 @@ public final class HandedIn {
     return zip;
   }
 
+  /** A peer whose min() begins at -1, which most tests only note. */
+  public static Path wrongMin(Path in, String name) throws IOException {
+    return directory(
+        in, name, Files.readString(PEER).replace("return min;", "return min == 0 ? -1 : min;"));
+  }
+
   /** A peer that waits while holding a lock. */
   public static Path lockHolder(Path in, String name) throws IOException {
     String held = "synchronized (this) { env.sleep(java.time.Duration.ofMillis(1)); }";

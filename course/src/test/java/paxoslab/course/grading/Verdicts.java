@@ -110,7 +110,8 @@ public final class Verdicts {
             List.of(),
             false,
             lesson.topicTitle(),
-            /* hardViolations= */ null);
+            /* hardViolations= */ null,
+            /* notedViolations= */ null);
     return graded(job, submission, sources, List.of(part));
   }
 
@@ -147,6 +148,7 @@ public final class Verdicts {
         List.of(),
         lesson.attested(),
         lesson.topicTitle(),
-        passed ? null : List.of(failure.rule()));
+        passed ? null : List.of(failure.rule()),
+        /* notedViolations= */ null);
   }
 }

@@ -52,7 +52,8 @@ class ScoreComparisonTest {
         List.of(),
         false,
         "Topic",
-        /* hardViolations= */ null);
+        /* hardViolations= */ null,
+        /* notedViolations= */ null);
   }
 
   private static Grade grade(GradeResult result, LatePolicy late, String submitted) {
