@@ -23,6 +23,7 @@ import paxoslab.localize.paxos.MisappliedOperation;
 import paxoslab.localize.paxos.MissingRequest;
 import paxoslab.localize.paxos.ServerReplay;
 import paxoslab.localize.paxos.StaleMessage;
+import paxoslab.localize.paxos.UnsentDone;
 import paxoslab.localize.paxos.VoteOnceDecided;
 import paxoslab.localize.paxos.WrongConditionSearch;
 import paxoslab.localize.paxos.WrongDecisionSearch;
@@ -225,6 +226,8 @@ final class CauseRanking {
               "didn't resend the done number after this line",
               hasCause(Cause.DONE_LOST, Cause.DONE_TOLD_ONCE),
               run -> new MissingRequest(run, SeqArgs.class).line()),
+          // The peer never sent its done number, perhaps because other code had changed it.
+          candidate(hasCause(Cause.DONE_UNSENT), UnsentDone::explain),
           // A second proposer runs beside the first.
           relatedLine(
               "the extra proposer depends on this condition",

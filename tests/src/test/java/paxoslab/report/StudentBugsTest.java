@@ -50,6 +50,7 @@ class StudentBugsTest {
     "a-winner-decides-own-vote, A, B19, PaxosPeer.java:92, 92 | in.decided = in.vote.v();",
     "a-adopts-last-promise, A, B14, PaxosPeer.java:70, 70 | if (r.na() > best)",
     "a-forgets-one-too-many, A, F01 G07, PaxosPeer.java:133, 133 | instances.headMap",
+    "a-decision-counts-as-done, A, F01 F04 F09, PaxosPeer.java:177, 177 | doneSeqs[me] = Math",
     "d-restored-instances-share-object, D, P06 P07 P12, PaxosPeer.java:51, 51 | in.vote ="
   })
   void bugIsOneProblemWhoseLineIsQuotedIfHintsAllow(
@@ -94,6 +95,13 @@ class StudentBugsTest {
     assertThat(oneLine(grade("a-recreates-forgotten-instance", "A", "F14").explanation(Hints.FULL)))
         .contains("came late")
         .doesNotContain("left this value");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"F18, done-honest", "F21, min-bound"})
+  void peerThatTakesADecisionForDoneIsUnsafe(String testId, String rule) {
+    assertThat(grade("a-decision-counts-as-done", "A", testId).grading().safety().violatedRules())
+        .contains(rule);
   }
 
   private static String oneLine(String text) {
