@@ -168,11 +168,10 @@ final class StudentClasses {
   }
 
   private static @Nullable ClassNode read(String internalName) {
-    ClassLoader loader =
-        internalName.startsWith("paxoslab/")
-            ? Env.class.getClassLoader()
-            : ClassLoader.getPlatformClassLoader();
-    try (InputStream in = loader.getResourceAsStream(internalName + ".class")) {
+    if (!internalName.startsWith("paxoslab/")) {
+      return JdkClasses.outline(internalName).orElse(null);
+    }
+    try (InputStream in = Env.class.getClassLoader().getResourceAsStream(internalName + ".class")) {
       return in == null ? null : Lines.tree(in.readAllBytes(), ClassReader.SKIP_CODE);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
