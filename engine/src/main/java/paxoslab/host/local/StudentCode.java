@@ -64,18 +64,22 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
       if (isAnotherTasks(frame.getClassName())) {
         break;
       }
-      // The class that Java makes for a lambda has no source.
-      if (isStudents(frame)
-          && frame.getFileName() != null
-          && frame.getLineNumber() != RecordMethods.GENERATED_LINE
-          && frames.size() < MOST_FRAMES) {
+      if (isStudents(frame) && hasSourceLine(frame) && frames.size() < MOST_FRAMES) {
         frames.add(describe(frame));
       }
     }
     return frames;
   }
 
-  /** The same for a waiting task: the lab's own frames lie above the student's. */
+  /**
+   * False for the class that Java makes for a lambda, and for a record's implicit methods. Those
+   * have the line -1 while the guard counts their call.
+   */
+  private static boolean hasSourceLine(StackTraceElement frame) {
+    return frame.getFileName() != null && frame.getLineNumber() > RecordMethods.GENERATED_LINE;
+  }
+
+  /** As {@link #frames}, for a waiting task: the lab's own frames lie above the student's. */
   List<String> framesOfWaiting(StackTraceElement[] stack) {
     int first = 0;
     while (first < stack.length && !isStudents(stack[first])) {
@@ -119,7 +123,7 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
             frames
                 .takeWhile(f -> !isAnotherTasks(f.getClassName()))
                 .filter(f -> f.getClassName().startsWith(own))
-                .filter(f -> f.getLineNumber() != RecordMethods.GENERATED_LINE)
+                .filter(f -> f.getLineNumber() > RecordMethods.GENERATED_LINE)
                 .limit(most)
                 .map(StackWalker.StackFrame::toStackTraceElement)
                 .toList());

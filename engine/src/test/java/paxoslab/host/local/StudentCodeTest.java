@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.solution.bytecode.RecordMethods;
 
 /** A frame names the method that contains its line. */
 class StudentCodeTest {
@@ -21,6 +23,19 @@ class StudentCodeTest {
     StackTraceElement frame =
         new StackTraceElement("paxoslab.student.PaxosPeer$Slot", compiled, "PaxosPeer.java", 41);
     assertThat(StudentCode.describe(frame)).isEqualTo(shown + ", PaxosPeer.java:41");
+  }
+
+  /** A record's implicit method has the line -1 while the guard counts its call. */
+  @ParameterizedTest
+  @ValueSource(ints = {-1, RecordMethods.GENERATED_LINE})
+  void frameWithoutALineIsSkipped(int noLine) {
+    StackTraceElement[] stack = {
+      new StackTraceElement("a.Server$Node", "toString", "Server.java", noLine),
+      new StackTraceElement("a.Server", "add", "Server.java", 21)
+    };
+
+    assertThat(new StudentCode("a.", "a.", null, "api").frames(stack))
+        .containsExactly("Server.add, Server.java:21");
   }
 
   @ParameterizedTest
