@@ -214,7 +214,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
       multiplied = (TraceEvent.Send) event;
       playing.stop();
     }
-    if (world != null && (world.length() >= mostEvents || load() >= LONGEST_RUN)) {
+    if (world != null && (world.length() >= mostEvents || load() > LONGEST_RUN)) {
       world.stop();
     }
   }
@@ -280,7 +280,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
       fail(multiplied(multiplied));
     } else if (world().length() >= mostEvents) {
       throw new RunAbandoned();
-    } else if (load() >= LONGEST_RUN) {
+    } else if (load() > LONGEST_RUN) {
       throw new LessonFailed(inspector().eventLimitViolation());
     }
   }

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.guard.Unwind;
 import paxoslab.host.Effect;
+import paxoslab.host.NodeLimits;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
@@ -26,7 +27,10 @@ final class TurnEffects {
   private final Supplier<@Nullable String> currentLine;
   private final IntSupplier currentDelivery;
   private List<Effect> effects = new ArrayList<>();
-  private int logLineCount;
+
+  /** The number of this turn's effects that count towards the limit. */
+  private int countedEffects;
+
   private boolean faulted;
   private boolean dead;
 
@@ -63,18 +67,26 @@ final class TurnEffects {
   List<Effect> take() {
     List<Effect> turn = dead && !faulted ? new ArrayList<>() : effects;
     effects = new ArrayList<>();
-    logLineCount = 0;
+    countedEffects = 0;
     return turn;
   }
 
   void add(Effect effect) {
-    throwIfExceeded(usage.countEffect(effect, effects.size() - logLineCount));
+    // The result of a client's operation is the simulator's record, and no action of the node.
+    if (!(effect instanceof Effect.Completed)) {
+      throwIfExceeded(usage.countEffect(effect, countedEffects));
+      countedEffects++;
+    }
     effects.add(effect);
+  }
+
+  /** True if one more effect would exceed the limit. */
+  boolean isFull() {
+    return countedEffects >= NodeLimits.MAX_EFFECTS_PER_TURN;
   }
 
   /** A line of output doesn't count towards the limit on effects. */
   void addLogLine(Effect.LogLine line) {
-    logLineCount++;
     effects.add(line);
   }
 

@@ -39,8 +39,7 @@ final class WatchedPaxos implements Paxos {
     try {
       Effect.PeerCalled start = new Effect.PeerCalled("start", seq, Encoder.proposal(value), at);
       // At the limit on a turn's effects, name this call if it makes up more than half of them.
-      long repeats =
-          node.effects.soFar().size() < NodeLimits.MAX_EFFECTS_PER_TURN ? 0 : countInTurn(start);
+      long repeats = node.effects.isFull() ? countInTurn(start) : 0;
       if (2 * repeats > NodeLimits.MAX_EFFECTS_PER_TURN) {
         throw node.effects.fault(busyLoopFault(start, repeats));
       }
