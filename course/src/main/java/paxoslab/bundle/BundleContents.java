@@ -14,6 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
+import org.apache.commons.io.function.IOFunction;
+import org.apache.commons.io.function.IOSupplier;
 import paxoslab.util.files.Folders;
 
 /**
@@ -26,14 +28,19 @@ import paxoslab.util.files.Folders;
  */
 record BundleContents(Path from, BundleManifest manifest, SortedMap<String, byte[]> files) {
   static BundleContents read(Path from) throws IOException {
+    return open(from, top -> read(from, top));
+  }
+
+  /** Applies a function to the top folder of a zip or folder. */
+  private static <T> T open(Path from, IOFunction<Path, T> reader) throws IOException {
     if (Files.isDirectory(from)) {
-      return read(from, from);
+      return reader.apply(from);
     }
     try (FileSystem zip = FileSystems.newFileSystem(from);
         Stream<Path> manifests =
             Files.find(
                 zip.getPath("/"), 3, (path, attributes) -> path.endsWith(BundleManifest.NAME))) {
-      return read(from, manifests.findFirst().map(Path::getParent).orElse(zip.getPath("/")));
+      return reader.apply(manifests.findFirst().map(Path::getParent).orElse(zip.getPath("/")));
     } catch (ZipException | ProviderNotFoundException e) {
       throw new IOException(from + " is not a zip file, or it is damaged; download it again", e);
     }
@@ -71,22 +78,35 @@ record BundleContents(Path from, BundleManifest manifest, SortedMap<String, byte
     if (parent == null) {
       return Optional.empty();
     }
-    List<BundleContents> found = new ArrayList<>();
+    record Candidate(Path path, BundleManifest manifest) {}
+    List<Candidate> candidates = new ArrayList<>();
     for (Path path : Folders.entries(parent)) {
       boolean isCandidate =
           path.toString().endsWith(".zip") || Files.exists(path.resolve(BundleManifest.NAME));
       if (isCandidate && !path.equals(folder)) {
-        try {
-          found.add(read(path));
-        } catch (IOException notABundle) {
-          // The parent may also hold other downloads, and other people's folders.
-          continue;
-        }
+        ifReadable(() -> open(path, BundleManifest::readFromTree))
+            .ifPresent(manifest -> candidates.add(new Candidate(path, manifest)));
       }
     }
-    return found.stream()
-        .max(
-            Comparator.comparing(BundleContents::manifest, BundleManifest.BY_AGE)
-                .thenComparing(BundleContents::from, Comparator.reverseOrder()));
+    // The manifests give the order, so that only one bundle at a time is in memory.
+    candidates.sort(
+        Comparator.comparing(Candidate::manifest, BundleManifest.BY_AGE.reversed())
+            .thenComparing(Candidate::path));
+    for (Candidate candidate : candidates) {
+      Optional<BundleContents> bundle = ifReadable(() -> read(candidate.path()));
+      if (bundle.isPresent()) {
+        return bundle;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static <T> Optional<T> ifReadable(IOSupplier<T> reader) {
+    try {
+      return Optional.of(reader.get());
+    } catch (IOException notABundle) {
+      // The parent may also hold other downloads, and other people's folders.
+      return Optional.empty();
+    }
   }
 }

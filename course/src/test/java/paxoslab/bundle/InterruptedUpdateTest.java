@@ -62,7 +62,9 @@ class InterruptedUpdateTest {
       for (Fate fate : Fate.values()) {
         assertThat(next.paths(fate)).isEqualTo(whole.paths(fate));
       }
-      assertThat(stop.resolve(".lab").toFile().list()).containsOnly("new", "before-update-1.zip");
+      assertThat(stop.resolve(".lab").toFile().list())
+          .contains("new", "before-update-1.zip")
+          .isSubsetOf("new", "before-update-1.zip", "lock");
       TreeUpdate.undo(stop);
       assertThat(texts(stop)).isEqualTo(before);
     }

@@ -1,5 +1,6 @@
 package paxoslab.cli.bundle;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.TreeUpdate;
 import paxoslab.bundle.TreeUpdate.Fate;
+import paxoslab.bundle.UpdateLock;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.UserError;
@@ -68,12 +70,16 @@ public final class UpdateCommand extends LabCommand {
       throw new UserError(
           "this is the project's repository, not a students' bundle; pull or unpack the new one");
     }
-    if (undo) {
-      return undoLastUpdate(root);
-    }
     if (oldLabFolder != null && !Files.isDirectory(file(oldLabFolder))) {
       throw new UserError(oldLabFolder + " is not a folder; name your older folder");
     }
+    String busy = "another update is running in " + root + "; wait until it has ended";
+    try (Closeable lock = UpdateLock.tryAcquire(root).orElseThrow(() -> new UserError(busy))) {
+      return undo ? undoLastUpdate(root) : update(root);
+    }
+  }
+
+  private int update(Path root) throws IOException {
     TreeUpdate update =
         oldLabFolder != null
             ? TreeUpdate.planCopyFrom(file(oldLabFolder), root)
