@@ -93,22 +93,24 @@ final class ParallelJobs {
   MeasuredRun run(LessonMethod test, long seed) {
     runBatchIfUseful(test, seed);
     RunKey key = new RunKey(test.id(), seed);
-    MeasuredRun result = passedRuns.remove(key);
-    if (result == null) {
-      MeasuredRun first =
-          Optional.ofNullable(longStalls.remove(key))
-              .map(SoftReference::get)
-              // A job always searches for the cause of a long stall.
-              .filter(_ -> mainRuns.inspectsLongStalls().getAsBoolean())
-              .orElseGet(() -> mainRuns.executeSeeded(test, seed, /* maySlowLoops= */ true));
-      result = ShortcutRunner.confirm(mainRuns, test, first);
-    }
+    MeasuredRun first =
+        Optional.ofNullable(passedRuns.remove(key))
+            .or(() -> takeLongStall(key))
+            .orElseGet(() -> mainRuns.executeSeeded(test, seed, /* maySlowLoops= */ true));
+    MeasuredRun result = ShortcutRunner.confirm(mainRuns, test, first);
     // Jobs may waste a long run when one fails, so passing runs must first make up for that.
     passedEffort =
         result.run().passed()
             ? passedEffort + result.cost()
             : Math.min(0, passedEffort) - result.cost();
     return result;
+  }
+
+  private Optional<MeasuredRun> takeLongStall(RunKey key) {
+    return Optional.ofNullable(longStalls.remove(key))
+        .map(SoftReference::get)
+        // A job always searches for the cause, but the runner only within its budget.
+        .filter(_ -> mainRuns.inspectsLongStalls().getAsBoolean());
   }
 
   /** Runs a batch that begins with this run, unless the run is done or jobs wouldn't help now. */

@@ -1,5 +1,6 @@
 package paxoslab.runner;
 
+import java.util.List;
 import paxoslab.localize.BugKey;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Severity;
@@ -28,7 +29,9 @@ final class ShortcutRunner {
   /** The same after the first run, which may have taken the shortcut. */
   static MeasuredRun confirm(LessonRunFactory runs, LessonMethod test, MeasuredRun first) {
     long seed = first.run().seed();
-    if (first.run().passed() || !isTakenBy(first.run())) {
+    // A noted violation can make the solution unsafe, so it needs the same confirmation.
+    boolean isClean = first.run().passed() && first.run().notedViolations().isEmpty();
+    if (isClean || !isTakenBy(first.run())) {
       return first;
     }
     MeasuredRun exact =
@@ -40,9 +43,16 @@ final class ShortcutRunner {
 
   /** True if the report can show the far shorter run with the shortcut instead of the exact one. */
   private static boolean canReportInstead(SeedRun run, SeedRun exact) {
+    if (run.passed() || !notedRules(run).equals(notedRules(exact))) {
+      return false;
+    }
     Finding failure = run.failure().orElseThrow();
     return BugKey.compute(failure).equals(BugKey.compute(exact.failure().orElseThrow()))
         && !failure.rule().equals(HostRules.RUN_LIMITS.id())
         && failure.severity() == Severity.HARD;
+  }
+
+  private static List<String> notedRules(SeedRun run) {
+    return run.notedViolations().stream().map(Finding::rule).sorted().toList();
   }
 }

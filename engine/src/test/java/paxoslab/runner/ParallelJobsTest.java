@@ -38,6 +38,9 @@ class ParallelJobsTest {
             env.log("drew " + env.random().nextInt());
             if (seq == 1 && env.random().nextInt(8) == 0) throw new IllegalStateException("rare");
             while (seq == 2) kept.add(new byte[1_000_000]);
+            for (int i = 0; seq == 4 && i < 2; i++) {
+              env.spawn(() -> { while (true) env.sleep(Duration.ofMillis(1)); });
+            }
             for (int i = 0; seq == 3 && i < 2; i++) {
               env.spawn(() -> cache.computeIfAbsent(1, this::slowly));
             }
@@ -49,6 +52,7 @@ class ParallelJobsTest {
   private static final int MANY = 120;
 
   private static final Set<String> RAN_IN_A_JOB = ConcurrentHashMap.newKeySet();
+  private static final AtomicInteger STALLS = new AtomicInteger();
   private static final AtomicInteger CALLS = new AtomicInteger();
 
   @Topic(value = "Jobs", stage = 1)
@@ -89,6 +93,13 @@ class ParallelJobsTest {
     @Lesson(id = "J07", points = 1, seeds = MANY, title = "Passes too")
     void after(@Peers(2) Cluster cluster) {
       start("J07", cluster, 0, "x");
+    }
+
+    @Lesson(id = "J08", points = 1, seeds = 1, title = "Stalls for long")
+    void stalls(@Peers(2) Cluster cluster) {
+      STALLS.incrementAndGet();
+      start("J08", cluster, 4, "x");
+      cluster.awaitDecided(4, 1);
     }
 
     private static void start(String test, Cluster cluster, int seq, String value) {
@@ -148,6 +159,16 @@ class ParallelJobsTest {
       assertThat(grade(jobs, "J01", "J02", "J07")).isEqualTo(alone);
       assertThat(RAN_IN_A_JOB).containsExactlyInAnyOrder("J01", "J02", "J07");
     }
+  }
+
+  @Test
+  void longStallInAJobIsNotRunAgain() {
+    LessonResult alone = grade(1, "J08").getFirst();
+    int runsAlone = STALLS.getAndSet(0);
+
+    assertThat(grade(3, "J01", "J08").getLast()).isEqualTo(alone);
+    assertThat(RAN_IN_A_JOB).contains("J08");
+    assertThat(STALLS).hasValue(runsAlone);
   }
 
   @Test

@@ -105,6 +105,11 @@ class ShortcutRunnerTest {
       endless(cluster);
       cluster.run(ofMinutes(10));
     }
+
+    @Lesson(id = "T06", points = 1, noted = "task-leak")
+    void onlyNotesALeak(@Peers(2) Cluster cluster) {
+      manyTimesAndThenQuiet(cluster);
+    }
   }
 
   private static LessonMethod lesson(int index) {
@@ -154,6 +159,14 @@ class ShortcutRunnerTest {
     SeedRun run = runner(REPEATS).run(lesson(1), 1);
 
     assertThat(run.failure()).isEmpty();
+    assertThat(ShortcutRunner.isTakenBy(run)).isFalse();
+  }
+
+  @Test
+  void violationThatOnlyTheShortcutCausesIsNotNoted() {
+    SeedRun run = runner(REPEATS).run(lesson(6), 1);
+
+    assertThat(run.notedViolations()).isEmpty();
     assertThat(ShortcutRunner.isTakenBy(run)).isFalse();
   }
 
