@@ -145,4 +145,4 @@ for %%I in (test replay vars) do if "%~1"=="%%I" set "HEAP=-Xmx1280m"
 for %%I in ("%~2" "%~3" "%~4" "%~5" "%~6" "%~7" "%~8" "%~9") do if "%%~I"=="--trace-all" set "HEAP="
 rem One line, because "lab update" may replace this file, of which cmd reads one line after the other.
 rem Its end reads the status after Java has ended, and names it: else PowerShell would get 0.
-"%JAVA%" %JVM% -Xss4m %HEAP% -XX:+EnableDynamicAgentLoading %WINDOW% --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED %LAB_JAVA_ARGS% "-Dlab.root=%NEAR%" "-Dlab.output=%OUT%" -cp "%CLASSES%" paxoslab.cli.Main %* & call set "STATUS=%%ERRORLEVEL%%" & setlocal EnableDelayedExpansion & exit /b !STATUS!
+"%JAVA%" %JVM% -Xss4m -XX:MaxJavaStackTraceDepth=0 %HEAP% -XX:+EnableDynamicAgentLoading %WINDOW% --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED %LAB_JAVA_ARGS% "-Dlab.root=%NEAR%" "-Dlab.output=%OUT%" -cp "%CLASSES%" paxoslab.cli.Main %* & call set "STATUS=%%ERRORLEVEL%%" & setlocal EnableDelayedExpansion & exit /b !STATUS!

@@ -55,10 +55,11 @@
 
     <!-- The arguments of every test JVM; "./lab bundle" copies them into the students' pom.
          Tests end before the optimizing compiler pays off, and it would double their CPU time.
-         -Xss makes room for the calls that a task may nest, and an agent ends loops inside the JDK.
+         -Xss makes room for the calls that a task may nest, whole stack traces show the student's
+         line below a recursion inside the JDK, and an agent ends loops there.
          The search for leaked values looks into the JDK's collections. SLF4J needn't warn of
          its missing logger. -->
-    <lab.jvmArguments>-XX:+UseSerialGC -Xss4m -XX:+EnableDynamicAgentLoading -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED</lab.jvmArguments>
+    <lab.jvmArguments>-XX:+UseSerialGC -Xss4m -XX:MaxJavaStackTraceDepth=0 -XX:+EnableDynamicAgentLoading -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED</lab.jvmArguments>
     <!-- The project's own tests load hundreds of solutions. These would overflow the default code
          cache, and cause a full collection each time the metaspace or the young generation grows.
          An object that outlives two collections is usually cached, and not worth copying again. -->

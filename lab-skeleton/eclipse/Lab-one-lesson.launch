@@ -9,6 +9,6 @@
     <stringAttribute key="org.eclipse.jdt.launching.PROGRAM_ARGUMENTS" value="test --only ${string_prompt:A test's id, or the beginning of several:A01}"/>
     <stringAttribute key="org.eclipse.jdt.launching.PROJECT_ATTR" value="cli"/>
     <stringAttribute key="org.eclipse.jdt.launching.SOURCE_PATH_PROVIDER" value="org.eclipse.m2e.launchconfig.sourcepathProvider"/>
-    <stringAttribute key="org.eclipse.jdt.launching.VM_ARGUMENTS" value="-Xss4m -Xmx1280m -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.util.concurrent=ALL-UNNAMED"/>
+    <stringAttribute key="org.eclipse.jdt.launching.VM_ARGUMENTS" value="-Xss4m -XX:MaxJavaStackTraceDepth=0 -Xmx1280m -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.util.concurrent=ALL-UNNAMED"/>
     <stringAttribute key="org.eclipse.jdt.launching.WORKING_DIRECTORY" value="${project_loc:cli}/.."/>
 </launchConfiguration>

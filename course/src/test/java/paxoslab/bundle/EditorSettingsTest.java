@@ -36,7 +36,7 @@ class EditorSettingsTest {
   /** The options that verdicts depend on: the stack, the agent, and the opened packages. */
   private static List<String> needed(String options) {
     return Pattern.compile(
-            "(-Xss\\w+|-XX:\\+EnableDynamicAgentLoading|java\\.base/\\S+?=ALL-UNNAMED)")
+            "(-Xss\\w+|-XX:MaxJavaStack\\S+|-XX:\\+EnableDynamicAgentLoading|java\\.base/\\S+?=ALL-UNNAMED)")
         .matcher(options)
         .results()
         .map(found -> found.group(1))

@@ -36,6 +36,8 @@ final class ChildJvm {
         "-XX:TieredStopAtLevel=1",
         // A grading must fit into 100 threads, however many processors there are.
         "-XX:CICompilerCount=1",
+        // A recursion inside the JDK would push the student's frames out of a stack trace.
+        "-XX:MaxJavaStackTraceDepth=0",
         "-XX:-UsePerfData",
         // Standard output carries frames, so startup errors must go to standard error.
         "-XX:+DisplayVMOutputToStderr",

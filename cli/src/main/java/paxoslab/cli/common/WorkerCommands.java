@@ -31,6 +31,7 @@ public final class WorkerCommands implements WorkerLauncher {
           // A grading must fit into 100 threads, however many processors there are.
           "-XX:CICompilerCount=1",
           "-Xss4m",
+          "-XX:MaxJavaStackTraceDepth=0",
           "-XX:+EnableDynamicAgentLoading",
           "-Xshare:auto",
           // Without a size for new objects, Java would derive it from the machine's memory.

@@ -51,6 +51,7 @@ final class HostRuntime implements GuardRuntime {
       return;
     }
     LocalTask parent = node.currentTask;
+    node.effects.countSpawn();
     LocalTask task = node.schedule(null, body);
     task.history.spawnLine = at;
     task.spawnedByStatus =

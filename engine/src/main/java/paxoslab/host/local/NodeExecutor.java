@@ -281,7 +281,6 @@ final class NodeExecutor {
     LocalTask task = new LocalTask(taskRunner, request, body, now);
     task.history.startInput = input;
     task.belongsToBase = request != null ? code.isOfBase(request) : code.isOfBase(body);
-    effects.countSpawn();
     tasks.add(task);
     return task;
   }
