@@ -115,6 +115,11 @@ final class ChildHost implements Host {
   }
 
   @Override
+  public @Nullable InThisJvm inThisJvm() {
+    return null;
+  }
+
+  @Override
   public @Nullable Task nextTask() {
     return null;
   }

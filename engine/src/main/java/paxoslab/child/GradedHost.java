@@ -67,6 +67,11 @@ final class GradedHost implements Host {
   }
 
   @Override
+  public @Nullable InThisJvm inThisJvm() {
+    return delegate.inThisJvm();
+  }
+
+  @Override
   public @Nullable Task nextTask() {
     return delegate.nextTask();
   }

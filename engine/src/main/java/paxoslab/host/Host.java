@@ -38,10 +38,8 @@ public interface Host {
     List<String> frames(StackTraceElement[] stack, boolean waits);
   }
 
-  /** Null if the peer lives elsewhere. */
-  default @Nullable InThisJvm inThisJvm() {
-    return null;
-  }
+  /** Null if no student's code of this host runs here, so that it has no tasks here either. */
+  @Nullable InThisJvm inThisJvm();
 
   /** Ends the turn: the effects since {@link #begin}, in order. */
   List<Effect> end();

@@ -98,8 +98,8 @@ public final class Stage {
   }
 
   /**
-   * Passes turns to hosts in another process, which have no tasks here. A virtual thread that waits
-   * for a pipe would make Java wake another thread each time.
+   * Passes turns to hosts without tasks here, such as those in another process. A virtual thread
+   * that waits for a pipe would make Java wake another thread each time.
    *
    * @return the first turn of a host in this JVM; null once the run pauses
    */

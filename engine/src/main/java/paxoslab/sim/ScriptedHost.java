@@ -60,6 +60,11 @@ final class ScriptedHost implements Host {
   }
 
   @Override
+  public @Nullable InThisJvm inThisJvm() {
+    return null;
+  }
+
+  @Override
   public @Nullable Task nextTask() {
     return null;
   }

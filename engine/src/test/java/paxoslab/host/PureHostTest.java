@@ -38,6 +38,11 @@ class PureHostTest {
     }
 
     @Override
+    public InThisJvm inThisJvm() {
+      return host;
+    }
+
+    @Override
     public Task nextTask() {
       return host.nextTask();
     }
