@@ -9,7 +9,6 @@ import paxoslab.host.ClassCopy;
 import paxoslab.host.HostFactory;
 import paxoslab.host.NodeList;
 import paxoslab.host.ThreadRefusedException;
-import paxoslab.host.VirtualThreads;
 import paxoslab.host.local.LocalHosts;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
@@ -36,7 +35,7 @@ public final class ChildMain {
       ChildChannel channel = new ChildChannel(Integer.parseInt(arguments[0]));
       // Load the libraries now, so that an unreadable one fails the start and not a student's test.
       CodePlaces.LIBRARIES.forEach(Objects::requireNonNull);
-      VirtualThreads.startScheduler();
+      CarrierPool.startScheduler();
       channel.sendHello();
       serve(channel);
     } catch (EOFException parentIsGone) {

@@ -157,6 +157,16 @@ public final class CarrierPool implements AutoCloseable {
     reserve = null;
   }
 
+  /**
+   * Starts the platform threads of Java's scheduler. If the system rejects one, this throws an
+   * error; in the middle of a run, Java would retry forever.
+   */
+  public static void startScheduler() throws InterruptedException {
+    Thread first = VirtualThreads.create(() -> {});
+    first.start();
+    first.join();
+  }
+
   /** An idle carrier, or a new one. */
   synchronized Worker take() {
     if (closed) {

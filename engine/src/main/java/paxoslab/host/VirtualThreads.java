@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Creates the tasks' threads, and gives Java's scheduler one platform thread for each run in
  * progress. Each hand-over of the baton would wake a spare one in vain, which doubles its cost.
  */
-public final class VirtualThreads {
+final class VirtualThreads {
   static {
     System.getProperties().putIfAbsent("jdk.virtualThreadScheduler.parallelism", "1");
   }
@@ -25,16 +25,6 @@ public final class VirtualThreads {
 
   static Thread create(Runnable body) {
     return FACTORY.newThread(body);
-  }
-
-  /**
-   * Starts the scheduler's platform threads. If the system rejects one, this throws an error; in
-   * the middle of a run, Java would retry forever.
-   */
-  public static void startScheduler() throws InterruptedException {
-    Thread first = create(() -> {});
-    first.start();
-    first.join();
   }
 
   /** Called before a run hands the baton to a task's thread. */

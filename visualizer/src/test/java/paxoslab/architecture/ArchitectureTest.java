@@ -132,7 +132,6 @@ class ArchitectureTest {
           "scenario.PendingProposal",
           "scenario.Supervisor",
           "sim.Knowledge",
-          "solution.StoreOnOtherPeers",
           "trace.LineDecoder",
           "trace.RecordType",
           "trace.TraceEvent",
