@@ -37,14 +37,6 @@ final class ThirdParty {
       https://github.com/junit-team/junit-framework and beside these jars in Maven Central.
       """;
 
-  /** Section 3.6 of this library's licence requires this statement, which its jar lacks. */
-  private static final String CHARSET_DETECTOR_SOURCES =
-      """
-      juniversalchardet is included unchanged, under the Mozilla Public License 1.1
-      (https://www.mozilla.org/MPL/1.1/). Its source code is available under that licence, at
-      https://github.com/albfernandez/juniversalchardet and beside this jar in Maven Central.
-      """;
-
   /** The licence of the visualizer's fonts. It is on the class path only if the fonts are. */
   private static final String FONT_LICENCE = "/paxoslab/visualizer/drawing/canvas/OFL.txt";
 
@@ -65,8 +57,6 @@ final class ThirdParty {
       List<String> texts = licenceTexts(jar.getValue());
       if (jar.getKey().startsWith("asm-")) {
         texts.add(normalize(Resources.bytes(ThirdParty.class, "asm-licence.txt")));
-      } else if (jar.getKey().startsWith("juniversalchardet-")) {
-        texts.add(CHARSET_DETECTOR_SOURCES);
       }
       if (texts.isEmpty()) {
         jarsWithoutLicence.add(jar.getKey());

@@ -2,6 +2,7 @@ package paxoslab.course;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import org.apache.commons.csv.CSVRecord;
 import paxoslab.util.TextDecoder;
 
 /**
- * Reads a CSV table as spreadsheets and learning platforms save it: in any encoding, with commas,
+ * Reads a CSV table as spreadsheets and learning platforms save it: in Unicode, with commas,
  * semicolons or tabs, with empty rows, or with a title above the header.
  *
  * @param file the file's name, for messages
@@ -110,7 +111,7 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
     if (bytes.length > 1 && bytes[0] == 'P' && bytes[1] == 'K') {
       throw new CourseException(file + ": a spreadsheet or a zip; save the table as CSV");
     }
-    String text = TextDecoder.decode(bytes);
+    String text = decode(file, bytes);
     List<Row> rowsFromHeader = List.of();
     long bestScore = 0;
     String problem = "an empty table";
@@ -135,6 +136,20 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
     }
     return new RosterTable(
         file, rowsFromHeader.get(0).cells, rowsFromHeader.subList(1, rowsFromHeader.size()));
+  }
+
+  private static String decode(String file, byte[] bytes) {
+    String problem = file + ": not in UTF-8, so its letters are unclear; save it as \"CSV UTF-8\"";
+    try {
+      String text = TextDecoder.decodeStrictly(bytes);
+      // UTF-16 without its mark can be valid UTF-8.
+      if (text.contains("\0")) {
+        throw new CourseException(problem);
+      }
+      return text;
+    } catch (CharacterCodingException e) {
+      throw new CourseException(problem);
+    }
   }
 
   /** Pads or cuts each row to the last named column. */

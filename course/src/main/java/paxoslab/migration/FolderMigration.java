@@ -246,10 +246,15 @@ public final class FolderMigration implements Closeable {
       List<Assumption> possible,
       Map<Path, byte[]> files) {}
 
-  private Conversion plan(ResultFolder top) throws IOException {
+  private Conversion plan(ResultFolder stored) throws IOException {
     Conversion conversion =
         new Conversion(
             new ArrayList<>(), new LinkedHashSet<>(), new ArrayList<>(), new LinkedHashMap<>());
+    if (FolderVersion.of(stored).version() < 3 && (stored.hasGraderFiles() || stored.hasLabs())) {
+      conversion.files.putAll(EncodingMigration.convert(withLabs(stored)));
+    }
+    // The other steps read these tables.
+    ResultFolder top = view(stored, conversion);
     List<ResultFolder> folders = withLabs(top);
     for (ResultFolder folder : folders) {
       FolderVersion saved = FolderVersion.of(folder);

@@ -18,7 +18,7 @@ import paxoslab.course.results.ResultFolder;
  * @param assumed the settings that an earlier release had applied although no file stated them
  */
 record FolderVersion(int version, List<Assumption> assumed) {
-  static final int CURRENT = 2;
+  static final int CURRENT = 3;
 
   private static final String FILE = ".folder.json";
 

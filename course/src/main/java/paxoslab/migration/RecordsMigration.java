@@ -52,7 +52,7 @@ final class RecordsMigration {
   /** Only the table of grades had the maximum of each score. */
   static Map<Path, byte[]> convertScores(ResultFolder folder) throws IOException {
     Path file = folder.root().resolve(".scores.json");
-    Path grades = folder.root().resolve("grades.csv");
+    Path grades = folder.fileToRead("grades.csv");
     JsonElement saved = read(file);
     List<JsonObject> scores = objectsIn(saved);
     if (scores.isEmpty()

@@ -28,7 +28,11 @@ final class UploadsMigration {
     Map<Path, byte[]> files = new HashMap<>();
     WrittenGrades written = new WrittenGrades(top);
     for (ResultFolder folder : folders) {
-      written.addUploads(Folders.entries(folder.root(), "*.csv"));
+      // The grader writes UTF-8, so a table that had to be converted is an edited one.
+      written.addUploads(
+          Folders.entries(folder.root(), "*.csv").stream()
+              .filter(table -> table.equals(folder.fileToRead(String.valueOf(table.getFileName()))))
+              .toList());
       files.putAll(CorrectedResults.acceptAmbiguousRows(folder));
       if (Files.exists(folder.root().resolve("canvas.csv"))
           || Files.exists(folder.root().resolve("moodle.csv"))) {
@@ -38,7 +42,8 @@ final class UploadsMigration {
     files.putAll(written.contents());
     for (Worksheet sheet : new SavedWorksheets(top).all()) {
       files.put(
-          Path.of(sheet.table().file() + SavedWorksheets.UNCHECKED),
+          top.root()
+              .resolve(Path.of(sheet.table().file()).getFileName() + SavedWorksheets.UNCHECKED),
           defaultColumn(sheet).getBytes(StandardCharsets.UTF_8));
     }
     return files;

@@ -4,6 +4,6 @@
  *
  * <p>Imports {@code config}, {@code course}, {@code course.people}, {@code course.results}, {@code
  * course.rubric}, {@code course.scores}, {@code course.versions}, {@code lab}, {@code os}, {@code
- * report}, {@code runner}, {@code store}, {@code util.files}.
+ * report}, {@code runner}, {@code store}, {@code util}, {@code util.files}.
  */
 package paxoslab.migration;

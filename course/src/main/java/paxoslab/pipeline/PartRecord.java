@@ -149,7 +149,7 @@ public record PartRecord(
   }
 
   List<Path> rostersIn(ResultFolder folder) {
-    return rosters.stream().map(folder.root().resolve(ROSTER_FOLDER)::resolve).toList();
+    return rosters.stream().map(roster -> folder.fileToRead(ROSTER_FOLDER + "/" + roster)).toList();
   }
 
   List<String> names() {

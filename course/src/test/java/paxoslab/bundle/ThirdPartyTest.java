@@ -23,14 +23,13 @@ class ThirdPartyTest {
     jars.put("asm-9.jar", jar("A.class", ""));
     jars.put("commons-io-2.jar", jar("META-INF/LICENSE.txt", APACHE));
     jars.put("gson-2.jar", jar("A.class", ""));
-    jars.put("juniversalchardet-2.jar", jar("A.class", ""));
+
     jars.put("opentest4j-1.jar", jar("META-INF/LICENSE", APACHE.replace("\n", "\r\n")));
 
     assertThat(new String(ThirdParty.notices(jars), StandardCharsets.UTF_8))
         .containsOnlyOnce("Apache License\n")
         .contains("\ncommons-io-2.jar\nopentest4j-1.jar\ngson-2.jar\n")
         .contains("\nasm-9.jar\n", "Redistributions in binary form must reproduce")
-        .contains("\njuniversalchardet-2.jar\n", "Mozilla Public License 1.1")
         .contains("based in part on the work of the Independent JPEG Group", "Brian Paul");
   }
 

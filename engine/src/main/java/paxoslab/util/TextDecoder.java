@@ -3,36 +3,84 @@ package paxoslab.util;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.UnsupportedCharsetException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.apache.commons.io.IOUtils;
-import org.mozilla.universalchardet.ReaderFactory;
+import java.util.stream.Stream;
+import org.apache.commons.io.ByteOrderMark;
 
-/** Decodes a file that a person has saved, in whatever encoding their editor chose. */
+/** Decodes a file as UTF-8, or as its byte-order mark says. It never guesses an encoding. */
 public final class TextDecoder {
+  /** From here on, 256 characters in a row are letters. */
+  private static final int LATIN_EXTENDED = 0x100;
+
+  /** Dashes and quotation marks begin here. */
+  private static final int GENERAL_PUNCTUATION = 0x2000;
+
   private TextDecoder() {}
 
+  /** Returns the text without its mark, and throws if the bytes are in another encoding. */
+  public static String decodeStrictly(byte[] bytes) throws CharacterCodingException {
+    return withoutMark(charsetOf(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+  }
+
+  /** Reads a file with {@link #decode}. */
   public static String read(Path file) throws IOException {
     return decode(Files.readAllBytes(file));
   }
 
-  /** Returns the text without its byte-order mark. Bytes that aren't text become U+FFFD. */
+  /**
+   * Decodes a file that must never be rejected for its encoding, such as a source. An undecodable
+   * byte always becomes the same character, so a name in a code page compiles, and stays the same
+   * name in all files.
+   */
   public static String decode(byte[] bytes) {
-    // Valid UTF-8 needs no guess. The detector would take it for Thai if its only character beyond
-    // ASCII is, for example, an o with an umlaut or a section sign.
-    String utf8 = new String(bytes, UTF_8);
-    if (Arrays.equals(utf8.getBytes(UTF_8), bytes)) {
-      return utf8.startsWith("\uFEFF") ? utf8.substring(1) : utf8;
+    CharsetDecoder decoder = charsetOf(bytes).newDecoder();
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    CharBuffer out = CharBuffer.allocate(bytes.length);
+    for (CoderResult result = decoder.decode(in, out, true);
+        result.isError();
+        result = decoder.decode(in, out, true)) {
+      for (int i = 0; i < result.length(); i++) {
+        out.put(standIn(in.get()));
+      }
     }
-    try {
-      return IOUtils.toString(ReaderFactory.createBufferedReader(bytes, UTF_8));
-    } catch (UnsupportedCharsetException e) {
-      return utf8; // Binary data can look like one of three encodings that Java lacks.
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return withoutMark(out.flip().toString());
+  }
+
+  /** The byte's letter or punctuation in Windows-1252, or else a letter of its own. */
+  private static char standIn(byte undecodable) {
+    char western = new String(new byte[] {undecodable}, Charset.forName("windows-1252")).charAt(0);
+    boolean isKept =
+        Character.isLetter(western) || (western >= GENERAL_PUNCTUATION && western != '\uFFFD');
+    return isKept ? western : (char) (LATIN_EXTENDED + Byte.toUnsignedInt(undecodable));
+  }
+
+  private static Charset charsetOf(byte[] bytes) {
+    // The mark of UTF-32LE begins with that of UTF-16LE.
+    return Stream.of(
+            ByteOrderMark.UTF_32LE,
+            ByteOrderMark.UTF_32BE,
+            ByteOrderMark.UTF_16LE,
+            ByteOrderMark.UTF_16BE)
+        .filter(mark -> beginsWith(bytes, mark.getBytes()))
+        .findFirst()
+        .map(mark -> Charset.forName(mark.getCharsetName()))
+        .orElse(UTF_8);
+  }
+
+  private static boolean beginsWith(byte[] bytes, byte[] mark) {
+    return bytes.length >= mark.length
+        && Arrays.equals(bytes, 0, mark.length, mark, 0, mark.length);
+  }
+
+  private static String withoutMark(String text) {
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 }

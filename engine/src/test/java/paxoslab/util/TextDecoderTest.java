@@ -2,10 +2,13 @@ package paxoslab.util;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TextDecoderTest {
@@ -19,9 +22,22 @@ class TextDecoderTest {
   }
 
   @Test
-  void tableFromExcelOnWindowsKeepsItsNames() {
-    assertThat(TextDecoder.decode(ROSTER.getBytes(Charset.forName("windows-1252"))))
-        .isEqualTo(ROSTER);
+  void codePageIsRejectedOnlyByTheStrictReading() {
+    byte[] bytes = ROSTER.getBytes(Charset.forName("windows-1252"));
+
+    assertThatThrownBy(() -> TextDecoder.decodeStrictly(bytes))
+        .isInstanceOf(CharacterCodingException.class);
+    assertThat(TextDecoder.decode(bytes)).isEqualTo(ROSTER);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"größe, windows-1252", "wysłać, windows-1250", "счётчик, windows-1251"})
+  void nameInACodePageIsTheSameIdentifierInEveryFile(String name, String encoding) {
+    String alone = TextDecoder.decode(name.getBytes(Charset.forName(encoding)));
+
+    assertThat(alone.chars()).hasSize(name.length()).allMatch(Character::isJavaIdentifierPart);
+    assertThat(TextDecoder.decode(("int " + name + ";").getBytes(Charset.forName(encoding))))
+        .isEqualTo("int " + alone + ";");
   }
 
   @ParameterizedTest
@@ -31,7 +47,7 @@ class TextDecoderTest {
   }
 
   @Test
-  void binaryDataThatResemblesAnUnsupportedEncodingIsNoError() {
+  void binaryDataIsNoError() {
     assertThat(TextDecoder.decode(new byte[] {-2, -1, 0, 0, 'a'})).endsWith("a");
   }
 }

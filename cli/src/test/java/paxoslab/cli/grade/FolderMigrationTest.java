@@ -152,7 +152,7 @@ class FolderMigrationTest {
       migration.migrate(new ResultFolder(results));
     }
     Map<String, String> converted = files(results);
-    String begun = converted.get(".folder.json").replace("\"version\":2", "\"version\":0");
+    String begun = converted.get(".folder.json").replace("\"version\":3", "\"version\":0");
     List<String> changed =
         old.keySet().stream().filter(file -> !old.get(file).equals(converted.get(file))).toList();
     assertThat(changed).contains(".rubric-course.json", "labs/A/.rubric-A.json", ".people.json");

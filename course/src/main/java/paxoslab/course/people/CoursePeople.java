@@ -108,7 +108,7 @@ public final class CoursePeople extends KnownPeople {
       throw new CourseException(file + " was written by a newer version; update Paxos Lab");
     }
     CoursePeople people = saved.map(CoursePeople::of).orElseGet(CoursePeople::new);
-    PeopleFile.read(results.root(), people.questions);
+    PeopleFile.read(results.fileToRead(PeopleFile.NAME), people.questions);
     return people;
   }
 

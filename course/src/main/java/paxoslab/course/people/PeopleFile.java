@@ -31,8 +31,7 @@ final class PeopleFile {
   private PeopleFile() {}
 
   /** Updates the questions with the file's answers; does nothing if there is no file. */
-  static void read(Path folder, List<Question> questions) throws IOException {
-    Path file = folder.resolve(NAME);
+  static void read(Path file, List<Question> questions) throws IOException {
     if (!Files.isRegularFile(file)) {
       return;
     }

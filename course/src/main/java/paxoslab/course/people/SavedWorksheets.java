@@ -36,7 +36,8 @@ public record SavedWorksheets(ResultFolder results) {
     List<Worksheet> sheets = new ArrayList<>();
     for (Path file : files()) {
       Path mark = results.fileToRead(file.getFileName() + UNCHECKED);
-      Optional<Worksheet> sheet = Worksheet.read(file);
+      Optional<Worksheet> sheet =
+          Worksheet.read(results.fileToRead(String.valueOf(file.getFileName())));
       if (Files.exists(mark)) {
         String column = new String(Files.readAllBytes(mark), StandardCharsets.UTF_8);
         sheet =

@@ -34,7 +34,9 @@ public final class ChangesFile {
     corrected = new CorrectedResults(results);
     table =
         Files.isRegularFile(file)
-            ? RosterTable.readHandEdited(file, name -> COLUMNS.contains(normalizeColumn(name)))
+            ? RosterTable.readHandEdited(
+                results.fileToRead(ResultFolder.CHANGES),
+                name -> COLUMNS.contains(normalizeColumn(name)))
             : new RosterTable(file.toString(), COLUMNS, List.of());
     RosterTable normalized = table.withHeader(ChangesFile::normalizeColumn);
     if (!normalized.header().containsAll(COLUMNS.subList(0, 3))) {

@@ -58,12 +58,12 @@ public record ScoreHistory(ResultFolder results, List<WrittenScore> previousScor
     if (last.isPresent() && last.get().length > 0) {
       return new ScoreHistory(results, List.of(last.get()));
     }
-    Path history = results.root().resolve(HISTORY_FILE);
+    Path history = results.fileToRead(HISTORY_FILE);
     return new ScoreHistory(
         results,
         isHistory(history)
             ? readScores(history, "student")
-            : readScores(results.root().resolve("grades.csv"), "name"));
+            : readScores(results.fileToRead("grades.csv"), "name"));
   }
 
   private static JsonRecord<WrittenScore[]> lastScores(ResultFolder results) {
@@ -295,7 +295,7 @@ public record ScoreHistory(ResultFolder results, List<WrittenScore> previousScor
     List<List<String>> rows = new ArrayList<>();
     List<WrittenScore> last = new ArrayList<>();
     for (ResultFolder source : sources) {
-      Path sourceHistory = source.root().resolve(HISTORY_FILE);
+      Path sourceHistory = source.fileToRead(HISTORY_FILE);
       if (Files.isRegularFile(sourceHistory)) {
         RosterTable.read(sourceHistory, COLUMNS::contains)
             .rows()

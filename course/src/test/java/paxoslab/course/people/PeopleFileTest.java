@@ -23,7 +23,7 @@ class PeopleFileTest {
     Files.writeString(
         folder.resolve(PeopleFile.NAME),
         "student,may be,same person,question\nAda,Ada L,yes," + number + "\n");
-    PeopleFile.read(folder, questions);
+    PeopleFile.read(folder.resolve(PeopleFile.NAME), questions);
   }
 
   @ParameterizedTest

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -383,14 +382,14 @@ public class RosterTest {
         .isEqualTo("2026-10-01T10:00:00Z");
   }
 
-  @Test
-  void byteOrderMarkBeforeAnotherEncodingHidesNoColumn() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"'', ISO-8859-1", "\u00ef\u00bb\u00bf, ISO-8859-1", "'', UTF-16LE"})
+  void tableThatDoesNotStateItsEncodingIsRejected(String mark, String encoding) throws IOException {
     Path file = folder.resolve("r.csv");
-    Files.writeString(
-        file, "\u00ef\u00bb\u00bflate_days,name\n2,Zo\u00eb\n", StandardCharsets.ISO_8859_1);
+    Files.write(file, (mark + "late_days,name\n2,Zo\u00eb\n").getBytes(encoding));
 
-    RosterFile roster = RosterFile.read(file, List.of(), CourseZone.MACHINE_DEFAULT);
-    assertThat(roster.rows().get(0).student().lateDays()).isEqualTo(2);
+    assertThatThrownBy(() -> RosterFile.read(file, List.of(), CourseZone.MACHINE_DEFAULT))
+        .hasMessageContainingAll("r.csv", "UTF-8");
   }
 
   @Test
